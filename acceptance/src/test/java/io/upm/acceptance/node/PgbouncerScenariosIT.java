@@ -84,12 +84,7 @@ class PgbouncerScenariosIT extends ProxyScenarios {
     } finally {
       set.setProxyField("parameters", Map.of());
     }
-    cluster.await(
-        "the revert heals",
-        () ->
-            set.proxyPods().stream()
-                .allMatch(pod ->
-                    answers(() -> set.connect(cluster.podAddress(pod), 6432, USER, PASSWORD, ""))));
+    awaitLoginsAtAllUnits();
   }
 
   /**
@@ -183,12 +178,11 @@ class PgbouncerScenariosIT extends ProxyScenarios {
         .doesNotContain("edit unitset " + set.proxy);
     assertThat(answers(verified)).isTrue();
     set.setProxyField("parameters", Map.of());
-    cluster.await(
-        "the revert heals",
-        () ->
-            set.proxyPods().stream()
-                .allMatch(pod ->
-                    answers(() -> set.connect(cluster.podAddress(pod), 6432, USER, PASSWORD, ""))));
+    awaitLoginsAtAllUnits();
+  }
+
+  private void awaitLoginsAtAllUnits() {
+    cluster.await("all units accept logins", () -> set.proxyPods().stream().allMatch(pod -> answers(() -> set.connect(cluster.podAddress(pod), 6432, USER, PASSWORD, ""))));
   }
 
   private String file(String pod, String name) {

@@ -96,10 +96,20 @@ abstract class ProxyScenarios {
       } finally {
         runtimes.start(nothing);
       }
-      cluster.await("the switchover ends", () -> !set.primary().equals(old));
+      // A runtime that returns after the switchover's deadline abandons it.
+      cluster.await(
+          "the switchover has finished or was abandoned",
+          () -> !set.primary().equals(old) || wasSwitchoverAbandoned());
+      set.tool.runInProcess("switchover", set.name, "--to", set.primary()).expect(0);
       clients.awaitWrites();
       clients.verifyRows();
     }
+  }
+
+  private boolean wasSwitchoverAbandoned() {
+    var topology = cluster.find(kind().topology, set.name).orElseThrow();
+    return Cluster.at(topology, "status", "facts", "abandonedSwitchover") instanceof String target
+        && !target.isEmpty();
   }
 
   /** Returns the old primary. */

@@ -93,6 +93,13 @@ public interface TopologyManager<S extends Record, O> {
   }
 
   /**
+   * Returns conditions to add to the object's status. The host's own types, such as {@code TopologyReady}, can't be replaced. Pure.
+   */
+  default List<TopologyCondition> conditions(S spec, O observed) {
+    return List.of();
+  }
+
+  /**
    * Reads every node in parallel, each with a timeout. This is the only method that observes nodes.
    */
   O observe(S spec, Nodes nodes);

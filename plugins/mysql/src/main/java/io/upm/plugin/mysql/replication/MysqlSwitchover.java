@@ -233,7 +233,7 @@ final class MysqlSwitchover {
       return hasChannel(candidate)
           ? await(
               MysqlFailure.shortened(
-                  "%s has every transaction of %s (missing: %s)"
+                  "%s has every transaction of %s; missing: %s"
                       .formatted(candidate.name(), oldSource.name(), missing)),
               "no action is needed: %s becomes writable again at the deadline"
                   .formatted(oldSource.name()))

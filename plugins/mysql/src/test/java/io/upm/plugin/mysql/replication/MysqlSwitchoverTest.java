@@ -183,7 +183,7 @@ class MysqlSwitchoverTest extends DecideScene {
     until(MysqlSteps.MAKE_READ_ONLY);
     model.server("a").has(gtids("a", 1, 14));
 
-    waitsFor("b has every transaction of a (missing: " + MysqlModel.uuid("a") + ":10-14)");
+    waitsFor("b has every transaction of a; missing: " + MysqlModel.uuid("a") + ":10-14");
 
     model.replicate();
     assertThat(until(MysqlSteps.MAKE_WRITABLE)).isInstanceOf(Perform.class);

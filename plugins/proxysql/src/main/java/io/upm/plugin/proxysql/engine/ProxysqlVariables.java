@@ -54,10 +54,8 @@ record ProxysqlVariables(LocalAdmin local) implements LiveParameters {
 
   /**
    * Sets variables. ProxySQL drops a bad value without an error, so they are read back.
-   *
-   * @return the previous values
    */
-  Map<String, String> setAllOrNone(Instance instance, Map<String, String> values) {
+ void setAllOrNone(Instance instance, Map<String, String> values) {
     values.forEach((name, value) -> {
       if (name.matches("mysql-ssl_p2s_(ca|capath|cert|crl|crlpath|key)")
           && !value.isEmpty()
@@ -70,10 +68,7 @@ record ProxysqlVariables(LocalAdmin local) implements LiveParameters {
                 .sentence());
       }
     });
-    return local.use(
-        instance,
-        admin -> {
-          Map<String, String> previous = read(admin);
+    local.use(instance, admin -> { Map<String, String> previous = read(admin);
           for (String name : values.keySet()) {
             if (!previous.containsKey(name)) {
               throw PluginException.user("This ProxySQL has no variable %s.".formatted(name));
@@ -89,8 +84,7 @@ record ProxysqlVariables(LocalAdmin local) implements LiveParameters {
                       .formatted(wanted.getKey(), wanted.getValue(), actual.get(wanted.getKey())));
             }
           }
-          previous.keySet().retainAll(values.keySet());
-          return previous;
+          return true;
         });
   }
 

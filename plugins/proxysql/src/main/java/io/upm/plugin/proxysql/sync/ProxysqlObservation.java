@@ -1,5 +1,7 @@
 package io.upm.plugin.proxysql.sync;
 
+import io.upm.spi.topology.TopologyCondition;
+import java.util.TreeSet;
 import io.upm.plugin.kit.proxy.ProxyReports;
 import io.upm.plugin.kit.proxy.ProxySteps;
 import io.upm.spi.topology.Decision;
@@ -91,6 +93,27 @@ record ProxysqlObservation(
 
   TopologyReport report() {
     return ProxyReports.of(spec.mysqlReplication(), database, proxies, this::reportProxy, problem);
+  }
+
+  /** Returns the conditions that compose-operator's ProxysqlSync has, with the same reasons. */
+  List<TopologyCondition> conditions() {
+    return List.of(
+        condition("Server", "servers", proxy ->
+            servers(proxy).conflict().isEmpty() && servers(proxy).statements().isEmpty()),
+        condition("User", "users", proxy ->
+            problem.isEmpty() && userProblem(proxy).isEmpty() && !needsUsers(proxy)));
+  }
+
+  private TopologyCondition condition(String subject, String rows, Predicate<Proxy> isCurrent) {
+    var outdated = new TreeSet<>(proxies.keySet());
+    if (database.known()) {
+      ProxySteps.select(proxies, isCurrent).forEach(outdated::remove);
+    }
+    return outdated.isEmpty()
+        ? new TopologyCondition(subject + "Ready", true, "Sync" + subject + "Succeed",
+            "All proxies have the %s of %s.".formatted(rows, spec.mysqlReplication()))
+        : new TopologyCondition(subject + "Ready", false, "Sync" + subject + "Failed",
+            "The %s of %s are not up to date on %s.".formatted(rows, spec.mysqlReplication(), String.join(", ", outdated)));
   }
 
   private NodeReport reportProxy(String name, Proxy proxy) {

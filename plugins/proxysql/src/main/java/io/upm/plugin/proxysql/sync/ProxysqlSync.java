@@ -1,5 +1,6 @@
 package io.upm.plugin.proxysql.sync;
 
+import io.upm.spi.topology.TopologyCondition;
 import io.upm.plugin.kit.proxy.ProxyReports;
 import io.upm.plugin.kit.proxy.ProxySteps;
 import io.upm.plugin.kit.proxy.RoutingChange;
@@ -199,6 +200,11 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
   @Override
   public TopologyReport report(ProxysqlSyncSpec spec, ProxysqlObservation observed, Memory memory) {
     return observed.report();
+  }
+
+  @Override
+  public List<TopologyCondition> conditions(ProxysqlSyncSpec spec, ProxysqlObservation observed) {
+    return observed.conditions();
   }
 
   /** The filter, the routing options and the query rules are the user's, and stay. */
