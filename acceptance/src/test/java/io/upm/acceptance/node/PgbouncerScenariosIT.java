@@ -88,7 +88,7 @@ class PgbouncerScenariosIT extends ProxyScenarios {
   }
 
   /**
-   * The driver closes the statements that it has dropped from its cache together with its next one.
+   * The driver closes the statements that it has dropped from its cache together with its next one. PgBouncer answers each in a packet of its own, and stops reading if the socket's send buffer is full.
    */
   @Test
   void closingManyPreparedStatementsDoesNotHang() throws Exception {
