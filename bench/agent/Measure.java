@@ -5,7 +5,6 @@ import io.grpc.TlsChannelCredentials;
 import io.grpc.okhttp.OkHttpChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import io.upm.agent.protocol.v1.ActivateRequest;
-import io.upm.agent.protocol.v1.ConfigureRequest;
 import io.upm.agent.protocol.v1.InstanceReport;
 import io.upm.agent.protocol.v1.InstanceServiceGrpc;
 import io.upm.agent.protocol.v1.InventoryRequest;
@@ -15,11 +14,11 @@ import io.upm.agent.protocol.v1.ProcessState;
 import io.upm.agent.protocol.v1.PushRequest;
 import io.upm.agent.protocol.v1.PushResponse;
 import io.upm.agent.protocol.v1.WatchRequest;
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginKey;
 import io.upm.host.document.InstanceDocument;
 import io.upm.host.document.InstanceDocuments;
-import io.upm.host.plugin.PluginArchive;
 import io.upm.host.plugin.PluginHost;
-import io.upm.host.plugin.PluginKey;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.engine.Account;
 import io.upm.spi.engine.EngineDescriptor;
@@ -74,7 +73,8 @@ final class Measure {
   }
 
   public static void main(String[] arguments) throws Exception {
-    var measure = new Measure(
+    var measure =
+        new Measure(
             arguments[0], Path.of(arguments[1]), Duration.ofSeconds(Long.parseLong(arguments[2])));
     try {
       measure.measure();
@@ -100,8 +100,11 @@ final class Measure {
     starts.removeFirst();
     starts.sort(null);
     double median = starts.get(STARTS / 2);
-    budget(median, 450, "start to first call, engine stopped: median %.0f ms (%.0f to %.0f)"
-        .formatted(median, starts.getFirst(), starts.getLast()));
+    budget(
+        median,
+        450,
+        "start to first call, engine stopped: median %.0f ms (%.0f to %.0f)"
+            .formatted(median, starts.getFirst(), starts.getLast()));
     try (var container = new Container("chrt", "--other", "0")) {
       memory(container, "engine stopped");
     }
@@ -110,7 +113,8 @@ final class Measure {
     try (var container = new Container("chrt", "--other", "0")) {
       long begin = System.nanoTime();
       watchUntilReady();
-      System.out.printf("initialise and start the engine: %.1f s%n", (System.nanoTime() - begin) / 1e9);
+      System.out.printf(
+          "initialise and start the engine: %.1f s%n", (System.nanoTime() - begin) / 1e9);
       memory(container, "engine running, probed");
       double back = container.millisToSecondAgent();
       System.out.printf("killed agent is back beside a running engine: %.0f ms%n", back);
@@ -365,9 +369,11 @@ final class Measure {
   }
 
   private void mount(InstanceDocument document) throws IOException {
-    Files.writeString(root.resolve("etc/upm/instance/instance.json"), InstanceDocuments.write(document));
+    Files.writeString(
+        root.resolve("etc/upm/instance/instance.json"), InstanceDocuments.write(document));
     for (Account account : engine.accounts()) {
-      Files.writeString(root.resolve("etc/upm/secret/" + account.defaultUser()), "bench-" + account.purpose());
+      Files.writeString(
+          root.resolve("etc/upm/secret/" + account.defaultUser()), "bench-" + account.purpose());
     }
   }
 

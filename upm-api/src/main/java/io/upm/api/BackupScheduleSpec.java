@@ -47,7 +47,7 @@ public record BackupScheduleSpec(
     @Min(0) @JsonPropertyDescription("Number of failed Backups to keep. Defaults to 3.")
         @Nullable Integer failedHistoryLimit,
     @Required @JsonPropertyDescription("Template for the Backups.") BackupSpec backup) {
-  private static final int FAILED_HISTORY = 3;
+  private static final int DEFAULT_FAILED_HISTORY = 3;
 
   /** Whether backups of one schedule may run concurrently. */
   public enum ConcurrencyPolicy {
@@ -73,11 +73,11 @@ public record BackupScheduleSpec(
               "How long each backup is kept, in hours, days or weeks, such as 14d.")
           @Nullable String keepFor) {
     /** Returns {@code keepFor} as a duration. */
-    public Optional<Duration> span() {
-      return Optional.ofNullable(keepFor).map(RetentionSpec::span);
+    public Optional<Duration> keepDuration() {
+      return Optional.ofNullable(keepFor).map(RetentionSpec::keepDuration);
     }
 
-    private static Duration span(String text) {
+    private static Duration keepDuration(String text) {
       long count = Long.parseLong(text.substring(0, text.length() - 1));
       return switch (text.charAt(text.length() - 1)) {
         case 'h' -> Duration.ofHours(count);
@@ -101,7 +101,7 @@ public record BackupScheduleSpec(
   }
 
   public int failedHistory() {
-    return failedHistoryLimit == null ? FAILED_HISTORY : failedHistoryLimit;
+    return failedHistoryLimit == null ? DEFAULT_FAILED_HISTORY : failedHistoryLimit;
   }
 
   /** Returns how late a missed backup may still start. */

@@ -85,7 +85,7 @@ public record BackupSpec(
   }
 
   /** Returns a copy with {@code discard} set. */
-  public BackupSpec toDiscard() {
+  public BackupSpec withDiscard() {
     return new BackupSpec(
         unitSet, unit, type, action, parameters, secretRef, deadlineSeconds, retries, verify, true);
   }

@@ -74,7 +74,7 @@ public record BackupStatus(
   }
 
   /** Returns a copy with the status of the test restore and new conditions. */
-  public BackupStatus with(TrialStatus tried, List<Condition> known) {
+  public BackupStatus withTrial(TrialStatus newTrial, List<Condition> newConditions) {
     return new BackupStatus(
         observedGeneration,
         phase,
@@ -92,8 +92,8 @@ public record BackupStatus(
         values,
         progress,
         waitingFor,
-        tried,
-        known);
+        newTrial,
+        newConditions);
   }
 
   /** Returns a copy with the creation time of the volumes that were backed up. */
@@ -120,7 +120,7 @@ public record BackupStatus(
   }
 
   /** Whether the backup is neither pending nor running. */
-  public boolean over() {
+  public boolean finished() {
     return phase != null && phase.isOver();
   }
 }

@@ -22,24 +22,27 @@ public final class Conditions {
    * @param reason in CamelCase
    * @param message for the user, with what to do if an action is needed
    */
-  public record Wanted(String type, String status, String reason, String message) {
-    public static Wanted is(String type, String reason, String message) {
-      return new Wanted(type, TRUE, reason, message);
+  public record DesiredCondition(String type, String status, String reason, String message) {
+    public static DesiredCondition is(String type, String reason, String message) {
+      return new DesiredCondition(type, TRUE, reason, message);
     }
 
-    public static Wanted not(String type, String reason, String message) {
-      return new Wanted(type, FALSE, reason, message);
+    public static DesiredCondition not(String type, String reason, String message) {
+      return new DesiredCondition(type, FALSE, reason, message);
     }
 
-    public static Wanted when(boolean holds, String type, String reason, String message) {
-      return new Wanted(type, holds ? TRUE : FALSE, reason, message);
+    public static DesiredCondition when(boolean holds, String type, String reason, String message) {
+      return new DesiredCondition(type, holds ? TRUE : FALSE, reason, message);
     }
   }
 
   /** Returns exactly the desired conditions. A transition time changes only with the status. */
   public static List<Condition> merge(
-      @Nullable List<Condition> old, List<Wanted> wanted, @Nullable Long generation, Instant now) {
-    return wanted.stream()
+      @Nullable List<Condition> old,
+      List<DesiredCondition> desired,
+      @Nullable Long generation,
+      Instant now) {
+    return desired.stream()
         .map(next ->
             new ConditionBuilder()
                 .withType(next.type())

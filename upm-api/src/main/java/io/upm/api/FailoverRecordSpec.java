@@ -39,13 +39,13 @@ public record FailoverRecordSpec(
         @Nullable String ended,
     @JsonPropertyDescription("Milliseconds between began and ended.") @Nullable Long millis,
     @JsonPropertyDescription("State of each node at the time of the decision, by name.")
-        Map<String, SeenNode> before,
+        Map<String, ObservedNode> before,
     @JsonPropertyDescription(
             "Notes from the plugin, such as replication positions and the ranking of"
                 + " candidates.")
         Map<String, String> notes,
     @JsonPropertyDescription("Phases in order.") List<Phase> phases,
-    @JsonPropertyDescription("Steps in order.") List<Deed> steps) {
+    @JsonPropertyDescription("Steps in order.") List<RecordedStep> steps) {
 
   /** The outcome of the operation. */
   public enum Result {
@@ -59,7 +59,7 @@ public record FailoverRecordSpec(
 
   /** The observed state of a node. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  public record SeenNode(
+  public record ObservedNode(
       @JsonPropertyDescription("Whether the node was reachable.") boolean answered,
       @JsonPropertyDescription("Role of the node.") @Nullable String role,
       @JsonPropertyDescription("Problem of the node, if any.") @Nullable String problem,
@@ -76,7 +76,7 @@ public record FailoverRecordSpec(
 
   /** One step: an action, a wait, or an update of persisted state. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
-  public record Deed(
+  public record RecordedStep(
       @JsonPropertyDescription("Kind of the step, or wait or remember.") String kind,
       @JsonPropertyDescription("Node that the step ran on.") @Nullable String node,
       @JsonPropertyDescription("Reason for the step, or what it waited for.") String reason,
@@ -94,7 +94,7 @@ public record FailoverRecordSpec(
     steps = Lists.copy(steps);
   }
 
-  public boolean over() {
+  public boolean finished() {
     return ended != null;
   }
 }

@@ -58,7 +58,7 @@ public record GrpcCallStatus(
     @JsonProperty("Cancelled")
     CANCELLED;
 
-    public boolean isLast() {
+    public boolean isTerminal() {
       return this != PENDING && this != RUNNING;
     }
   }
@@ -91,6 +91,6 @@ public record GrpcCallStatus(
 
   /** Whether the call is in a terminal phase. */
   public boolean ended() {
-    return phase != null && phase.isLast();
+    return phase != null && phase.isTerminal();
   }
 }

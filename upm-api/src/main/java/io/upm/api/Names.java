@@ -70,7 +70,7 @@ public final class Names {
   public static final String ANNOTATION_CURRENT_DATA = "upm.io/needs-current-data";
 
   /** The maximum length of a Service's name, and of a Pod's name that is also its host name. */
-  public static final int LIMIT = 63;
+  public static final int MAX_NAME_LENGTH = 63;
 
   public static final String LABEL_SET = "unit-operator/unitset.name";
   public static final String LABEL_UNIT = "unit-operator/unit.name";
@@ -166,7 +166,7 @@ public final class Names {
 
   public static final String KEY_CERTIFICATE = "tls.crt";
   public static final String KEY_PRIVATE_KEY = "tls.key";
-  public static final String KEY_AUTHORITY = "ca.crt";
+  public static final String KEY_CA_CERTIFICATE = "ca.crt";
 
   private Names() {}
 

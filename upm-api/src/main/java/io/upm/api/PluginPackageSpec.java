@@ -87,7 +87,7 @@ public record PluginPackageSpec(
     REQUIRED;
 
     /** Returns the stricter of two policies. */
-    public SignaturePolicy and(@Nullable SignaturePolicy other) {
+    public SignaturePolicy stricterOf(@Nullable SignaturePolicy other) {
       return other != null && other.compareTo(this) > 0 ? other : this;
     }
   }

@@ -99,7 +99,7 @@ public record ProjectSpec(
   }
 
   /** Returns the CA's spec if it is enabled, or else null. */
-  public @Nullable AuthoritySpec authority() {
+  public @Nullable AuthoritySpec enabledCa() {
     return ca != null && ca.enabled() ? ca : null;
   }
 }

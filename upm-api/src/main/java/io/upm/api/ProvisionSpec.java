@@ -14,7 +14,7 @@ public sealed interface ProvisionSpec permits DatabaseSpec, DatabaseUserSpec {
   @Nullable DeletionPolicy deletionPolicy();
 
   /** Whether it is dropped from the engine when its object is deleted. */
-  default boolean dropped() {
+  default boolean dropsOnDelete() {
     return deletionPolicy() == DeletionPolicy.DELETE;
   }
 }

@@ -44,7 +44,7 @@ public record ProvisionStatus(
     }
 
     /** Returns a copy for another unit. */
-    public AppliedStatus at(String other) {
+    public AppliedStatus withUnit(String other) {
       return new AppliedStatus(hash, other, time, plugin, secretVersion, message, values);
     }
   }

@@ -40,11 +40,13 @@ public record RestoreFromSpec(
    *
    * @param restoreActions the engine's restore actions
    */
-  public String actionName(Set<String> restorers) {
+  public String actionName(Set<String> restoreActions) {
     if (action != null) {
       return action;
     }
-    return backup == null || restorers.size() != 1 ? RESTORE : restorers.iterator().next();
+    return backup == null || restoreActions.size() != 1
+        ? RESTORE
+        : restoreActions.iterator().next();
   }
 
   /** Returns the parameters, or an empty object if there are none. */
@@ -61,13 +63,13 @@ public record RestoreFromSpec(
   }
 
   /** Returns the call for a restore from a Backup. */
-  public GrpcCallSpec call(String unit, BackupSpec made, String name, JsonNode values) {
+  public GrpcCallSpec call(String unit, BackupSpec backupSpec, String name, JsonNode values) {
     return new GrpcCallSpec(
         unit,
-        made.type(),
+        backupSpec.type(),
         name,
         values,
-        secretRef == null ? made.secretRef() : secretRef,
+        secretRef == null ? backupSpec.secretRef() : secretRef,
         null,
         null,
         RETRIES,

@@ -57,8 +57,8 @@ public record RolloutSpec(
   /** The default rollout. */
   public static final RolloutSpec NONE = new RolloutSpec(null, null, Map.of(), null, null);
 
-  private static final Duration USUAL_PAUSE = Duration.ofMinutes(10);
-  private static final int USUAL_BUDGET = 1;
+  private static final Duration DEFAULT_PAUSE = Duration.ofMinutes(10);
+  private static final int DEFAULT_ERROR_BUDGET = 1;
 
   public RolloutSpec {
     selector = Lists.copy(selector);
@@ -70,17 +70,17 @@ public record RolloutSpec(
   }
 
   /** Whether canary UnitSets get a new version first. */
-  public boolean inSteps() {
+  public boolean hasCanary() {
     return percent != null || !selector.isEmpty();
   }
 
   /** Returns the duration of the canary phase. */
-  public Duration pauseOrUsual() {
-    return pause == null ? USUAL_PAUSE : Duration.parse("PT" + pause.toUpperCase(Locale.ROOT));
+  public Duration pauseOrDefault() {
+    return pause == null ? DEFAULT_PAUSE : Duration.parse("PT" + pause.toUpperCase(Locale.ROOT));
   }
 
   /** Returns the percentage of calls that may fail. */
-  public int budgetOrUsual() {
-    return errorBudget == null ? USUAL_BUDGET : errorBudget;
+  public int errorBudgetOrDefault() {
+    return errorBudget == null ? DEFAULT_ERROR_BUDGET : errorBudget;
   }
 }

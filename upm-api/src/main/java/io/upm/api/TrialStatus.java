@@ -67,18 +67,18 @@ public record TrialStatus(
   }
 
   /** Whether it has started and not ended, so that temporary objects may exist. */
-  public boolean begun() {
+  public boolean inProgress() {
     return phase != Phase.PENDING && !ended();
   }
 
   /** Returns a copy with another phase and message. */
-  public TrialStatus now(Phase next, String said) {
+  public TrialStatus withPhase(Phase next, String newMessage) {
     return new TrialStatus(
-        next, said, startTime, completionTime, unitSet, restoreSeconds, passed, checked);
+        next, newMessage, startTime, completionTime, unitSet, restoreSeconds, passed, checked);
   }
 
   /** Returns a copy with the duration of the restore. */
-  public TrialStatus restored(@Nullable Long seconds) {
+  public TrialStatus withRestoreSeconds(@Nullable Long seconds) {
     return new TrialStatus(
         phase, message, startTime, completionTime, unitSet, seconds, passed, checked);
   }
@@ -88,13 +88,13 @@ public record TrialStatus(
    *
    * @param valid whether the backup is good; null if that couldn't be determined
    */
-  public TrialStatus judged(@Nullable Boolean sound, Map<String, String> values) {
+  public TrialStatus withResult(@Nullable Boolean valid, Map<String, String> values) {
     return new TrialStatus(
-        phase, message, startTime, completionTime, unitSet, restoreSeconds, sound, values);
+        phase, message, startTime, completionTime, unitSet, restoreSeconds, valid, values);
   }
 
   /** Returns a copy in its terminal phase. */
-  public TrialStatus over(String time) {
+  public TrialStatus finishedAt(String time) {
     return new TrialStatus(
         Boolean.TRUE.equals(passed) ? Phase.SUCCEEDED : Phase.FAILED,
         message,

@@ -193,7 +193,7 @@ public record UnitSetSpec(
   }
 
   /** Returns a copy with other environment variables and another Secret. */
-  public UnitSetSpec with(List<EnvVar> variables, @Nullable SecretSpec passwords) {
+  public UnitSetSpec withEnvAndSecret(List<EnvVar> variables, @Nullable SecretSpec passwords) {
     return new UnitSetSpec(
         type,
         version,

@@ -146,7 +146,7 @@ public record UnitSpec(
   }
 
   /** Returns how long a terminated Pod is kept, in multiples of 10 s. The minimum is 1. */
-  public int endedPodSteps() {
+  public int failedPodDelaySteps() {
     return failedPodRecoveryPolicy == null || failedPodRecoveryPolicy.reconcileThreshold() == null
         ? 1
         : Math.max(1, failedPodRecoveryPolicy.reconcileThreshold());

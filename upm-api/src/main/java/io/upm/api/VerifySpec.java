@@ -22,7 +22,7 @@ public record VerifySpec(
         @JsonPropertyDescription(
             "Timeout of the test restore in seconds. Defaults to 21600, which is six hours.")
         @Nullable Integer timeoutSeconds) {
-  private static final Duration LIMIT = Duration.ofHours(6);
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(6);
 
   /** Size of one volume. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -39,7 +39,7 @@ public record VerifySpec(
   }
 
   /** Returns the timeout of the test restore. */
-  public Duration limit() {
-    return timeoutSeconds == null ? LIMIT : Duration.ofSeconds(timeoutSeconds);
+  public Duration timeout() {
+    return timeoutSeconds == null ? DEFAULT_TIMEOUT : Duration.ofSeconds(timeoutSeconds);
   }
 }

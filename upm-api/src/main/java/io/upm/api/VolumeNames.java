@@ -6,7 +6,7 @@ public final class VolumeNames {
   public static final String SECRET = "secret";
 
   /** The name of that volume in Pods of the legacy operator. */
-  public static final String FORMER_SECRET = "unit-secret";
+  public static final String LEGACY_SECRET = "unit-secret";
 
   /** The Secret with the AES key for encrypted passwords. */
   public static final String CIPHER = "cipher";
@@ -41,6 +41,6 @@ public final class VolumeNames {
   private VolumeNames() {}
 
   static boolean isPassword(String volume) {
-    return SECRET.equals(volume) || FORMER_SECRET.equals(volume) || CIPHER.equals(volume);
+    return SECRET.equals(volume) || LEGACY_SECRET.equals(volume) || CIPHER.equals(volume);
   }
 }

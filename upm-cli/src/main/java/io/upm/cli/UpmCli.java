@@ -79,22 +79,22 @@ public final class UpmCli {
   /** Returns the tool for callers in Java. */
   public static CommandLine commandLine() {
     var commandLine = new CommandLine(new UpmCli());
-    version(commandLine);
+    addVersionProvider(commandLine);
     return commandLine
         .setCommandName(NAME)
         .setCaseInsensitiveEnumValuesAllowed(true)
-        .setParameterExceptionHandler(UpmCli::correct)
-        .setExecutionExceptionHandler(UpmCli::explain);
+        .setParameterExceptionHandler(UpmCli::handleUsageError)
+        .setExecutionExceptionHandler(UpmCli::handleExecutionError);
   }
 
-  private static void version(CommandLine command) {
+  private static void addVersionProvider(CommandLine command) {
     for (CommandLine sub : command.getSubcommands().values()) {
       sub.getCommandSpec().versionProvider(new VersionCommand());
-      version(sub);
+      addVersionProvider(sub);
     }
   }
 
-  private static int correct(CommandLine.ParameterException e, String[] arguments) {
+  private static int handleUsageError(CommandLine.ParameterException e, String[] arguments) {
     CommandLine command = e.getCommandLine();
     command.getErr().println("upm: " + e.getMessage());
     CommandLine.UnmatchedArgumentException.printSuggestions(e, command.getErr());
@@ -103,18 +103,18 @@ public final class UpmCli {
     return command.getCommandSpec().exitCodeOnInvalidInput();
   }
 
-  private static int explain(Exception e, CommandLine command, CommandLine.ParseResult parsed)
-      throws Exception {
+  private static int handleExecutionError(
+      Exception e, CommandLine command, CommandLine.ParseResult parsed) throws Exception {
     int code =
         switch (e) {
           case CliException told -> told.exitCode();
           case ViewException failure -> ExitCodes.of(failure.kind());
-          case KubernetesClientException refusal -> ExitCodes.NO_CLUSTER;
+          case KubernetesClientException apiError -> ExitCodes.NO_CLUSTER;
           default -> throw e;
         };
-    String sentence =
-        e instanceof KubernetesClientException refusal ? sentence(refusal) : e.getMessage();
-    command.getErr().println("upm: " + sentence);
+    String message =
+        e instanceof KubernetesClientException apiError ? describe(apiError) : e.getMessage();
+    command.getErr().println("upm: " + message);
     command.getErr().flush();
     return code;
   }
@@ -122,7 +122,7 @@ public final class UpmCli {
   /**
    * Returns the API server's message if it answered, or else the cause of the connection failure.
    */
-  private static String sentence(KubernetesClientException e) {
+  private static String describe(KubernetesClientException e) {
     if (e.getStatus() != null && e.getStatus().getMessage() != null) {
       return "the cluster rejected the request: " + e.getStatus().getMessage();
     }
@@ -130,9 +130,10 @@ public final class UpmCli {
     while (cause.getCause() != null) {
       cause = cause.getCause();
     }
-    String why = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+    String reason =
+        cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     return ("the cluster is unreachable (%s). Check KUBECONFIG, or select another"
             + " cluster with --kubeconfig and --context.")
-        .formatted(why);
+        .formatted(reason);
   }
 }

@@ -10,10 +10,10 @@ import io.upm.api.Names;
 import io.upm.runtime.backup.BackupReconciler;
 import io.upm.runtime.backup.ScheduleReconciler;
 import io.upm.runtime.call.GrpcCallReconciler;
-import io.upm.runtime.kube.Changes;
 import io.upm.runtime.kube.LeanCloner;
 import io.upm.runtime.kube.LeanStore;
 import io.upm.runtime.kube.ServedKinds;
+import io.upm.runtime.kube.UpdateFilters;
 import io.upm.runtime.plugin.InstalledPlugins;
 import io.upm.runtime.plugin.PluginReconciler;
 import io.upm.runtime.project.ProjectReconciler;
@@ -45,12 +45,12 @@ final class Controllers implements AutoCloseable {
   private static final String SCHEDULES = "backupschedules";
   private static final String DATABASES = "databases";
   private static final String USERS = "databaseusers";
-  private static final Duration LONGEST_RETRY = Duration.ofSeconds(60);
-  private static final Duration LAST_WORDS = Duration.ofSeconds(15);
+  private static final Duration MAX_RETRY_INTERVAL = Duration.ofSeconds(60);
+  private static final Duration TERMINATION_TIMEOUT = Duration.ofSeconds(15);
 
   private final Operator operator;
   private final Reconcilers reconcilers;
-  private volatile String trouble = "";
+  private volatile String livenessFailure = "";
   private volatile boolean closing;
 
   /**
@@ -66,36 +66,37 @@ final class Controllers implements AutoCloseable {
                 .withCloseClientOnStop(false)
                 .withResourceCloner(new LeanCloner(client.getKubernetesSerialization()))
                 .withConcurrentReconciliationThreads(THREADS)
-                .withReconciliationTerminationTimeout(LAST_WORDS)
-                .withInformerStoppedHandler((informer, cause) -> stopped(cause)));
+                .withReconciliationTerminationTimeout(TERMINATION_TIMEOUT)
+                .withInformerStoppedHandler((informer, cause) -> onInformerStopped(cause)));
     operator.register(reconcilers.unitSets(), settings(scope));
     operator.register(reconcilers.units(), settings(scope));
-    if (knows(client, Names.VERSION, PROJECTS)) {
+    if (isCrdInstalled(client, Names.VERSION, PROJECTS)) {
       // Projects are cluster-scoped, so the namespace settings don't apply.
-      operator.register(reconcilers.projects(), config -> events(config));
+      operator.register(reconcilers.projects(), config -> configureRetryAndFilter(config));
     }
-    if (knows(client, Names.CALL_VERSION, CALLS)) {
+    if (isCrdInstalled(client, Names.CALL_VERSION, CALLS)) {
       operator.register(reconcilers.calls(), settings(scope));
-      registerWhatMakesCalls(client, scope);
+      registerCallDependents(client, scope);
     }
-    if (InstalledPlugins.isServed(client)) {
+    if (InstalledPlugins.isCrdInstalled(client)) {
       reconcilers
           .plugins()
-          .ifPresent(plugins -> operator.register(plugins, config -> events(config)));
+          .ifPresent(
+              plugins -> operator.register(plugins, config -> configureRetryAndFilter(config)));
     }
   }
 
-  private void registerWhatMakesCalls(KubernetesClient client, Scope scope) {
-    if (knows(client, Names.BACKUP_VERSION, BACKUPS)) {
+  private void registerCallDependents(KubernetesClient client, Scope scope) {
+    if (isCrdInstalled(client, Names.BACKUP_VERSION, BACKUPS)) {
       operator.register(reconcilers.backups(), settings(scope));
-      if (knows(client, Names.BACKUP_VERSION, SCHEDULES)) {
+      if (isCrdInstalled(client, Names.BACKUP_VERSION, SCHEDULES)) {
         operator.register(reconcilers.schedules(), settings(scope));
       }
     }
-    if (knows(client, Names.PROVISION_VERSION, DATABASES)) {
+    if (isCrdInstalled(client, Names.PROVISION_VERSION, DATABASES)) {
       operator.register(reconcilers.databases(), settings(scope));
     }
-    if (knows(client, Names.PROVISION_VERSION, USERS)) {
+    if (isCrdInstalled(client, Names.PROVISION_VERSION, USERS)) {
       operator.register(reconcilers.users(), settings(scope));
     }
   }
@@ -130,31 +131,31 @@ final class Controllers implements AutoCloseable {
    * Helm doesn't upgrade CRDs, and a missing optional CRD must not keep the runtime from managing
    * databases.
    */
-  private static boolean knows(KubernetesClient client, String version, String plural) {
-    boolean known = ServedKinds.has(client, version, plural);
-    if (!known) {
+  private static boolean isCrdInstalled(KubernetesClient client, String version, String plural) {
+    boolean installed = ServedKinds.isServed(client, version, plural);
+    if (!installed) {
       LOG.warn(
           "The CRD for {} is not installed. To use them, install it and restart the" + " runtime.",
           plural);
     }
-    return known;
+    return installed;
   }
 
   /**
    * Fills the caches. {@code Operator.start} is not used, because it would reconcile or run its own
    * leader election.
    */
-  void watch() {
-    withEach(controller -> controller.start(false));
+  void startInformers() {
+    forEachController(controller -> controller.start(false));
   }
 
-  synchronized void lead() {
+  synchronized void startReconciling() {
     if (!closing) {
-      withEach(Controller::startEventProcessing);
+      forEachController(Controller::startEventProcessing);
     }
   }
 
-  private void withEach(Consumer<Controller<?>> work) {
+  private void forEachController(Consumer<Controller<?>> work) {
     operator
         .getConfigurationService()
         .getExecutorServiceManager()
@@ -169,8 +170,8 @@ final class Controllers implements AutoCloseable {
   }
 
   /** Returns why this process should be restarted; empty if it is healthy. */
-  Optional<String> trouble() {
-    String cause = trouble;
+  Optional<String> livenessFailure() {
+    String cause = livenessFailure;
     return cause.isEmpty() ? Optional.empty() : Optional.of(cause);
   }
 
@@ -189,7 +190,7 @@ final class Controllers implements AutoCloseable {
     reconcilers.databases().stop();
     reconcilers.users().stop();
     reconcilers.plugins().ifPresent(PluginReconciler::stop);
-    withEach(Controller::stop);
+    forEachController(Controller::stop);
     operator.stop();
   }
 
@@ -200,30 +201,31 @@ final class Controllers implements AutoCloseable {
         config.settingNamespaces(scope.watched());
       }
       config.withItemStore(LeanStore.of(scope.watched()));
-      events(config);
+      configureRetryAndFilter(config);
     };
   }
 
-  private static <P extends HasMetadata> void events(ControllerConfigurationOverrider<P> config) {
+  private static <P extends HasMetadata> void configureRetryAndFilter(
+      ControllerConfigurationOverrider<P> config) {
     config
         .withRetry(
             new GenericRetry()
                 .setInitialInterval(500)
                 .setIntervalMultiplier(2)
-                .setMaxInterval(LONGEST_RETRY.toMillis())
+                .setMaxInterval(MAX_RETRY_INTERVAL.toMillis())
                 .withoutMaxAttempts())
-        .withOnUpdateFilter(Changes::ofIntent);
+        .withOnUpdateFilter(UpdateFilters::isMoreThanStatus);
   }
 
   /**
    * Fails the liveness probe instead of exiting at once. Another replica takes over during the
    * restart.
    */
-  private void stopped(@Nullable Throwable cause) {
+  private void onInformerStopped(@Nullable Throwable cause) {
     if (closing) {
       return;
     }
     LOG.error("An informer stopped permanently, so the liveness probe will fail", cause);
-    trouble = "an informer stopped: " + cause;
+    livenessFailure = "an informer stopped: " + cause;
   }
 }

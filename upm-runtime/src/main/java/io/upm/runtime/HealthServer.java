@@ -27,8 +27,8 @@ final class HealthServer implements AutoCloseable {
    */
   HealthServer(
       int port,
-      Supplier<Optional<String>> alive,
-      Supplier<Optional<String>> ready,
+      Supplier<Optional<String>> livenessFailure,
+      Supplier<Optional<String>> readinessFailure,
       Supplier<String> metrics) {
     try {
       server = HttpServer.create(new InetSocketAddress(port), 0);
@@ -36,10 +36,10 @@ final class HealthServer implements AutoCloseable {
       throw new UncheckedIOException("the metrics port " + port + " can't be bound", e);
     }
     server.setExecutor(threads);
-    server.createContext("/healthz", exchange -> health(exchange, alive.get()));
-    server.createContext("/readyz", exchange -> health(exchange, ready.get()));
+    server.createContext("/healthz", exchange -> health(exchange, livenessFailure.get()));
+    server.createContext("/readyz", exchange -> health(exchange, readinessFailure.get()));
     server.createContext(
-        "/metrics", exchange -> answer(exchange, 200, "text/plain; version=0.0.4", metrics.get()));
+        "/metrics", exchange -> respond(exchange, 200, "text/plain; version=0.0.4", metrics.get()));
     server.start();
   }
 
@@ -53,11 +53,11 @@ final class HealthServer implements AutoCloseable {
     threads.close();
   }
 
-  private static void health(HttpExchange exchange, Optional<String> trouble) throws IOException {
-    answer(exchange, trouble.isEmpty() ? 200 : 503, TEXT, trouble.orElse("ok"));
+  private static void health(HttpExchange exchange, Optional<String> failure) throws IOException {
+    respond(exchange, failure.isEmpty() ? 200 : 503, TEXT, failure.orElse("ok"));
   }
 
-  private static void answer(HttpExchange exchange, int status, String type, String body)
+  private static void respond(HttpExchange exchange, int status, String type, String body)
       throws IOException {
     try (exchange) {
       byte[] bytes = body.getBytes(StandardCharsets.UTF_8);

@@ -7,10 +7,10 @@ import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.upm.host.net.NameCache;
+import io.upm.host.net.DnsCache;
 import io.upm.host.plugin.PluginHost;
 import io.upm.host.plugin.PluginOutput;
-import io.upm.runtime.admission.Review;
+import io.upm.runtime.admission.AdmissionValidator;
 import io.upm.runtime.admission.ServingCertificate;
 import io.upm.runtime.admission.SetLookup;
 import io.upm.runtime.admission.WebhookRegistration;
@@ -22,19 +22,19 @@ import io.upm.runtime.call.GrpcCallReconciler;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.engine.ServedEngines;
+import io.upm.runtime.kube.ErrorBarrier;
 import io.upm.runtime.kube.Events;
-import io.upm.runtime.kube.Guard;
 import io.upm.runtime.kube.LeanClient;
 import io.upm.runtime.kube.ReconcilerEnvironment;
-import io.upm.runtime.lease.Election;
-import io.upm.runtime.lease.Term;
+import io.upm.runtime.lease.LeaderTerm;
+import io.upm.runtime.lease.LeaseElection;
 import io.upm.runtime.metrics.RuntimeMetrics;
-import io.upm.runtime.pki.AuthoritySecret;
+import io.upm.runtime.pki.CaSecret;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.plugin.InstalledPlugins;
 import io.upm.runtime.plugin.PluginReconciler;
 import io.upm.runtime.plugin.PluginSettings;
-import io.upm.runtime.plugin.PluginTrust;
+import io.upm.runtime.plugin.source.PluginTrust;
 import io.upm.runtime.project.ProjectReconciler;
 import io.upm.runtime.provision.DatabaseReconciler;
 import io.upm.runtime.provision.DatabaseUserReconciler;
@@ -57,28 +57,28 @@ import org.slf4j.LoggerFactory;
 public final class Main {
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);
   private static final String NAME = "upm-runtime";
-  private static final long UPKEEP_MINUTES = 5;
+  private static final long MAINTENANCE_INTERVAL_MINUTES = 5;
 
   private final RuntimeConfig config;
   private final Clock clock = Clock.systemUTC();
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final RuntimeMetrics metrics = new RuntimeMetrics(registry);
-  private final CountDownLatch end = new CountDownLatch(1);
+  private final CountDownLatch shutdown = new CountDownLatch(1);
   private volatile boolean started;
   private volatile boolean stopping;
-  private final Term term;
+  private final LeaderTerm term;
 
   private Main(RuntimeConfig config) {
     this.config = config;
-    this.term = Term.ofProcess(config.lease());
+    this.term = LeaderTerm.ofProcess(config.lease());
   }
 
   public static void main(String[] arguments) throws InterruptedException {
-    NameCache.keepShort();
+    DnsCache.useShortTtl();
     PluginOutput.install();
-    Guard.endProcessWithoutMemory();
-    if (!PluginHost.separatesProcessors()) {
+    ErrorBarrier.haltOnOutOfMemory();
+    if (!PluginHost.hasDedicatedCarriers()) {
       LOG.warn(
           "Plugins share carrier threads with all other work. To isolate them, start"
               + " Java with --add-opens=java.base/java.lang=ALL-UNNAMED");
@@ -88,19 +88,19 @@ public final class Main {
 
   private void run() throws InterruptedException {
     try (KubernetesClient client =
-            LeanClient.builder().withHttpClientBuilderConsumer(term::guard).build();
+            LeanClient.builder().withHttpClientBuilderConsumer(term::installWriteGuard).build();
         var plugins =
             new PluginDirectory(
                 config.pluginDirectory(),
                 config.workDirectory(),
                 ImageOverrides.read(config.imageOverrides()));
         var installed = installed(client, plugins)) {
-      measure(plugins);
+      registerMetrics(plugins);
       // Reactivate the previously active plugins before anything else asks for engines.
       installed.start();
-      CertificateAuthority authority = AuthoritySecret.open(client, config.namespace(), clock);
+      CertificateAuthority authority = CaSecret.loadOrCreate(client, config.namespace(), clock);
       // The election is closed last, so that the Lease is renewed until all work has stopped.
-      try (var election = new Election(client, config.namespace(), config.instance(), term);
+      try (var election = new LeaseElection(client, config.namespace(), config.instance(), term);
           var agents = new GrpcAgents(authority, clock, term);
           var topologies =
               new TopologyLoops(client, plugins, agents, clock, config.instance(), term);
@@ -111,11 +111,11 @@ public final class Main {
                 environment(client, "unit"), plugins, agents, authority, config.agentImage());
         var sets = new UnitSetReconciler(environment(client, "unitset"), plugins, objects);
         var schedules = new ScheduleReconciler(environment(client, "backupschedule"), plugins);
-        plugins.labelsOfSets(sets::labels);
-        topologies.measure(registry);
-        measure(authority, webhook.certificate());
+        plugins.setLabelLookup(sets::labels);
+        topologies.registerMetrics(registry);
+        registerMetrics(authority, webhook.certificate());
         var scope = new Controllers.Scope(config.namespace(), config.instance());
-        try (var ended = new EndedLeader(client, scope);
+        try (var deadLeaderDetector = new DeadLeaderDetector(client, scope);
             var controllers =
                 new Controllers(
                     client,
@@ -137,21 +137,23 @@ public final class Main {
             var health =
                 new HealthServer(
                     config.metricsPort(),
-                    controllers::trouble,
+                    controllers::livenessFailure,
                     this::notReady,
                     () -> scrape(sets, units, agents, schedules));
-            var upkeep = Executors.newSingleThreadScheduledExecutor()) {
-          keepUp(upkeep, client, authority, webhook);
-          tellEngines(upkeep, new ServedEngines(client, plugins, config.namespace()), plugins);
+            var scheduler = Executors.newSingleThreadScheduledExecutor()) {
+          scheduleWebhookMaintenance(scheduler, client, authority, webhook);
+          schedulePublishingEngines(
+              scheduler, new ServedEngines(client, plugins, config.namespace()), plugins);
           topologies.prepare();
-          controllers.watch();
-          election.start(leader -> follow(leader, ended, topologies, controllers));
+          controllers.startInformers();
+          election.start(
+              leader -> onLeaderChange(leader, deadLeaderDetector, topologies, controllers));
           webhook.server().start();
           started = true;
           LOG.info(
               "{} is listening on ports {} and {}", NAME, health.port(), webhook.server().port());
-          awaitEnd();
-          upkeep.shutdownNow();
+          awaitShutdown();
+          scheduler.shutdownNow();
         }
       }
     }
@@ -182,19 +184,22 @@ public final class Main {
     return installed.reconciler(new Events(client, "plugin", config.instance()), sets::uses);
   }
 
-  private void follow(
-      String leader, EndedLeader ended, TopologyLoops topologies, Controllers controllers) {
+  private void onLeaderChange(
+      String leader,
+      DeadLeaderDetector deadLeaderDetector,
+      TopologyLoops topologies,
+      Controllers controllers) {
     if (stopping) {
       return;
     }
     if (leader.equals(config.instance())) {
       LOG.info("This replica, {}, is now the leader", leader);
       topologies.start();
-      controllers.lead();
+      controllers.startReconciling();
     } else {
       LOG.info("{} is the leader", leader.isEmpty() ? "nobody" : leader);
     }
-    ended.follow(leader);
+    deadLeaderDetector.watchLeader(leader);
   }
 
   private record Webhook(WebhookServer server, ServingCertificate certificate)
@@ -217,26 +222,26 @@ public final class Main {
             clock,
             "%s-webhook.%s.svc".formatted(NAME, config.namespace()),
             "%s.%s.svc".formatted(NAME, config.namespace()));
-    var review =
-        new Review(
+    var validator =
+        new AdmissionValidator(
             client.getKubernetesSerialization(),
             plugins,
             topologies::check,
             installed::catchUp,
-            SetLookup.in(client));
-    var server = new WebhookServer(config.webhookPort(), certificate.context(), review);
+            SetLookup.using(client));
+    var server = new WebhookServer(config.webhookPort(), certificate.context(), validator);
     server.reviewEvictions(topologies::refuseEviction);
     return new Webhook(server, certificate);
   }
 
   /** Every replica periodically checks the webhook's CA bundle and renews its certificate. */
-  private void keepUp(
-      ScheduledExecutorService upkeep,
+  private void scheduleWebhookMaintenance(
+      ScheduledExecutorService scheduler,
       KubernetesClient client,
       CertificateAuthority authority,
       Webhook webhook) {
-    var registration = new WebhookRegistration(client, NAME, authority.authorityPem());
-    upkeep.scheduleWithFixedDelay(
+    var registration = new WebhookRegistration(client, NAME, authority.caCertificatePem());
+    scheduler.scheduleWithFixedDelay(
         () -> {
           try {
             registration.ensure();
@@ -246,32 +251,33 @@ public final class Main {
           }
         },
         0,
-        UPKEEP_MINUTES,
+        MAINTENANCE_INTERVAL_MINUTES,
         TimeUnit.MINUTES);
   }
 
-  private static void tellEngines(
-      ScheduledExecutorService upkeep, ServedEngines engines, PluginDirectory plugins) {
+  private static void schedulePublishingEngines(
+      ScheduledExecutorService scheduler, ServedEngines engines, PluginDirectory plugins) {
     plugins.onChange(engine -> {
-      if (!upkeep.isShutdown()) {
-        upkeep.execute(engines::tell);
+      if (!scheduler.isShutdown()) {
+        scheduler.execute(engines::publish);
       }
     });
-    upkeep.scheduleWithFixedDelay(engines::tell, 0, UPKEEP_MINUTES, TimeUnit.MINUTES);
+    scheduler.scheduleWithFixedDelay(
+        engines::publish, 0, MAINTENANCE_INTERVAL_MINUTES, TimeUnit.MINUTES);
   }
 
-  private void measure(PluginDirectory plugins) {
+  private void registerMetrics(PluginDirectory plugins) {
     new JvmMemoryMetrics().bindTo(registry);
     new JvmThreadMetrics().bindTo(registry);
     new ProcessorMetrics().bindTo(registry);
     var collections = new JvmGcMetrics();
     collections.bindTo(registry);
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(collections::close));
-    plugins.onChange(engine -> tell(plugins));
-    tell(plugins);
+    plugins.onChange(engine -> updatePluginMetrics(plugins));
+    updatePluginMetrics(plugins);
   }
 
-  private void tell(PluginDirectory plugins) {
+  private void updatePluginMetrics(PluginDirectory plugins) {
     metrics.plugins(
         plugins.all().stream()
             .collect(
@@ -281,11 +287,11 @@ public final class Main {
                     (one, other) -> one)));
   }
 
-  private void measure(CertificateAuthority authority, ServingCertificate webhook) {
-    Instant expiry = AuthoritySecret.expiry(authority);
+  private void registerMetrics(CertificateAuthority authority, ServingCertificate webhook) {
+    Instant expiry = CaSecret.expiry(authority);
     metrics.certificate("authority", () -> expiry);
     metrics.certificate("webhook", webhook::expiry);
-    metrics.leader(term::leads);
+    metrics.leader(term::isLeader);
   }
 
   private String scrape(
@@ -305,20 +311,20 @@ public final class Main {
   }
 
   /** Blocks until the process is asked to stop. The shutdown hook lets work in progress finish. */
-  private void awaitEnd() throws InterruptedException {
+  private void awaitShutdown() throws InterruptedException {
     Thread main = Thread.currentThread();
     Runtime.getRuntime()
         .addShutdownHook(
             Thread.ofPlatform()
                 .unstarted(() -> {
                   stopping = true;
-                  end.countDown();
+                  shutdown.countDown();
                   try {
                     main.join();
                   } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                   }
                 }));
-    end.await();
+    shutdown.await();
   }
 }

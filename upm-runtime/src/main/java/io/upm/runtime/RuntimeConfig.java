@@ -1,6 +1,6 @@
 package io.upm.runtime;
 
-import io.upm.runtime.lease.Term;
+import io.upm.runtime.lease.LeaderTerm;
 import io.upm.runtime.unit.AgentImage;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,8 +33,8 @@ public record RuntimeConfig(
     int metricsPort,
     int webhookPort,
     Duration lease) {
-  private static final int SHORTEST_LEASE = 3;
-  private static final int LONGEST_LEASE = 120;
+  private static final int MIN_LEASE_SECONDS = 3;
+  private static final int MAX_LEASE_SECONDS = 120;
 
   /**
    * Reads the settings.
@@ -61,12 +61,13 @@ public record RuntimeConfig(
 
   private static Duration lease(Map<String, String> environment) {
     String value =
-        environment.getOrDefault("UPM_LEASE_SECONDS", Long.toString(Term.USUAL_LEASE.toSeconds()));
+        environment.getOrDefault(
+            "UPM_LEASE_SECONDS", Long.toString(LeaderTerm.DEFAULT_LEASE.toSeconds()));
     int seconds = value.strip().matches("\\d{1,3}") ? Integer.parseInt(value.strip()) : 0;
-    if (seconds < SHORTEST_LEASE || seconds > LONGEST_LEASE) {
+    if (seconds < MIN_LEASE_SECONDS || seconds > MAX_LEASE_SECONDS) {
       throw new IllegalArgumentException(
           "the environment variable UPM_LEASE_SECONDS is \"%s\", but must be from %d to %d"
-              .formatted(value, SHORTEST_LEASE, LONGEST_LEASE));
+              .formatted(value, MIN_LEASE_SECONDS, MAX_LEASE_SECONDS));
     }
     return Duration.ofSeconds(seconds);
   }
@@ -92,8 +93,8 @@ public record RuntimeConfig(
     return value;
   }
 
-  private static int port(Map<String, String> environment, String name, int otherwise) {
-    String value = environment.getOrDefault(name, Integer.toString(otherwise));
+  private static int port(Map<String, String> environment, String name, int defaultPort) {
+    String value = environment.getOrDefault(name, Integer.toString(defaultPort));
     if (!value.matches("\\d{1,5}") || Integer.parseInt(value) > 65535) {
       throw new IllegalArgumentException(
           "the environment variable %s is \"%s\", which is not a port number"

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhoo
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.TestManifests;
-import io.upm.runtime.admission.Review;
+import io.upm.runtime.admission.AdmissionValidator;
 import io.upm.runtime.admission.ServingCertificate;
 import io.upm.runtime.admission.WebhookServer;
 import io.upm.runtime.testing.AcmeEngine;
@@ -31,7 +31,7 @@ final class Admission implements AutoCloseable {
     this.cluster = cluster;
     var certificate = new ServingCertificate(cluster.authority(), Clock.systemUTC(), "localhost");
     var review =
-        new Review(
+        new AdmissionValidator(
             TestManifests.SERIALIZATION,
             new AcmeEngine(),
             (kind, spec) -> Optional.empty(),
@@ -112,7 +112,8 @@ final class Admission implements AutoCloseable {
   private void register() {
     String authority =
         Base64.getEncoder()
-            .encodeToString(cluster.authority().authorityPem().getBytes(StandardCharsets.US_ASCII));
+            .encodeToString(
+                cluster.authority().caCertificatePem().getBytes(StandardCharsets.US_ASCII));
     cluster
         .client()
         .resource(

@@ -83,7 +83,7 @@ class CanaryIT {
     var rule = new CanaryRule(PERCENT, Map.of());
     for (int i = 0; first.size() < FIRST || rest.size() < REST; i++) {
       String name = "set-" + i;
-      Set<String> group = rule.takes(ref(name), Map.of()) ? first : rest;
+      Set<String> group = rule.selects(ref(name), Map.of()) ? first : rest;
       if (group.size() < (group == first ? FIRST : REST)) {
         group.add(name);
       }

@@ -15,7 +15,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Unit;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.engine.SetRef;
-import io.upm.runtime.unitset.UnitHoldings;
+import io.upm.runtime.unitset.ExistingUnitState;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,7 +89,7 @@ class ControllersChangesIT extends WithControllers {
     scene.cluster().apply("db", "spec/parameters={page: 8K}");
     scene.awaitReady("db", 3);
     var set = new SetRef(scene.cluster().namespace(), "db");
-    assertThat(UnitHoldings.read(scene.cluster().client(), set).data()).hasSize(3);
+    assertThat(ExistingUnitState.read(scene.cluster().client(), set).data()).hasSize(3);
 
     scene.cluster().apply("db", "spec/parameters={page: 32K}");
 

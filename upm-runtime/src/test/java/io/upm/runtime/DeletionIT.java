@@ -16,7 +16,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.runtime.engine.ToyZip;
 import io.upm.runtime.plugin.PluginSettings;
-import io.upm.runtime.plugin.PluginTrust;
+import io.upm.runtime.plugin.source.PluginTrust;
 import io.upm.runtime.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;

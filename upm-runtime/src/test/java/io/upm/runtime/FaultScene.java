@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.upm.api.Conditions;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
-import io.upm.runtime.lease.Election;
+import io.upm.runtime.lease.LeaseElection;
 import io.upm.runtime.testing.Mortality;
 import io.upm.runtime.testing.TestCluster;
 import java.io.IOException;
@@ -81,7 +81,12 @@ final class FaultScene implements AutoCloseable {
   void bury() {
     runtime().close();
     runtime = null;
-    cluster.client().leases().inNamespace(cluster.namespace()).withName(Election.LEASE).delete();
+    cluster
+        .client()
+        .leases()
+        .inNamespace(cluster.namespace())
+        .withName(LeaseElection.LEASE)
+        .delete();
   }
 
   /** Another process is started; the first one, which is as good as dead, keeps its lease. */

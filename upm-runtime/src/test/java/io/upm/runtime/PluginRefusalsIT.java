@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.PluginPackageSpec;
 import io.upm.api.UnitSet;
-import io.upm.runtime.definition.Definitions;
+import io.upm.runtime.definition.CrdParser;
 import io.upm.runtime.engine.ToyZip;
 import io.upm.runtime.toy.ToyManager;
 import io.upm.testkit.crd.TopologyCrd;
@@ -118,7 +118,7 @@ class PluginRefusalsIT extends TwoVersions {
             .replace("toyreplication", "toy" + suffix)
             .replace("ToyReplication", "Toy" + suffix)
             .replaceAll("(?m)^ +shortNames:\\R.*\\R", "");
-    var definition = Definitions.read(wide);
+    var definition = CrdParser.read(wide);
     scene.cluster().client().resource(definition).create();
     try {
       ToyZip.sound(scene.id(), "1.2.0", "1 2")

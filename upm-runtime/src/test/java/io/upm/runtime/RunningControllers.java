@@ -10,8 +10,8 @@ import io.upm.runtime.call.GrpcCallReconciler;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.LeanClient;
 import io.upm.runtime.kube.ReconcilerEnvironment;
-import io.upm.runtime.lease.Election;
-import io.upm.runtime.lease.Term;
+import io.upm.runtime.lease.LeaderTerm;
+import io.upm.runtime.lease.LeaseElection;
 import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.project.ProjectReconciler;
@@ -41,7 +41,7 @@ import java.util.function.UnaryOperator;
 final class RunningControllers implements AutoCloseable {
   private final KubernetesClient client;
   private final Controllers controllers;
-  private final Election election;
+  private final LeaseElection election;
   private final PretendedAgents agents;
   private final AcmeEngine engine = new AcmeEngine();
 
@@ -126,14 +126,14 @@ final class RunningControllers implements AutoCloseable {
   }
 
   /** Has controllers watch, and reconcile once they have the lease. */
-  static Election elect(
+  static LeaseElection elect(
       KubernetesClient client, Controllers.Scope scope, Controllers controllers, Runnable lost) {
-    var term = new Term(Term.USUAL_LEASE, System::nanoTime, why -> lost.run());
-    var election = new Election(client, scope.namespace(), scope.instance(), term);
-    controllers.watch();
+    var term = new LeaderTerm(LeaderTerm.DEFAULT_LEASE, System::nanoTime, why -> lost.run());
+    var election = new LeaseElection(client, scope.namespace(), scope.instance(), term);
+    controllers.startInformers();
     election.start(leader -> {
       if (leader.equals(scope.instance())) {
-        controllers.lead();
+        controllers.startReconciling();
       }
     });
     return election;

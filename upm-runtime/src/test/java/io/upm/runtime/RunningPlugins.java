@@ -9,7 +9,7 @@ import io.upm.runtime.call.GrpcCallReconciler;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.kube.Events;
-import io.upm.runtime.lease.Election;
+import io.upm.runtime.lease.LeaseElection;
 import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.plugin.InstalledPlugins;
 import io.upm.runtime.plugin.PluginSettings;
@@ -33,7 +33,7 @@ final class RunningPlugins implements AutoCloseable {
   private final PluginDirectory plugins;
   private final InstalledPlugins installed;
   private final Controllers controllers;
-  private final Election election;
+  private final LeaseElection election;
   private final PretendedAgents agents = new PretendedAgents();
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
@@ -70,7 +70,7 @@ final class RunningPlugins implements AutoCloseable {
             agents,
             cluster.authority(),
             new AgentImage("upm.local/nothing:1", true));
-    plugins.labelsOfSets(sets::labels);
+    plugins.setLabelLookup(sets::labels);
     var scope =
         new Controllers.Scope(settings.namespace(), UUID.randomUUID().toString(), namespaces);
     controllers =

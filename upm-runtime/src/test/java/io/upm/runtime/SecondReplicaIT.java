@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.upm.api.TestManifests;
-import io.upm.runtime.admission.Review;
+import io.upm.runtime.admission.AdmissionValidator;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.plugin.InstalledPlugins;
-import io.upm.runtime.plugin.PluginTrust;
+import io.upm.runtime.plugin.source.PluginTrust;
 import io.upm.spi.Problem;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -36,12 +36,12 @@ class SecondReplicaIT {
         var second = replica(scene, plugins, other)) {
       second.start();
       var review =
-          new Review(
+          new AdmissionValidator(
               TestManifests.SERIALIZATION,
               plugins,
               (kind, spec) -> Optional.empty(),
               second::catchUp);
-      assertThat(review.judge(request()).problems())
+      assertThat(review.validate(request()).problems())
           .extracting(Problem::field)
           .as("no plugin is installed")
           .contains("spec.type");
@@ -57,7 +57,7 @@ class SecondReplicaIT {
               1,
               TimeUnit.MINUTES);
 
-      assertThat(review.judge(request()).problems())
+      assertThat(review.validate(request()).problems())
           .extracting(Problem::field)
           .doesNotContain("spec.type");
     }

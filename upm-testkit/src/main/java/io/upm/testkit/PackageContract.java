@@ -3,8 +3,8 @@ package io.upm.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.upm.host.archive.PluginArchive;
 import io.upm.host.plugin.LoadedPlugin;
-import io.upm.host.plugin.PluginArchive;
 import io.upm.host.plugin.PluginHost;
 import io.upm.host.plugin.PluginObject;
 import io.upm.host.plugin.PluginPhase;

@@ -2,9 +2,9 @@ package io.upm.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.host.archive.PluginArchive;
 import io.upm.host.plugin.Containment;
 import io.upm.host.plugin.LoadedPlugin;
-import io.upm.host.plugin.PluginArchive;
 import io.upm.host.plugin.PluginHost;
 import io.upm.spi.EnginePlugin;
 import io.upm.testkit.leak.HeapRetention;
@@ -98,7 +98,7 @@ public final class Reloads {
     }
     String leak = "Plugin %s is still in memory after round %d.".formatted(plugin.key(), round);
     try {
-      String holder = HeapRetention.explain(plugin.remains(), work).orElse("(not found)");
+      String holder = HeapRetention.explain(plugin.loaderReference(), work).orElse("(not found)");
       throw new AssertionError(leak + " It is held by: " + holder);
     } catch (IOException e) {
       throw new AssertionError(leak + " The heap could not be dumped to find the cause.", e);

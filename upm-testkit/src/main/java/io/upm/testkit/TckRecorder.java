@@ -1,9 +1,9 @@
 package io.upm.testkit;
 
-import io.upm.host.plugin.SigningKey;
-import io.upm.host.plugin.TckReport;
-import io.upm.host.plugin.TckReport.Capability;
-import io.upm.host.plugin.TckReport.Content;
+import io.upm.host.archive.SigningKey;
+import io.upm.host.archive.TckReport;
+import io.upm.host.archive.TckReport.Capability;
+import io.upm.host.archive.TckReport.Content;
 import io.upm.spi.EnginePlugin;
 import java.io.IOException;
 import java.io.UncheckedIOException;

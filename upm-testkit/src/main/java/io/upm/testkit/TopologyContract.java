@@ -3,7 +3,7 @@ package io.upm.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.host.plugin.Conversion;
+import io.upm.host.codec.Conversion;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.Mode;

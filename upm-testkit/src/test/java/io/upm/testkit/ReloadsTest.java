@@ -2,8 +2,8 @@ package io.upm.testkit;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.host.archive.PluginArchive;
 import io.upm.host.plugin.LoadedPlugin;
-import io.upm.host.plugin.PluginArchive;
 import io.upm.host.plugin.PluginHost;
 import io.upm.spi.EnginePlugin;
 import io.upm.testkit.crd.TopologyCrd;

@@ -3,10 +3,10 @@ package io.upm.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import io.upm.host.plugin.PluginArchive;
-import io.upm.host.plugin.TckEvidence;
-import io.upm.host.plugin.TckReport;
-import io.upm.host.plugin.TckReport.Capability;
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.TckEvidence;
+import io.upm.host.archive.TckReport;
+import io.upm.host.archive.TckReport.Capability;
 import io.upm.spi.EnginePlugin;
 import io.upm.testkit.crd.TopologyCrd;
 import io.upm.testkit.flawed.Flaws;

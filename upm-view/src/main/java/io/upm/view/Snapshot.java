@@ -31,7 +31,7 @@ public record Snapshot(
     List<Service> services,
     List<EndpointSlice> slices,
     Map<String, String> warnings,
-    Attached attached) {
+    RelatedObjects related) {
   public Snapshot {
     units = List.copyOf(units);
     pods = List.copyOf(pods);

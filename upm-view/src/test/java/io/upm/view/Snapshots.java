@@ -49,7 +49,7 @@ public final class Snapshots {
         healthy.services(),
         healthy.slices(),
         healthy.warnings(),
-        new Attached(
+        new RelatedObjects(
             List.of(),
             List.of(),
             List.of(),
@@ -66,7 +66,7 @@ public final class Snapshots {
         List.of(),
         List.of(),
         Map.of(),
-        Attached.NOTHING);
+        RelatedObjects.NONE);
   }
 
   /** The same, with warnings about Pods that haven't started. */
@@ -79,7 +79,7 @@ public final class Snapshots {
         snapshot.services(),
         snapshot.slices(),
         warnings,
-        snapshot.attached());
+        snapshot.related());
   }
 
   public static GenericKubernetesResource generic(String file) {
@@ -99,7 +99,7 @@ public final class Snapshots {
         List.of(),
         List.of(),
         Map.of(),
-        Attached.NOTHING);
+        RelatedObjects.NONE);
   }
 
   private static Snapshot of(String set, List<String> units, List<String> topologies) {
@@ -111,7 +111,7 @@ public final class Snapshots {
         readAll("services.yaml", Service.class),
         readAll("slices.yaml", EndpointSlice.class),
         Map.of(),
-        Attached.NOTHING);
+        RelatedObjects.NONE);
   }
 
   private static <T> T read(String file, Class<T> type) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.upm.cli.UpmCli;
-import io.upm.host.plugin.PluginArchive;
-import io.upm.host.plugin.TckReport.Capability;
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.TckReport.Capability;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

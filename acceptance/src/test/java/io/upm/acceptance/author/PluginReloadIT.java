@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.upm.cli.UpmCli;
+import io.upm.host.archive.PluginArchive;
 import io.upm.host.plugin.LoadedPlugin;
-import io.upm.host.plugin.PluginArchive;
 import io.upm.host.plugin.PluginHost;
 import io.upm.host.plugin.PluginObject;
 import io.upm.spi.EnginePlugin;

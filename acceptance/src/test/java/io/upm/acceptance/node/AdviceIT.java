@@ -115,9 +115,11 @@ class AdviceIT {
     follow(
         set,
         new Mistake(remedy("STORAGE_CLASS", "\"fast-ssd\""), "", "s/fast-ssd/standard/"),
-        new Mistake(remedy("PLACE", "node affinity"), "", "s/plan9/linux/"),
-        new Mistake(remedy("ROOM", "Insufficient cpu"), "", "s/cpu: .*900.*/cpu: 50m/"),
-        new Mistake(remedy("COMPANY", "topology spread"), "", "s/DoNotSchedule/ScheduleAnyway/"));
+        new Mistake(remedy("NODE_AFFINITY", "node affinity"), "", "s/plan9/linux/"),
+        new Mistake(
+            remedy("INSUFFICIENT_RESOURCES", "Insufficient cpu"), "", "s/cpu: .*900.*/cpu: 50m/"),
+        new Mistake(
+            remedy("POD_AFFINITY", "topology spread"), "", "s/DoNotSchedule/ScheduleAnyway/"));
   }
 
   private void unmounted() {

@@ -32,7 +32,7 @@ final class Advised {
   /**
    * What a status has to tell.
    *
-   * @param remedy name of the advice in the tool's {@code Remedy}
+   * @param remedy name of the advice in the tool's {@code Hint}
    * @param cause words of the status that say what is wrong; empty where the advice itself does
    */
   record Told(String remedy, String cause) {

@@ -19,9 +19,9 @@ class FollowedAdviceTest {
   private static final Path TESTS = Path.of("src/test/java/io/upm/acceptance/node");
   private static final List<Path> CHOOSERS =
       List.of(
-          Path.of("../upm-view/src/main/java/io/upm/view/advice/Advice.java"),
-          Path.of("../upm-view/src/main/java/io/upm/view/advice/Trouble.java"),
-          Path.of("../upm-view/src/main/java/io/upm/view/advice/Causes.java"),
+          Path.of("../upm-view/src/main/java/io/upm/view/advice/HintSelector.java"),
+          Path.of("../upm-view/src/main/java/io/upm/view/advice/ProblemFinder.java"),
+          Path.of("../upm-view/src/main/java/io/upm/view/advice/RootCauseFilter.java"),
           Path.of("../upm-view/src/main/java/io/upm/view/status/StatusAssembly.java"),
           Path.of("../upm-cli/src/main/java/io/upm/cli/text/StatusText.java"));
   private static final Pattern FOLLOWED = Pattern.compile("\\bremedy\\(\\s*\"(\\w+)\"");
@@ -32,7 +32,13 @@ class FollowedAdviceTest {
   private static final Set<String> NOT_FOLLOWED =
       Set.of(
           // They say where to look when the cause isn't known, and mend nothing.
-          "WAIT", "WAIT_FOR_ENGINE", "WAIT_FOR_TOPOLOGY", "POD", "SILENCE", "REACH", "RUNTIME");
+          "WAIT",
+          "WAIT_FOR_ENGINE",
+          "WAIT_FOR_TOPOLOGY",
+          "POD",
+          "AGENT_UNREACHABLE",
+          "REACH",
+          "RUNTIME");
 
   @Test
   void eachPieceIsFollowedOrListedHere() throws IOException {

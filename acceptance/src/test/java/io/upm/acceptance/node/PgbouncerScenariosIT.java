@@ -88,7 +88,9 @@ class PgbouncerScenariosIT extends ProxyScenarios {
   }
 
   /**
-   * The driver closes the statements that it has dropped from its cache together with its next one. PgBouncer answers each in a packet of its own, and stops reading if the socket's send buffer is full.
+   * The driver closes the statements that it has dropped from its cache together with its next one.
+   * PgBouncer answers each in a packet of its own, and stops reading if the socket's send buffer is
+   * full.
    */
   @Test
   void closingManyPreparedStatementsDoesNotHang() throws Exception {
@@ -182,7 +184,12 @@ class PgbouncerScenariosIT extends ProxyScenarios {
   }
 
   private void awaitLoginsAtAllUnits() {
-    cluster.await("all units accept logins", () -> set.proxyPods().stream().allMatch(pod -> answers(() -> set.connect(cluster.podAddress(pod), 6432, USER, PASSWORD, ""))));
+    cluster.await(
+        "all units accept logins",
+        () ->
+            set.proxyPods().stream()
+                .allMatch(pod ->
+                    answers(() -> set.connect(cluster.podAddress(pod), 6432, USER, PASSWORD, ""))));
   }
 
   private String file(String pod, String name) {

@@ -1,10 +1,10 @@
 package io.upm.acceptance.node;
 
-import java.util.List;
 import static io.upm.acceptance.node.ProxiedSet.ask;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Tag;
@@ -92,6 +92,7 @@ class ProxysqlOutsideIT {
     var login = new Properties();
     login.putAll(Map.of("user", "root", "password", Manifests.PASSWORD));
     return new com.mysql.cj.jdbc.NonRegisteringDriver()
-        .connect("jdbc:mysql://%s:6033/?sslMode=REQUIRED&connectTimeout=3000".formatted(host), login);
+        .connect(
+            "jdbc:mysql://%s:6033/?sslMode=REQUIRED&connectTimeout=3000".formatted(host), login);
   }
 }

@@ -277,15 +277,25 @@ class ProxysqlScenariosIT extends ProxyScenarios {
 
   @Test
   void hasComposeOperatorsConditions() {
-    cluster.await("servers and users are synced", () -> cluster.is("ProxysqlSync", set.proxy, "ServerReady") && cluster.is("ProxysqlSync", set.proxy, "UserReady"));
+    cluster.await(
+        "servers and users are synced",
+        () ->
+            cluster.is("ProxysqlSync", set.proxy, "ServerReady")
+                && cluster.is("ProxysqlSync", set.proxy, "UserReady"));
     cluster.edit("ProxysqlSync", set.proxy, spec -> spec.put("rule", Map.of("pattern", "nobody")));
     try {
-      cluster.await("no account matches", () -> !cluster.is("ProxysqlSync", set.proxy, "UserReady"));
+      cluster.await(
+          "no account matches", () -> !cluster.is("ProxysqlSync", set.proxy, "UserReady"));
       assertThat(cluster.is("ProxysqlSync", set.proxy, "ServerReady")).isTrue();
     } finally {
       cluster.edit("ProxysqlSync", set.proxy, spec -> spec.put("rule", Map.of("pattern", "%")));
     }
-    cluster.await("the users are back", () -> set.proxyPods().stream().allMatch(pod -> answers(() -> set.connect(cluster.podAddress(pod), 6033, USER, PASSWORD, ""))));
+    cluster.await(
+        "the users are back",
+        () ->
+            set.proxyPods().stream()
+                .allMatch(pod ->
+                    answers(() -> set.connect(cluster.podAddress(pod), 6033, USER, PASSWORD, ""))));
   }
 
   @Test

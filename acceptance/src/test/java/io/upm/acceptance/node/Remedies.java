@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The advice that the tool has, by the names in its {@code Remedy}, which is no public class. */
+/** The advice that the tool has, by the names in its {@code Hint}, which is no public class. */
 final class Remedies {
   private static final Map<String, Pattern> ALL = read();
 
@@ -20,12 +20,12 @@ final class Remedies {
 
   /** What one looks like in a status, whatever it is about. */
   static Pattern wording(String name) {
-    return Objects.requireNonNull(ALL.get(name), "no Remedy " + name);
+    return Objects.requireNonNull(ALL.get(name), "no Hint " + name);
   }
 
   private static Map<String, Pattern> read() {
     try {
-      Class<?> type = Class.forName("io.upm.view.advice.Remedy");
+      Class<?> type = Class.forName("io.upm.view.advice.Hint");
       var advice = type.getDeclaredField("advice");
       advice.setAccessible(true);
       var all = new LinkedHashMap<String, Pattern>();

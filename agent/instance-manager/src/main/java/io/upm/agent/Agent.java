@@ -1,39 +1,39 @@
 package io.upm.agent;
 
-import io.upm.agent.account.AccountKeeper;
-import io.upm.agent.account.FirstSecret;
-import io.upm.agent.account.PasswordBook;
+import io.upm.agent.account.InitialSecret;
+import io.upm.agent.account.PasswordRotator;
+import io.upm.agent.account.PasswordStore;
 import io.upm.agent.account.SecretAccounts;
 import io.upm.agent.action.Operations;
 import io.upm.agent.config.ConfigApplier;
 import io.upm.agent.config.LiveConfig;
-import io.upm.agent.config.ServedConfig;
+import io.upm.agent.config.VerifiedConfig;
 import io.upm.agent.document.DocumentStore;
 import io.upm.agent.document.MountedDocument;
-import io.upm.agent.document.Written;
+import io.upm.agent.document.ParsedDocument;
 import io.upm.agent.engine.DetachedEngine;
 import io.upm.agent.http.HttpEndpoints;
 import io.upm.agent.http.Metrics;
 import io.upm.agent.log.LogFollower;
 import io.upm.agent.log.LogRotation;
 import io.upm.agent.plugin.ActivePlugin;
-import io.upm.agent.plugin.LentContext;
+import io.upm.agent.plugin.DefaultAgentContext;
 import io.upm.agent.plugin.PluginSlot;
 import io.upm.agent.plugin.PluginStore;
 import io.upm.agent.process.LimitedProcessRunner;
-import io.upm.agent.report.StatusBoard;
+import io.upm.agent.report.StatusHolder;
 import io.upm.agent.rpc.RpcServer;
 import io.upm.agent.scrape.EngineScraper;
 import io.upm.agent.scrape.FullVolumes;
 import io.upm.agent.scrape.VolumeScraper;
-import io.upm.agent.scrape.VolumeUse;
+import io.upm.agent.scrape.VolumeUsage;
 import io.upm.agent.state.StateDirectory;
 import io.upm.agent.store.Mover;
 import io.upm.agent.supervise.EngineTarget;
-import io.upm.agent.supervise.Parts;
+import io.upm.agent.supervise.EngineTargetCache;
 import io.upm.agent.supervise.Supervisor;
-import io.upm.agent.supervise.Targets;
-import io.upm.agent.tree.Renewal;
+import io.upm.agent.supervise.SupervisorDependencies;
+import io.upm.agent.tree.AgentSelfUpgrade;
 import io.upm.host.document.InstanceDocument;
 import io.upm.host.plugin.PluginHost;
 import io.upm.spi.EnginePlugin;
@@ -56,25 +56,26 @@ import org.slf4j.LoggerFactory;
 /** Creates and connects the components of the agent, and runs its periodic housekeeping. */
 public final class Agent implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
-  private static final Duration LOOK = Duration.ofSeconds(2);
+  private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofSeconds(2);
 
   private final Settings settings;
   private final String version;
-  private final StatusBoard board = new StatusBoard();
+  private final StatusHolder board = new StatusHolder();
   private final MountedDocument mounted;
   private final DocumentStore documents;
-  private final PasswordBook passwords;
+  private final PasswordStore passwords;
   private final PluginStore store;
   private final PluginHost host;
   private final PluginSlot slot;
   private final Supervisor supervisor;
-  private final Targets targets;
+  private final EngineTargetCache targets;
   private final Operations operations;
   private final LogFollower logs;
-  private final Optional<Renewal> renewal;
-  private final HeapKeeper heap = new HeapKeeper();
+  private final Optional<AgentSelfUpgrade> selfUpgrade;
+  private final HeapTrimmer heap = new HeapTrimmer();
   private final VolumeScraper volumes = new VolumeScraper(this::volumes);
-  private final Thread housekeeper = Thread.ofVirtual().name("housekeeper").unstarted(this::keepUp);
+  private final Thread housekeeper =
+      Thread.ofVirtual().name("housekeeper").unstarted(this::runHousekeeping);
   private volatile @Nullable RpcServer rpc;
   private volatile @Nullable HttpEndpoints http;
 
@@ -84,45 +85,49 @@ public final class Agent implements AutoCloseable {
     this.version = identity.version();
     this.mounted = mounted;
     Path run = settings.files().run();
-    this.targets = new Targets(run);
+    this.targets = new EngineTargetCache(run);
     var processes = new LimitedProcessRunner();
     this.documents = new DocumentStore(state.document());
     this.store = new PluginStore(state.plugins());
     this.host = new PluginHost(state.expanded(), EnginePlugin.SPI_VERSION);
-    this.passwords = new PasswordBook(state.accounts());
+    this.passwords = new PasswordStore(state.accounts());
     var accounts = new SecretAccounts(documents::current, passwords);
     var mover = new Mover(settings.files().mover());
-    var lent = new LentContext(processes, accounts, Clock.systemUTC(), mover::at);
-    this.slot = new PluginSlot(store, host, lent);
+    var agentContext = new DefaultAgentContext(processes, accounts, Clock.systemUTC(), mover::at);
+    this.slot = new PluginSlot(store, host, agentContext);
     Path launcher = settings.files().launcher();
     var engine = new DetachedEngine(launcher, run, "engine", Clock.systemUTC());
     var companion = new DetachedEngine(launcher, run, "companion", Clock.systemUTC());
-    var configs = new ConfigApplier(state.configs(), state.configInForce(), processes);
+    var configs = new ConfigApplier(state.configs(), state.activeConfig(), processes);
     var live = new LiveConfig(state.configs(), run.resolve("engine.config"));
-    var served = new ServedConfig(state.configs(), state.servedConfig());
-    var first = new FirstSecret(state.firstSecret());
-    var keeper = new AccountKeeper(accounts, first, Clock.systemUTC(), settings.passwordOverlap());
+    var served = new VerifiedConfig(state.configs(), state.verifiedConfig());
+    var first = new InitialSecret(state.initialSecret());
+    var passwordRotator =
+        new PasswordRotator(accounts, first, Clock.systemUTC(), settings.passwordOverlap());
     this.supervisor =
         new Supervisor(
-            new Parts(documents, slot, engine, companion, configs, live, served, keeper, board),
+            new SupervisorDependencies(
+                documents, slot, engine, companion, configs, live, served, passwordRotator, board),
             run,
             settings.stopBudget());
     this.operations =
         new Operations(
             state.operations(),
             slot,
-            new Operations.Surroundings(supervisor, lent, mover, this::instance));
+            new Operations.Dependencies(supervisor, agentContext, mover, this::instance));
     var engineLogs = new EngineLogs(slot, this::target);
     this.logs =
         new LogFollower(
             engineLogs::files,
-            state.logMarks(),
-            new LogRotation(LogRotation.MOST, engineLogs),
+            state.logCheckpoints(),
+            new LogRotation(LogRotation.MAX_FILE_BYTES, engineLogs),
             new LogFollower.Output(System.out, settings.logFormat(), Clock.systemUTC()));
-    var around =
-        new Renewal.Surroundings(
-            () -> board.latest().value().process().phase(), operations::close, identity.makeWay());
-    this.renewal = settings.tree().map(tree -> new Renewal(tree, run, around));
+    var dependencies =
+        new AgentSelfUpgrade.Dependencies(
+            () -> board.latest().value().process().phase(),
+            operations::closeIfIdle,
+            identity.exitForUpgrade());
+    this.selfUpgrade = settings.tree().map(tree -> new AgentSelfUpgrade(tree, run, dependencies));
   }
 
   /**
@@ -131,7 +136,7 @@ public final class Agent implements AutoCloseable {
    * @param version version of the agent
    * @param exitForUpgrade ends the process, so that a new agent can take over the running engine
    */
-  public record Identity(String version, Runnable makeWay) {}
+  public record Identity(String version, Runnable exitForUpgrade) {}
 
   /**
    * Creates and starts the agent.
@@ -140,13 +145,13 @@ public final class Agent implements AutoCloseable {
    */
   public static Agent start(Settings settings, Identity identity) throws IOException {
     var mounted = new MountedDocument(settings.files().instance());
-    Optional<Written> document = mounted.read();
+    Optional<ParsedDocument> document = mounted.read();
     StateDirectory state =
         settings
             .files()
             .data()
             .map(StateDirectory::new)
-            .or(() -> document.map(Written::document).map(StateDirectory::of))
+            .or(() -> document.map(ParsedDocument::document).map(StateDirectory::of))
             .orElseThrow(() ->
                 new IOException(
                     "cannot find the data volume: there is no instance document at %s"
@@ -154,11 +159,11 @@ public final class Agent implements AutoCloseable {
     state.create();
     Files.createDirectories(settings.files().run());
     var agent = new Agent(settings, identity, mounted, state);
-    agent.begin(document);
+    agent.startComponents(document);
     return agent;
   }
 
-  private void begin(Optional<Written> document) throws IOException {
+  private void startComponents(Optional<ParsedDocument> document) throws IOException {
     documents.recover(document);
     passwords.recover();
     store.open();
@@ -170,13 +175,13 @@ public final class Agent implements AutoCloseable {
             board,
             settings.httpPort(),
             () ->
-                new Metrics.Facts(
+                new Metrics.Snapshot(
                     board.latest().value(),
                     engine.scrape(),
                     volumes.scrape(),
                     version,
                     certificateExpiry()));
-    serve();
+    startRpcServer();
     slot.recover(documents.current().map(InstanceDocument::plugin));
     logs.start();
     housekeeper.start();
@@ -201,7 +206,7 @@ public final class Agent implements AutoCloseable {
    * Calls the plugin's lifecycle methods without an engine, so that AOT training loads their
    * classes.
    */
-  public void rehearse() {
+  public void warmUpPlugin() {
     slot.active()
         .ifPresent(plugin ->
             instance(plugin)
@@ -212,17 +217,17 @@ public final class Agent implements AutoCloseable {
                             "rehearse",
                             lifecycle -> {
                               LOG.info("probe: {}", lifecycle.probe(instance));
-                              LOG.info("metrics: {}", measured(lifecycle, instance));
+                              LOG.info("metrics: {}", describeMetrics(lifecycle, instance));
                               LOG.info("start: {}", lifecycle.start(instance));
                               LOG.info("stop: {}", lifecycle.stop(instance, settings.stopBudget()));
                             })));
   }
 
-  private static String measured(EngineLifecycle lifecycle, Instance instance) {
+  private static String describeMetrics(EngineLifecycle lifecycle, Instance instance) {
     try {
       return lifecycle
           .metrics()
-          .map(metrics -> metrics.collect(instance, LOOK).size() + " samples")
+          .map(metrics -> metrics.collect(instance, HOUSEKEEPING_INTERVAL).size() + " samples")
           .orElse("none");
     } catch (PluginException e) {
       return String.valueOf(e.getMessage());
@@ -257,15 +262,15 @@ public final class Agent implements AutoCloseable {
     host.close();
   }
 
-  private void keepUp() {
+  private void runHousekeeping() {
     try {
       while (true) {
-        Thread.sleep(LOOK);
+        Thread.sleep(HOUSEKEEPING_INTERVAL);
         mounted.offerIfChanged(documents);
-        serve();
-        renewal.ifPresent(Renewal::look);
-        heap.look();
-        lookAtVolumes();
+        startRpcServer();
+        selfUpgrade.ifPresent(AgentSelfUpgrade::exitIfUpgradeAvailable);
+        heap.trimIfGrown();
+        checkVolumes();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -273,8 +278,8 @@ public final class Agent implements AutoCloseable {
   }
 
   /** Keeps the previous result while a volume does not respond. */
-  private void lookAtVolumes() {
-    List<VolumeUse> uses = volumes.scrape();
+  private void checkVolumes() {
+    List<VolumeUsage> uses = volumes.scrape();
     if (!uses.isEmpty()) {
       board.update(status -> status.withFullVolumes(FullVolumes.among(uses, status.fullVolumes())));
     }
@@ -284,7 +289,7 @@ public final class Agent implements AutoCloseable {
    * Starts the gRPC server if it is not running. Supervision continues even if certificates are
    * missing or invalid.
    */
-  private void serve() {
+  private void startRpcServer() {
     if (rpc != null) {
       return;
     }
@@ -293,8 +298,8 @@ public final class Agent implements AutoCloseable {
           new RpcServer.Services(
               documents, supervisor, board, store, slot, operations, settings.tree());
       rpc = RpcServer.start(services, settings.files().tls(), settings.grpcPort(), version);
-      if (renewal.isPresent()) {
-        renewal.get().serves();
+      if (selfUpgrade.isPresent()) {
+        selfUpgrade.get().markServing();
       }
     } catch (IOException | GeneralSecurityException e) {
       LOG.warn("cannot start the gRPC server yet: {}", e.toString());

@@ -1,9 +1,9 @@
 package io.upm.agent;
 
 import io.upm.agent.log.Logging;
-import io.upm.agent.state.UnusableVolume;
+import io.upm.agent.state.UnusableVolumeException;
 import io.upm.agent.train.AgentTraining;
-import io.upm.host.net.NameCache;
+import io.upm.host.net.DnsCache;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
@@ -15,16 +15,16 @@ import sun.misc.Signal;
 /** The entry point of the agent's process. */
 public final class AgentMain {
   /** Why the process exits. */
-  private enum End {
+  private enum ExitReason {
     /** The container is stopping. */
     STOP(0),
     /** A new agent takes over. */
-    MAKE_WAY(75);
+    UPGRADE(75);
 
     /** The launcher interprets this code. */
     private final int exitCode;
 
-    End(int exitCode) {
+    ExitReason(int exitCode) {
       this.exitCode = exitCode;
     }
   }
@@ -36,47 +36,47 @@ public final class AgentMain {
    * AgentTraining} instead.
    */
   public static void main(String[] arguments) {
-    NameCache.keepShort();
+    DnsCache.useShortTtl();
     Logging.toStandardOutput();
     Logger log = LoggerFactory.getLogger(AgentMain.class);
     // A shutdown hook would race with the hooks of logging and other libraries. A signal that
     // arrives before this line ends the process, and the launcher then starts another agent to stop
     // the engine.
-    var told = new CompletableFuture<End>();
-    Signal.handle(new Signal("TERM"), signal -> told.complete(End.STOP));
-    Signal.handle(new Signal("INT"), signal -> told.complete(End.STOP));
-    End end = End.STOP;
+    var exitRequest = new CompletableFuture<ExitReason>();
+    Signal.handle(new Signal("TERM"), signal -> exitRequest.complete(ExitReason.STOP));
+    Signal.handle(new Signal("INT"), signal -> exitRequest.complete(ExitReason.STOP));
+    ExitReason exitReason = ExitReason.STOP;
     // An HTTP request that never completes must not hold a thread forever.
     System.setProperty("sun.net.httpserver.maxReqTime", "10");
     try {
       if (arguments.length > 0 && arguments[0].equals("--train")) {
         AgentTraining.run(Arrays.stream(arguments).skip(1).findFirst().map(Path::of), version());
       } else {
-        end = run(told);
+        exitReason = run(exitRequest);
       }
     } catch (Exception e) {
       log.error("the agent cannot run", e);
       System.exit(1);
     }
-    System.exit(end.exitCode);
+    System.exit(exitReason.exitCode);
   }
 
-  private static End run(CompletableFuture<End> told) throws Exception {
+  private static ExitReason run(CompletableFuture<ExitReason> exitRequest) throws Exception {
     Settings settings = Settings.from(System.getenv());
     if (settings.terminating()) {
-      told.complete(End.STOP);
+      exitRequest.complete(ExitReason.STOP);
     }
-    var identity = new Agent.Identity(version(), () -> told.complete(End.MAKE_WAY));
+    var identity = new Agent.Identity(version(), () -> exitRequest.complete(ExitReason.UPGRADE));
     while (true) {
       try (Agent agent = Agent.start(settings, identity)) {
-        End end = told.join();
-        if (end == End.STOP) {
+        ExitReason exitReason = exitRequest.join();
+        if (exitReason == ExitReason.STOP) {
           agent.terminate();
           agent.awaitFinished();
         }
-        return end;
-      } catch (UnusableVolume e) {
-        if (!Stranded.outlast(settings, identity.version(), e, told)) {
+        return exitReason;
+      } catch (UnusableVolumeException e) {
+        if (!DegradedAgent.runUntilWritable(settings, identity.version(), e, exitRequest)) {
           throw e;
         }
       }

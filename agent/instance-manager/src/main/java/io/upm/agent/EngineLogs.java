@@ -32,7 +32,7 @@ final class EngineLogs implements LogRotation.Engine {
   }
 
   List<LogFile> files() {
-    return ask(
+    return callPlugin(
             "logs",
             (lifecycle, instance) ->
                 lifecycle.logs(instance).stream()
@@ -43,12 +43,13 @@ final class EngineLogs implements LogRotation.Engine {
 
   @Override
   public boolean rotates() {
-    return ask("rotatesLogs", (lifecycle, instance) -> lifecycle.rotatesLogs()).orElse(false);
+    return callPlugin("rotatesLogs", (lifecycle, instance) -> lifecycle.rotatesLogs())
+        .orElse(false);
   }
 
   @Override
   public boolean reopen() {
-    return ask(
+    return callPlugin(
             "reopenLogs",
             (lifecycle, instance) -> {
               lifecycle.reopenLogs(instance);
@@ -57,7 +58,8 @@ final class EngineLogs implements LogRotation.Engine {
         .orElse(false);
   }
 
-  private <R> Optional<R> ask(String operation, BiFunction<EngineLifecycle, Instance, R> question) {
+  private <R> Optional<R> callPlugin(
+      String operation, BiFunction<EngineLifecycle, Instance, R> call) {
     try {
       return slot.active()
           .flatMap(targets)
@@ -65,7 +67,7 @@ final class EngineLogs implements LogRotation.Engine {
               target
                   .plugin()
                   .lifecycle()
-                  .call(operation, lifecycle -> question.apply(lifecycle, target.instance())));
+                  .call(operation, lifecycle -> call.apply(lifecycle, target.instance())));
     } catch (PluginDrainedException | PluginException | PluginFault e) {
       LOG.debug("{}: {}", operation, e.getMessage());
       return Optional.empty();

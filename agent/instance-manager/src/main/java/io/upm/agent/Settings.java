@@ -1,7 +1,7 @@
 package io.upm.agent;
 
 import io.upm.agent.log.LogFormat;
-import io.upm.agent.tree.Tree;
+import io.upm.agent.tree.AgentInstallation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -28,7 +28,7 @@ public record Settings(
     Duration stopBudget,
     Duration passwordOverlap,
     LogFormat logFormat,
-    Optional<Tree> tree,
+    Optional<AgentInstallation> tree,
     boolean terminating) {
   /**
    * Paths of mounts and programs.
@@ -49,8 +49,8 @@ public record Settings(
    * @throws IllegalArgumentException if a value is invalid
    */
   public static Settings from(Map<String, String> environment) {
-    Optional<Tree> tree = Tree.from(environment);
-    Path programs = tree.map(Tree::home).orElse(Path.of("/opt/upm")).resolve("bin");
+    Optional<AgentInstallation> tree = AgentInstallation.from(environment);
+    Path programs = tree.map(AgentInstallation::home).orElse(Path.of("/opt/upm")).resolve("bin");
     var files =
         new Files(
             path(environment, "UPM_INSTANCE_FILE", "/etc/upm/instance/instance.json"),

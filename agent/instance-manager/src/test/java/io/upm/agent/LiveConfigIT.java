@@ -123,7 +123,7 @@ class LiveConfigIT {
       String good = pod.awaitReady().getConfig().getDigest();
       var state = new StateDirectory(pod.container().data());
       putUnfitInForce(state);
-      Files.delete(state.servedConfig());
+      Files.delete(state.verifiedConfig());
       configureMounted(pod, 2, Map.of("page", "32K"));
       Pod.kill(pod.container().agent());
 
@@ -131,7 +131,7 @@ class LiveConfigIT {
 
       assertThat(back.getRefused()).startsWith("spec.parameters.page: \"32K\" is not allowed");
       assertThat(back.getDigest()).isEqualTo(good);
-      assertThat(state.configInForce().toRealPath()).hasFileName(good);
+      assertThat(state.activeConfig().toRealPath()).hasFileName(good);
 
       configure(pod, 3, Map.of("page", "8K"));
       assertThat(configured(pod, 3).getRefused()).isEmpty();
@@ -203,8 +203,8 @@ class LiveConfigIT {
   private static void putUnfitInForce(StateDirectory state) throws IOException {
     Path unfit = Files.createDirectories(state.configs().resolve("unfit"));
     Files.writeString(unfit.resolve("engine.conf"), "page=32K\n");
-    Files.delete(state.configInForce());
-    Files.createSymbolicLink(state.configInForce(), unfit);
+    Files.delete(state.activeConfig());
+    Files.createSymbolicLink(state.activeConfig(), unfit);
   }
 
   private static void configure(Pod pod, long revision, Map<String, String> parameters)

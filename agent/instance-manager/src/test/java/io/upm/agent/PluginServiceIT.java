@@ -13,7 +13,7 @@ import io.upm.agent.protocol.v1.DropRequest;
 import io.upm.agent.protocol.v1.InstanceReport;
 import io.upm.agent.protocol.v1.InventoryRequest;
 import io.upm.agent.protocol.v1.PluginRef;
-import io.upm.host.plugin.PluginKey;
+import io.upm.host.archive.PluginKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

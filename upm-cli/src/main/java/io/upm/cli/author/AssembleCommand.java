@@ -31,9 +31,9 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:a plugin can't be downloaded, or doesn't match the request",
-      ExitCodes.WRONG_USE
+      ExitCodes.HELP_USAGE
     },
     footerHeading = "%nExample:%n",
     footer = {
@@ -71,27 +71,28 @@ public final class AssembleCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Optional<String> before = Optional.ofNullable(locked).map(AssembleCommand::read);
+    Optional<String> previousLock = Optional.ofNullable(locked).map(AssembleCommand::read);
     try {
       List<Assembled> assembled =
-          new Assembler(dockerConfig.read(), Clock.systemUTC()).assemble(read(file), before, out);
-      tell(assembled);
+          new Assembler(dockerConfig.read(), Clock.systemUTC())
+              .assemble(read(file), previousLock, out);
+      printResult(assembled);
       return ExitCodes.OK;
     } catch (Assembler.Failure e) {
-      throw new CliException(ExitCodes.TROUBLE, String.valueOf(e.getMessage()));
+      throw new CliException(ExitCodes.FAILURE, String.valueOf(e.getMessage()));
     }
   }
 
-  private void tell(List<Assembled> assembled) {
-    PrintWriter print = spec.commandLine().getOut();
+  private void printResult(List<Assembled> assembled) {
+    PrintWriter writer = spec.commandLine().getOut();
     for (Assembled one : assembled) {
-      print.printf("%s %s %s%n", one.id(), one.version(), one.digest());
+      writer.printf("%s %s %s%n", one.id(), one.version(), one.digest());
     }
-    print.printf(
+    writer.printf(
         "Assembled %d plugins in %s. To install them, add this to the Helm command:"
             + " --set-file lock=%s%n",
         assembled.size(), out, out.resolve(Assembler.LOCK));
-    print.flush();
+    writer.flush();
   }
 
   private static String read(Path from) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 
 /** The option that names the file with credentials for registries and web servers. */
 final class DockerConfig {
-  private static final String NOTHING = "{}";
+  private static final String EMPTY_CONFIG = "{}";
 
   @Option(
       names = "--docker-config",
@@ -37,8 +37,8 @@ final class DockerConfig {
         Optional.ofNullable(System.getenv("DOCKER_CONFIG"))
             .map(Path::of)
             .orElse(Path.of(System.getProperty("user.home"), ".docker"));
-    Path usual = directory.resolve("config.json");
-    return Files.exists(usual) ? read(usual) : NOTHING;
+    Path defaultFile = directory.resolve("config.json");
+    return Files.exists(defaultFile) ? read(defaultFile) : EMPTY_CONFIG;
   }
 
   private static String read(Path from) {
@@ -48,13 +48,13 @@ final class DockerConfig {
       return text;
     } catch (JsonProcessingException e) {
       // The parser's message is omitted because it quotes the file, which holds passwords.
-      throw wrong(from, "is not a Docker configuration file: it is not valid JSON");
+      throw usageError(from, "is not a Docker configuration file: it is not valid JSON");
     } catch (IOException e) {
-      throw wrong(from, "can't be read: " + e.getClass().getSimpleName());
+      throw usageError(from, "can't be read: " + e.getClass().getSimpleName());
     }
   }
 
-  private static CliException wrong(Path file, String what) {
-    return new CliException(ExitCodes.USAGE, "--docker-config: %s %s".formatted(file, what));
+  private static CliException usageError(Path file, String problem) {
+    return new CliException(ExitCodes.USAGE, "--docker-config: %s %s".formatted(file, problem));
   }
 }

@@ -24,7 +24,7 @@ final class LocalRegistry {
   }
 
   /** Returns the registry on the host of the client's API server. */
-  static LocalRegistry beside(KubernetesClient client) {
+  static LocalRegistry forCluster(KubernetesClient client) {
     return new LocalRegistry(
         Optional.ofNullable(System.getenv(VARIABLE)).filter(text -> !text.isEmpty()),
         client.getMasterUrl().getHost());
@@ -41,7 +41,7 @@ final class LocalRegistry {
         "start",
         program.orElseThrow(() ->
             new CliException(
-                ExitCodes.TROUBLE,
+                ExitCodes.FAILURE,
                 "the plugin needs a registry. Only the script upm of a checkout can start"
                     + " one, and only for a node that ./upm up created. Specify your own:"
                     + " --registry registry.example.com/upm")));
@@ -54,19 +54,19 @@ final class LocalRegistry {
     }
   }
 
-  private String run(String what, String command) throws IOException, InterruptedException {
+  private String run(String verb, String command) throws IOException, InterruptedException {
     Process process =
-        new ProcessBuilder(command, what, host)
+        new ProcessBuilder(command, verb, host)
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.waitFor() != 0) {
       throw new CliException(
-          ExitCodes.TROUBLE,
+          ExitCodes.FAILURE,
           "no local registry is available for this cluster. Specify one that the"
               + " cluster and this machine can reach: --registry registry.example.com/upm,"
               + " with --plain-http if it has no TLS");
     }
-    return said.strip();
+    return output.strip();
   }
 }

@@ -2,7 +2,7 @@ package io.upm.cli.author;
 
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.ArchiveText;
-import io.upm.host.plugin.PluginArchive;
+import io.upm.host.archive.PluginArchive;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
     exitCodeList = {
       "0:the zip was built and is valid",
       "1:the build failed, or the zip is invalid",
-      ExitCodes.WRONG_USE
+      ExitCodes.HELP_USAGE
     },
     footerHeading = "%nExample:%n",
     footer = {"  upm plugin build", "  upm plugin build my-engine --offline"})

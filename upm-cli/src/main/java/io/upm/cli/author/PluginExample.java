@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 record PluginExample(Path file, List<GenericKubernetesResource> objects) {
   private static final String FOLDER = "examples";
-  private static final String USUAL = "unitset.yaml";
+  private static final String DEFAULT_FILE = "unitset.yaml";
 
   PluginExample {
     objects = List.copyOf(objects);
@@ -48,7 +48,7 @@ record PluginExample(Path file, List<GenericKubernetesResource> objects) {
     var example = new PluginExample(file, objects(client, namespace, file));
     if (example.sets().isEmpty()) {
       throw new CliException(
-          ExitCodes.TROUBLE, "%s contains no UnitSet, so there is nothing to try".formatted(file));
+          ExitCodes.FAILURE, "%s contains no UnitSet, so there is nothing to try".formatted(file));
     }
     return example;
   }
@@ -57,7 +57,7 @@ record PluginExample(Path file, List<GenericKubernetesResource> objects) {
     return objects.stream().filter(one -> one.getKind().equals("UnitSet")).toList();
   }
 
-  boolean makes(HasMetadata object) {
+  boolean contains(HasMetadata object) {
     return objects.stream()
         .anyMatch(one ->
             one.getKind().equals(object.getKind())
@@ -65,13 +65,13 @@ record PluginExample(Path file, List<GenericKubernetesResource> objects) {
                 && one.getMetadata().getNamespace().equals(object.getMetadata().getNamespace()));
   }
 
-  boolean wants(String engine) {
+  boolean usesEngine(String engine) {
     return sets().stream().anyMatch(set -> engine.equals(Fields.at(set, "spec", "type")));
   }
 
   private static Path find(Path folder) throws IOException {
-    if (Files.isReadable(folder.resolve(USUAL))) {
-      return folder.resolve(USUAL);
+    if (Files.isReadable(folder.resolve(DEFAULT_FILE))) {
+      return folder.resolve(DEFAULT_FILE);
     }
     List<Path> manifests = List.of();
     if (Files.isDirectory(folder)) {
@@ -83,11 +83,11 @@ record PluginExample(Path file, List<GenericKubernetesResource> objects) {
       return manifests.getFirst();
     }
     throw new CliException(
-        ExitCodes.TROUBLE,
+        ExitCodes.FAILURE,
         manifests.isEmpty()
             ? ("no example manifest was found. Write a UnitSet to %s, or specify a file"
                     + " with --example.")
-                .formatted(folder.resolve(USUAL))
+                .formatted(folder.resolve(DEFAULT_FILE))
             : "there are several examples. Select one with --example FILE: %s"
                 .formatted(
                     manifests.stream().map(Path::toString).collect(Collectors.joining(", "))));
@@ -99,7 +99,7 @@ record PluginExample(Path file, List<GenericKubernetesResource> objects) {
       return client.load(in).items().stream().map(one -> generic(one, namespace)).toList();
     } catch (IllegalArgumentException e) {
       throw new CliException(
-          ExitCodes.TROUBLE, "%s contains no valid manifests: %s".formatted(file, e.getMessage()));
+          ExitCodes.FAILURE, "%s contains no valid manifests: %s".formatted(file, e.getMessage()));
     }
   }
 

@@ -27,9 +27,9 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:the directory is not writable or not empty",
-      ExitCodes.WRONG_USE
+      ExitCodes.HELP_USAGE
     },
     footerHeading = "%nExample:%n",
     footer = {"  upm plugin init my-engine", "  upm plugin init my-engine --group org.example"})
@@ -76,12 +76,12 @@ public final class PluginInitCommand implements Callable<Integer> {
       try (var present = Files.list(project)) {
         if (present.findAny().isPresent()) {
           throw new CliException(
-              ExitCodes.TROUBLE, "%s is not empty; nothing was written".formatted(project));
+              ExitCodes.FAILURE, "%s is not empty; nothing was written".formatted(project));
         }
       }
       new PluginTemplate(id, group, packageName).write(project);
     } catch (IOException e) {
-      throw new CliException(ExitCodes.TROUBLE, "%s can't be written to: %s".formatted(project, e));
+      throw new CliException(ExitCodes.FAILURE, "%s can't be written to: %s".formatted(project, e));
     }
     PrintWriter out = spec.commandLine().getOut();
     out.printf("Created plugin %s in %s. Next, run: upm plugin build %s%n", id, project, project);

@@ -20,7 +20,7 @@ final class PluginProject {
   private static final String SUFFIX = ".zip";
 
   /** The test kit writes each CRD to a file with the CRD's name and this suffix. */
-  private static final String DEFINITION = ".yaml";
+  private static final String CRD_SUFFIX = ".yaml";
 
   private final Path directory;
 
@@ -30,7 +30,7 @@ final class PluginProject {
   PluginProject(Path directory) {
     if (!Files.isRegularFile(directory.resolve("pom.xml"))) {
       throw new CliException(
-          ExitCodes.TROUBLE,
+          ExitCodes.FAILURE,
           "%s has no pom.xml. To create a project, run: upm plugin init my-engine"
               .formatted(directory));
     }
@@ -48,13 +48,13 @@ final class PluginProject {
     Map<Path, FileTime> before = zips();
     int code = maven(arguments, "verify").start().waitFor();
     if (code != 0) {
-      throw new CliException(ExitCodes.TROUBLE, "Maven failed with exit code %d".formatted(code));
+      throw new CliException(ExitCodes.FAILURE, "Maven failed with exit code %d".formatted(code));
     }
-    return written(before);
+    return findBuiltZip(before);
   }
 
   /** Returns the names of the project's topology CRDs. */
-  Set<String> definitions() throws IOException {
+  Set<String> crdNames() throws IOException {
     Path folder = directory.resolve("crds");
     if (!Files.isDirectory(folder)) {
       return Set.of();
@@ -62,8 +62,8 @@ final class PluginProject {
     try (var files = Files.list(folder)) {
       return files
           .map(file -> String.valueOf(file.getFileName()))
-          .filter(name -> name.endsWith(DEFINITION))
-          .map(name -> name.substring(0, name.length() - DEFINITION.length()))
+          .filter(name -> name.endsWith(CRD_SUFFIX))
+          .map(name -> name.substring(0, name.length() - CRD_SUFFIX.length()))
           .collect(Collectors.toSet());
     }
   }
@@ -88,7 +88,7 @@ final class PluginProject {
    * Returns the zip that this build wrote. The directory may also contain zips of previous
    * versions.
    */
-  private Path written(Map<Path, FileTime> before) throws IOException {
+  private Path findBuiltZip(Map<Path, FileTime> before) throws IOException {
     Map<Path, FileTime> zips = zips();
     List<Path> written =
         zips.entrySet().stream()
@@ -98,14 +98,14 @@ final class PluginProject {
     List<Path> candidates = written.isEmpty() ? List.copyOf(zips.keySet()) : written;
     if (candidates.isEmpty()) {
       throw new CliException(
-          ExitCodes.TROUBLE,
+          ExitCodes.FAILURE,
           ("Maven produced no %s in %s. The project's pom.xml must build the plugin's"
                   + " zip, like the one that upm plugin init creates.")
               .formatted(SUFFIX, directory.resolve(TARGET)));
     }
     if (candidates.size() > 1) {
       throw new CliException(
-          ExitCodes.TROUBLE,
+          ExitCodes.FAILURE,
           "there are several zips. Remove all but the plugin's zip, then build again: %s"
               .formatted(
                   candidates.stream().map(Path::toString).collect(Collectors.joining(", "))));

@@ -4,8 +4,8 @@ import io.upm.cli.plugin.RegistryTrust;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.ArchiveText;
-import io.upm.host.plugin.PluginArchive;
-import io.upm.runtime.plugin.PluginPush;
+import io.upm.host.archive.PluginArchive;
+import io.upm.runtime.plugin.source.PluginPush;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -29,9 +29,9 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:the zip is invalid, or the registry is unreachable or rejected it",
-      ExitCodes.WRONG_USE
+      ExitCodes.HELP_USAGE
     },
     footerHeading = "%nExample:%n",
     footer =
@@ -60,7 +60,7 @@ public final class PluginPushCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     PluginArchive archive = ArchiveText.read(file);
-    Path signature = PluginSignCommand.beside(file);
+    Path signature = PluginSignCommand.signatureFile(file);
     List<Path> files =
         Stream.of(file, signature).filter(one -> one == file || Files.exists(one)).toList();
     try {
@@ -79,7 +79,7 @@ public final class PluginPushCommand implements Callable<Integer> {
           ExitCodes.USAGE,
           "\"%s\" is not a valid target. Expected: %s".formatted(target, e.getMessage()));
     } catch (IOException e) {
-      throw new CliException(ExitCodes.TROUBLE, String.valueOf(e.getMessage()));
+      throw new CliException(ExitCodes.FAILURE, String.valueOf(e.getMessage()));
     }
   }
 }

@@ -3,7 +3,7 @@ package io.upm.cli.author;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.ArchiveText;
-import io.upm.host.plugin.SigningKey;
+import io.upm.host.archive.SigningKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
-    exitCodeList = {ExitCodes.DONE, "1:the zip or the key is invalid", ExitCodes.WRONG_USE},
+    exitCodeList = {ExitCodes.HELP_OK, "1:the zip or the key is invalid", ExitCodes.HELP_USAGE},
     footerHeading = "%nExample:%n",
     footer = {
       "  openssl genpkey -algorithm ed25519 -out plugins.key",
@@ -52,7 +52,7 @@ public final class PluginSignCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     ArchiveText.read(file);
-    Path signature = beside(file);
+    Path signature = signatureFile(file);
     Files.writeString(signature, key().sign(file));
     spec.commandLine().getOut().printf("signature %s%n", signature);
     spec.commandLine().getOut().flush();
@@ -63,13 +63,13 @@ public final class PluginSignCommand implements Callable<Integer> {
     try {
       return SigningKey.read(key);
     } catch (IllegalArgumentException e) {
-      throw new CliException(ExitCodes.TROUBLE, "--key: " + e.getMessage());
+      throw new CliException(ExitCodes.FAILURE, "--key: " + e.getMessage());
     } catch (IOException e) {
-      throw new CliException(ExitCodes.TROUBLE, "--key: %s can't be read: %s".formatted(key, e));
+      throw new CliException(ExitCodes.FAILURE, "--key: %s can't be read: %s".formatted(key, e));
     }
   }
 
-  static Path beside(Path zip) {
+  static Path signatureFile(Path zip) {
     return zip.resolveSibling(zip.getFileName() + SUFFIX);
   }
 }

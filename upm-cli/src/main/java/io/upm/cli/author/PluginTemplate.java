@@ -64,14 +64,14 @@ final class PluginTemplate {
     try (var all = Files.walk(template)) {
       for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
         String name = template.relativize(file).toString().replace('\\', '/');
-        Path target = directory.resolve(placed(name));
+        Path target = directory.resolve(targetPath(name));
         Files.createDirectories(Objects.requireNonNull(target.getParent()));
-        Files.writeString(target, filled(Files.readString(file)));
+        Files.writeString(target, substitute(Files.readString(file)));
       }
     }
   }
 
-  private String placed(String name) {
+  private String targetPath(String name) {
     String folder = javaPackage.replace('.', '/');
     return PACKAGED.stream()
         .filter(name::startsWith)
@@ -80,7 +80,7 @@ final class PluginTemplate {
         .orElse(name);
   }
 
-  private String filled(String text) {
+  private String substitute(String text) {
     String filled = text;
     for (Map.Entry<String, String> property : properties.entrySet()) {
       filled = filled.replace("${" + property.getKey() + "}", property.getValue());

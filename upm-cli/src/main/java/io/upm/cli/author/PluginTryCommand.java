@@ -11,9 +11,9 @@ import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
 import io.upm.cli.text.ArchiveText;
-import io.upm.host.plugin.PluginArchive;
-import io.upm.runtime.plugin.PluginPush;
-import io.upm.view.Kinds;
+import io.upm.host.archive.PluginArchive;
+import io.upm.runtime.plugin.source.PluginPush;
+import io.upm.view.InstalledKinds;
 import io.upm.view.StatusView;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -43,8 +43,8 @@ import picocli.CommandLine.Spec;
     exitCodeList = {
       "0:the example is ready, or the cleanup is done",
       "1:the example is not ready within --timeout, or a scenario failed",
-      ExitCodes.WRONG_USE,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {
@@ -121,10 +121,10 @@ public final class PluginTryCommand implements Callable<Integer> {
     try (KubernetesClient client = connection.open()) {
       requireRuntime(client);
       String namespace = connection.namespace(client);
-      PluginExample tried = PluginExample.read(client, namespace, directory, example);
-      new Trial(client).check(tried, clean);
+      PluginExample manifest = PluginExample.read(client, namespace, directory, example);
+      new PluginTryObjects(client).check(manifest, clean);
       if (clean) {
-        new TrialEnd(client, project.definitions(), out(), waiting.timeout()).of(tried);
+        new PluginTryCleanup(client, project.crdNames(), out(), waiting.timeout()).run(manifest);
         stopRegistry(client);
         return ExitCodes.OK;
       }
@@ -132,25 +132,25 @@ public final class PluginTryCommand implements Callable<Integer> {
           allScenarios || !selectedScenarios.isEmpty()
               ? new ScenarioLauncher(directory, client.getConfiguration())
               : null;
-      say("building %s".formatted(directory));
+      printProgress("building %s".formatted(directory));
       PluginArchive archive = ArchiveText.read(project.build(maven.arguments()));
       String source = push(client, archive);
-      say("installing %s %s".formatted(archive.key().id(), archive.key().version()));
-      Plugin wanted = new Trial(client).install(archive, source, images);
-      int code = new ClusterInstallation(client, archive.key().id()).await(wanted, waiting, err());
+      printProgress("installing %s %s".formatted(archive.key().id(), archive.key().version()));
+      Plugin desired = new PluginTryObjects(client).install(archive, source, images);
+      int code = new ClusterInstallation(client, archive.key().id()).await(desired, waiting, err());
       if (code != ExitCodes.OK) {
-        throw new CliException(code, refused());
+        throw new CliException(code, notActiveMessage());
       }
-      say("applying %s".formatted(tried.file()));
-      new Trial(client).apply(tried);
+      printProgress("applying %s".formatted(manifest.file()));
+      new PluginTryObjects(client).apply(manifest);
       if (waiting.waits()) {
-        await(client, tried);
+        await(client, manifest);
       }
       if (scenarios != null) {
-        say("running the scenarios");
+        printProgress("running the scenarios");
         scenarios.run(maven.arguments(), selectedScenarios);
       }
-      tellNext(namespace, tried);
+      printNextSteps(namespace, manifest);
       return ExitCodes.OK;
     }
   }
@@ -159,7 +159,7 @@ public final class PluginTryCommand implements Callable<Integer> {
   private static void requireRuntime(KubernetesClient client) {
     boolean installed;
     try {
-      installed = new Kinds(client).installed();
+      installed = new InstalledKinds(client).installed();
     } catch (KubernetesClientException e) {
       if (e.getStatus() != null && e.getStatus().getMessage() != null) {
         throw e;
@@ -186,19 +186,19 @@ public final class PluginTryCommand implements Callable<Integer> {
    */
   private static void stopRegistry(KubernetesClient client)
       throws IOException, InterruptedException {
-    String there = "oci://%s:".formatted(client.getMasterUrl().getHost());
+    String localPrefix = "oci://%s:".formatted(client.getMasterUrl().getHost());
     if (client.resources(Plugin.class).list().getItems().stream()
-        .noneMatch(plugin -> plugin.getSpec().source().startsWith(there))) {
-      LocalRegistry.beside(client).stop();
+        .noneMatch(plugin -> plugin.getSpec().source().startsWith(localPrefix))) {
+      LocalRegistry.forCluster(client).stop();
     }
   }
 
   /** Pushes the plugin, and returns the source for its Plugin object. */
   private String push(KubernetesClient client, PluginArchive archive)
       throws IOException, InterruptedException {
-    String host = registry == null ? LocalRegistry.beside(client).start() + "/upm" : registry;
+    String host = registry == null ? LocalRegistry.forCluster(client).start() + "/upm" : registry;
     String source = "oci://%s/%s".formatted(host, archive.key().id());
-    say("pushing %s".formatted(source));
+    printProgress("pushing %s".formatted(source));
     var target =
         new PluginPush.Target(
             source,
@@ -214,22 +214,22 @@ public final class PluginTryCommand implements Callable<Integer> {
           "--registry: \"%s\" is not a host and a path, such as registry.example.com/upm"
               .formatted(host));
     } catch (IOException e) {
-      throw new CliException(ExitCodes.TROUBLE, String.valueOf(e.getMessage()));
+      throw new CliException(ExitCodes.FAILURE, String.valueOf(e.getMessage()));
     }
   }
 
-  private String refused() {
+  private String notActiveMessage() {
     return trust.plainHttp()
         ? "the plugin is not active. A registry without TLS must be listed in the"
             + " chart's plugins.unencryptedRegistries."
         : "the plugin is not active. Fix the error above, and run this command again.";
   }
 
-  private void await(KubernetesClient client, PluginExample tried) throws InterruptedException {
-    for (GenericKubernetesResource set : tried.sets()) {
+  private void await(KubernetesClient client, PluginExample manifest) throws InterruptedException {
+    for (GenericKubernetesResource set : manifest.sets()) {
       String name = set.getMetadata().getName();
       String namespace = set.getMetadata().getNamespace();
-      StatusView view = new TrialWait(client, err()).await(namespace, name, waiting.timeout());
+      StatusView view = new PluginTryWait(client, err()).await(namespace, name, waiting.timeout());
       out().printf("%s is ready with %d units%n", name, view.subject().readyUnits());
       view.services().stream()
           .filter(service -> service.unit().isEmpty() && !service.address().isEmpty())
@@ -239,9 +239,9 @@ public final class PluginTryCommand implements Callable<Integer> {
     }
   }
 
-  private void tellNext(String namespace, PluginExample tried) {
-    String name = tried.sets().getFirst().getMetadata().getName();
-    String again = "upm plugin try " + directory;
+  private void printNextSteps(String namespace, PluginExample manifest) {
+    String name = manifest.sets().getFirst().getMetadata().getName();
+    String retryCommand = "upm plugin try " + directory;
     out()
         .printf(
             """
@@ -249,12 +249,12 @@ public final class PluginTryCommand implements Callable<Integer> {
             After a change: %s
             To clean up:    %3$s --clean
             """,
-            name, namespace, again);
+            name, namespace, retryCommand);
     out().flush();
   }
 
-  private void say(String what) {
-    err().println(what);
+  private void printProgress(String message) {
+    err().println(message);
     err().flush();
   }
 

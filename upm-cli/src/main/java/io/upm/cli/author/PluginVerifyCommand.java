@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
-    exitCodeList = {"0:the zip is valid", "1:the zip would be rejected", ExitCodes.WRONG_USE},
+    exitCodeList = {"0:the zip is valid", "1:the zip would be rejected", ExitCodes.HELP_USAGE},
     footerHeading = "%nExample:%n",
     footer = "  upm plugin verify my-engine-1.1.0.zip")
 public final class PluginVerifyCommand implements Callable<Integer> {

@@ -65,7 +65,7 @@ final class ScenarioLauncher {
             "PATH", writeToolScript().toString(), (path, tool) -> tool + File.pathSeparator + path);
     if (maven.start().waitFor() != 0) {
       throw new CliException(
-          ExitCodes.TROUBLE,
+          ExitCodes.FAILURE,
           "The scenarios failed. The reports are in %s."
               .formatted(directory.resolve("target/surefire-reports")));
     }

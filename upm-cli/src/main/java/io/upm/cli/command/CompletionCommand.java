@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
     description = {"Prints a completion script for bash or zsh."},
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
-    exitCodeList = {ExitCodes.DONE, ExitCodes.WRONG_USE},
+    exitCodeList = {ExitCodes.HELP_OK, ExitCodes.HELP_USAGE},
     footerHeading = "%nExample:%n",
     footer = {"  source <(upm completion bash)", "  source <(upm completion zsh)"})
 public final class CompletionCommand implements Callable<Integer> {

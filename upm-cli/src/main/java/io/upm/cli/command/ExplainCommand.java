@@ -32,13 +32,13 @@ import picocli.CommandLine.Spec;
           + " is the same as upm plan."
     },
     mixinStandardHelpOptions = true,
-    exitCodeOnInvalidInput = ExitCodes.TROUBLE,
+    exitCodeOnInvalidInput = ExitCodes.FAILURE,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:invalid usage, or the engine version is not supported",
       "3:the engine, parameter, action or mode was not found",
-      ExitCodes.REFUSED
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {
@@ -78,29 +78,31 @@ public final class ExplainCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     String engine = type;
-    if (engine == null || planning.isWanted()) {
+    if (engine == null || planning.hasFiles()) {
       return planning.run();
     }
     Path work = Files.createTempDirectory("upm-explain");
     try (var directory = new PluginDirectory(planning.plugins(), work, ImageOverrides.NONE)) {
-      explain(directory.find(engine).orElseThrow(() -> missing(engine)));
+      explain(directory.find(engine).orElseThrow(() -> pluginNotFound(engine)));
       return ExitCodes.OK;
     } finally {
-      Planning.delete(work);
+      Planning.deleteRecursively(work);
     }
   }
 
-  private void explain(Engine here) {
-    EngineManual manual = EngineManual.of(here);
-    String wanted = version;
+  private void explain(Engine plugin) {
+    EngineManual manual = EngineManual.of(plugin);
+    String requestedVersion = version;
     String topic = name;
-    if (wanted != null && topic == null && isName(manual, wanted)) {
-      topic = wanted;
-      wanted = null;
+    if (requestedVersion != null && topic == null && isTopicName(manual, requestedVersion)) {
+      topic = requestedVersion;
+      requestedVersion = null;
     }
-    var text = ManualText.of(manual, wanted);
-    String at = wanted == null ? manual.series().getLast().name() : wanted;
-    List<String> lines = topic == null ? text.all() : one(text, topic, at, here);
+    var text = ManualText.of(manual, requestedVersion);
+    String effectiveVersion =
+        requestedVersion == null ? manual.series().getLast().name() : requestedVersion;
+    List<String> lines =
+        topic == null ? text.all() : describeTopic(text, topic, effectiveVersion, plugin);
     PrintWriter out = spec.commandLine().getOut();
     switch (planning.output()) {
       case TEXT -> lines.forEach(out::println);
@@ -111,19 +113,20 @@ public final class ExplainCommand implements Callable<Integer> {
   }
 
   /** A version starts with a digit or is the name of a release series. Anything else is a topic. */
-  private static boolean isName(EngineManual manual, String text) {
+  private static boolean isTopicName(EngineManual manual, String text) {
     return manual.seriesOf(text).isEmpty() && !text.matches("\\d.*");
   }
 
-  private static List<String> one(ManualText text, String topic, String version, Engine here) {
-    return text.one(topic)
+  private static List<String> describeTopic(
+      ManualText text, String topic, String version, Engine plugin) {
+    return text.describe(topic)
         .orElseThrow(() -> {
-          List<String> near = text.near(topic);
+          List<String> suggestions = text.suggestions(topic);
           EngineVersion release =
               EngineVersion.tryParse(version)
-                  .filter(here.descriptor()::serves)
-                  .orElse(here.descriptor().series().getLast().since());
-          Optional<String> instead = here.insteadOfParameter(topic, release);
+                  .filter(plugin.descriptor()::serves)
+                  .orElse(plugin.descriptor().series().getLast().since());
+          Optional<String> instead = plugin.insteadOfParameter(topic, release);
           return new CliException(
               ExitCodes.NOT_FOUND,
               "no parameter, action or mode is named \"%s\" in version %s%s"
@@ -133,13 +136,13 @@ public final class ExplainCommand implements Callable<Integer> {
                       instead
                           .map(": "::concat)
                           .orElse(
-                              near.isEmpty()
+                              suggestions.isEmpty()
                                   ? ". To list them all, omit NAME"
-                                  : ". Did you mean " + String.join(", ", near) + "?")));
+                                  : ". Did you mean " + String.join(", ", suggestions) + "?")));
         });
   }
 
-  private CliException missing(String engine) {
+  private CliException pluginNotFound(String engine) {
     return new CliException(
         ExitCodes.NOT_FOUND,
         ("no plugin for \"%s\" was found in %s. Set --plugins to the directory with"

@@ -16,19 +16,19 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:the unit is the primary, its topology doesn't support fencing, or the" + " wait timed out",
-      ExitCodes.WRONG_USE,
-      ExitCodes.NOTHING_FOUND,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {"  upm fence demo-2"})
 public final class FenceCommand implements Callable<Integer> {
-  @Mixin private final Isolation isolation = new Isolation();
+  @Mixin private final FenceAction isolation = new FenceAction();
 
   @Override
   public Integer call() throws InterruptedException {
-    return isolation.set(true);
+    return isolation.setFenced(true);
   }
 }

@@ -40,10 +40,10 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
-      ExitCodes.WRONG_USE,
-      ExitCodes.NOTHING_FOUND,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_OK,
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {"  upm get --all-namespaces", "  upm get units demo-0 -o yaml", "  upm get sets -w"})
@@ -59,7 +59,7 @@ public final class GetCommand implements Callable<Integer> {
 
   /** A watch event. {@code WATCH_CLOSED} makes the command start a new watch. */
   private record Change(@Nullable GenericKubernetesResource object, boolean deleted) {
-    static final Change LOST = new Change(null, false);
+    static final Change WATCH_CLOSED = new Change(null, false);
   }
 
   @Spec
@@ -86,7 +86,7 @@ public final class GetCommand implements Callable<Integer> {
   @Option(
       names = {"-A", "--all-namespaces"},
       description = "Lists objects in all namespaces.")
-  private boolean everywhere;
+  private boolean allNamespaces;
 
   @Option(
       names = {"-o", "--output"},
@@ -107,21 +107,21 @@ public final class GetCommand implements Callable<Integer> {
     }
     try (KubernetesClient client = connection.open()) {
       Optional<String> namespace =
-          everywhere ? Optional.empty() : Optional.of(connection.namespace(client));
+          allNamespaces ? Optional.empty() : Optional.of(connection.namespace(client));
       var reader = new ListReader(client, namespace, what);
-      List<GenericKubernetesResource> objects = meant(reader.read());
+      List<GenericKubernetesResource> objects = filterByName(reader.read());
       if (!names.isEmpty() && objects.isEmpty()) {
         throw ViewException.notFound("object", String.join(", ", names), namespace.orElse("any"));
       }
       print(objects, namespace);
       if (watch) {
-        follow(reader);
+        watchChanges(reader);
       }
       return ExitCodes.OK;
     }
   }
 
-  private List<GenericKubernetesResource> meant(List<GenericKubernetesResource> objects) {
+  private List<GenericKubernetesResource> filterByName(List<GenericKubernetesResource> objects) {
     return objects.stream()
         .filter(object -> names.isEmpty() || names.contains(object.getMetadata().getName()))
         .toList();
@@ -135,16 +135,16 @@ public final class GetCommand implements Callable<Integer> {
       case NAME -> objects.forEach(object -> out.println(ListRow.reference(object)));
       case TEXT, WIDE -> {
         if (objects.isEmpty() && !watch) {
-          tellNothing(namespace);
+          printNothingFound(namespace);
         } else {
-          out.print(ListText.draw(rows(objects), everywhere, width()));
+          out.print(ListText.render(rows(objects), allNamespaces, width()));
         }
       }
     }
     out.flush();
   }
 
-  private void tellNothing(Optional<String> namespace) {
+  private void printNothingFound(Optional<String> namespace) {
     PrintWriter err = spec.commandLine().getErr();
     err.println(
         namespace
@@ -174,14 +174,14 @@ public final class GetCommand implements Callable<Integer> {
     return list;
   }
 
-  private void follow(ListReader reader) throws InterruptedException {
+  private void watchChanges(ListReader reader) throws InterruptedException {
     var last = new HashMap<String, ListRow>();
-    meant(reader.read()).forEach(object -> remember(last, object));
+    filterByName(reader.read()).forEach(object -> remember(last, object));
     while (true) {
       var changes = new LinkedBlockingQueue<Change>();
-      List<Watch> watches = reader.watch(new Queue(changes));
+      List<Watch> watches = reader.watch(new QueueingWatcher(changes));
       try {
-        tell(changes, last);
+        printChanges(changes, last);
       } finally {
         watches.forEach(Watch::close);
       }
@@ -195,15 +195,15 @@ public final class GetCommand implements Callable<Integer> {
   }
 
   /** Prints changes until the watch closes. */
-  private void tell(BlockingQueue<Change> changes, Map<String, ListRow> last)
+  private void printChanges(BlockingQueue<Change> changes, Map<String, ListRow> last)
       throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     for (Change change = changes.take(); change.object() != null; change = changes.take()) {
       GenericKubernetesResource object = change.object();
       ListRow known = last.get(object.getMetadata().getUid());
       ListRow row = ListRow.of(object, Instant.EPOCH);
-      boolean moved = change.deleted() || !row.equals(known);
-      if (!meant(List.of(object)).isEmpty() && moved) {
+      boolean changed = change.deleted() || !row.equals(known);
+      if (!filterByName(List.of(object)).isEmpty() && changed) {
         remember(last, object);
         out.println(line(object, change.deleted()));
         out.flush();
@@ -216,12 +216,12 @@ public final class GetCommand implements Callable<Integer> {
       return ListRow.reference(object) + (deleted ? " deleted" : "");
     }
     String line =
-        ListText.draw(rows(List.of(object)), everywhere, width()).lines().toList().getLast();
+        ListText.render(rows(List.of(object)), allNamespaces, width()).lines().toList().getLast();
     return line + (deleted ? "  deleted" : "");
   }
 
   /** Puts watch events into a queue. */
-  private record Queue(BlockingQueue<Change> changes)
+  private record QueueingWatcher(BlockingQueue<Change> changes)
       implements Watcher<GenericKubernetesResource> {
     @Override
     public void eventReceived(Action action, GenericKubernetesResource object) {
@@ -232,12 +232,12 @@ public final class GetCommand implements Callable<Integer> {
 
     @Override
     public void onClose() {
-      changes.add(Change.LOST);
+      changes.add(Change.WATCH_CLOSED);
     }
 
     @Override
     public void onClose(WatcherException cause) {
-      changes.add(Change.LOST);
+      changes.add(Change.WATCH_CLOSED);
     }
   }
 }

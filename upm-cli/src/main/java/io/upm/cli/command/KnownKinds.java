@@ -7,7 +7,7 @@ import io.upm.cli.command.ManifestFile.Manifest;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.spi.config.Spelling;
-import io.upm.view.Kinds;
+import io.upm.view.InstalledKinds;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -26,12 +26,12 @@ final class KnownKinds {
     if (known.containsKey(manifest.object().getKind())) {
       return;
     }
-    new Kinds(client)
+    new InstalledKinds(client)
         .all()
         .forEach(
             (kind, context) -> known.putIfAbsent(kind, Names.GROUP + "/" + context.getVersion()));
     served(client, "v1").forEach(known::putIfAbsent);
-    throw new CliException(ExitCodes.TROUBLE, refusal(manifest, known));
+    throw new CliException(ExitCodes.FAILURE, unknownKindMessage(manifest, known));
   }
 
   /**
@@ -39,7 +39,7 @@ final class KnownKinds {
    *
    * @param known the apiVersion of each kind that can be suggested
    */
-  static String refusal(Manifest manifest, Map<String, String> known) {
+  static String unknownKindMessage(Manifest manifest, Map<String, String> known) {
     String kind = manifest.object().getKind();
     Optional<String> nearest = Spelling.meant(kind, known.keySet()).stream().findFirst();
     return "%s: the cluster has no kind \"%s\" in %s. %s"

@@ -10,8 +10,8 @@ import io.upm.api.EngineContainer;
 import io.upm.api.Unit;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
+import io.upm.cli.support.DurationConverter;
 import io.upm.cli.support.ExitCodes;
-import io.upm.cli.support.TimeSpan;
 import io.upm.cli.text.LogLine;
 import io.upm.view.operation.Target;
 import io.upm.view.operation.TargetReader;
@@ -41,11 +41,11 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:the unit has no Pod, or no previous log",
-      ExitCodes.WRONG_USE,
-      ExitCodes.NOTHING_FOUND,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {
@@ -69,7 +69,7 @@ public final class LogsCommand implements Callable<Integer> {
       names = "--of",
       paramLabel = "WHOM",
       description = "engine, agent, one of the engine's log files such as slow, or all (default).")
-  private String whom = LogLine.ALL;
+  private String selector = LogLine.ALL;
 
   @Option(
       names = {"-f", "--follow"},
@@ -86,7 +86,7 @@ public final class LogsCommand implements Callable<Integer> {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      converter = TimeSpan.class,
+      converter = DurationConverter.class,
       description = "Shows only lines newer than this, such as 90s, 5m or 1h.")
   private @Nullable Duration since;
 
@@ -100,10 +100,10 @@ public final class LogsCommand implements Callable<Integer> {
     if (follow && previous) {
       throw new CliException(ExitCodes.USAGE, "--follow and --previous can't be used together");
     }
-    if (!whom.matches("[a-z][a-z0-9_-]*")) {
+    if (!selector.matches("[a-z][a-z0-9_-]*")) {
       throw new CliException(
           ExitCodes.USAGE,
-          "--of: '%s' is not engine, agent, all or the name of a log file".formatted(whom));
+          "--of: '%s' is not engine, agent, all or the name of a log file".formatted(selector));
     }
     if (tail != null && tail < 0) {
       throw new CliException(
@@ -126,7 +126,7 @@ public final class LogsCommand implements Callable<Integer> {
 
   private CliException noPod() {
     return new CliException(
-        ExitCodes.TROUBLE,
+        ExitCodes.FAILURE,
         "%s has no Pod. To see why, run: upm status unit/%s".formatted(name, name));
   }
 
@@ -142,14 +142,14 @@ public final class LogsCommand implements Callable<Integer> {
                 && status.get().getRestartCount() == 0);
     if (waiting && !previous) {
       throw new CliException(
-          ExitCodes.TROUBLE,
+          ExitCodes.FAILURE,
           ("container \"%s\" of %s hasn't started yet. To see why, run: kubectl -n %s"
                   + " describe pod %s")
               .formatted(container, name, pod.getMetadata().getNamespace(), name));
     }
     if (previous && status.map(one -> one.getRestartCount() == 0).orElse(true)) {
       throw new CliException(
-          ExitCodes.TROUBLE,
+          ExitCodes.FAILURE,
           "container \"%s\" of %s was never restarted, so it has no previous log"
               .formatted(container, name));
     }
@@ -157,8 +157,8 @@ public final class LogsCommand implements Callable<Integer> {
 
   private void print(BytesLimitTerminateTimeTailPrettyLoggable log) {
     TimeTailPrettyLoggable whole = previous ? log.terminated() : log;
-    var young = since == null ? whole : whole.sinceSeconds((int) Math.max(1, since.toSeconds()));
-    Loggable shown = tail == null ? young : young.tailingLines(tail);
+    var recent = since == null ? whole : whole.sinceSeconds((int) Math.max(1, since.toSeconds()));
+    Loggable shown = tail == null ? recent : recent.tailingLines(tail);
     try {
       if (follow) {
         try (LogWatch watch = shown.watchLog();
@@ -167,10 +167,10 @@ public final class LogsCommand implements Callable<Integer> {
         }
       } else {
         try (Reader lines = shown.getLogReader()) {
-          if (copy(lines) == 0 && !whom.equals(LogLine.ALL)) {
+          if (copy(lines) == 0 && !selector.equals(LogLine.ALL)) {
             spec.commandLine()
                 .getErr()
-                .println("upm: the log has no lines from '%s'".formatted(whom));
+                .println("upm: the log has no lines from '%s'".formatted(selector));
           }
         }
       }
@@ -183,7 +183,7 @@ public final class LogsCommand implements Callable<Integer> {
     long copied = 0;
     PrintWriter out = spec.commandLine().getOut();
     var lines = new BufferedReader(reader);
-    Predicate<LogLine> shown = LogLine.filter(whom);
+    Predicate<LogLine> shown = LogLine.filter(selector);
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       LogLine read = LogLine.of(line);
       if (shown.test(read)) {

@@ -80,7 +80,7 @@ final class ManifestFile {
     } catch (MarkedYAMLException e) {
       throw syntaxError(e);
     } catch (YAMLException | IllegalArgumentException e) {
-      throw mistake(file, "invalid YAML: " + firstLine(e));
+      throw error(file, "invalid YAML: " + firstLine(e));
     }
   }
 
@@ -91,9 +91,9 @@ final class ManifestFile {
         Math.min(
             at.getLine() - 1,
             e.getContextMark() == null ? at.getLine() : e.getContextMark().getLine());
-    return pastedCharacter(from, at.getLine())
-        .orElseGet(() ->
-            mistake(position(at.getLine(), at.getColumn()), "invalid YAML: " + e.getProblem()));
+    return findPasteArtifact(from, at.getLine())
+        .orElseGet(
+            () -> error(position(at.getLine(), at.getColumn()), "invalid YAML: " + e.getProblem()));
   }
 
   private void add(JsonNode object, int firstLine, int lastLine) {
@@ -105,14 +105,14 @@ final class ManifestFile {
     for (String field : List.of("apiVersion", "kind", "metadata.name")) {
       JsonNode value = object.at("/" + field.replace('.', '/'));
       if (!value.isTextual() || value.asText().isBlank()) {
-        throw pastedCharacter(firstLine, lastLine)
-            .orElseGet(() -> mistake(place, "%s is missing, or is not a string".formatted(field)));
+        throw findPasteArtifact(firstLine, lastLine)
+            .orElseGet(() -> error(place, "%s is missing, or is not a string".formatted(field)));
       }
     }
     try {
       found.add(new Manifest(place, JSON.treeToValue(object, GenericKubernetesResource.class)));
     } catch (JsonProcessingException e) {
-      throw mistake(place, "metadata is invalid: " + e.getOriginalMessage());
+      throw error(place, "metadata is invalid: " + e.getOriginalMessage());
     }
   }
 
@@ -120,7 +120,7 @@ final class ManifestFile {
    * Finds characters that copying from a web page or a chat leaves behind. Most of them are
    * invisible.
    */
-  private Optional<CliException> pastedCharacter(int firstLine, int lastLine) {
+  private Optional<CliException> findPasteArtifact(int firstLine, int lastLine) {
     List<String> lines = text.lines().toList();
     for (int number = Math.max(0, firstLine);
         number <= lastLine && number < lines.size();
@@ -131,13 +131,13 @@ final class ManifestFile {
       int space = line.split("[\"'#]", -1)[0].indexOf('\u00a0');
       if (line.startsWith("```")) {
         return Optional.of(
-            mistake(position(number, 0), "a Markdown fence (```) is not YAML; remove this line"));
+            error(position(number, 0), "a Markdown fence (```) is not YAML; remove this line"));
       } else if (tab >= 0) {
         return Optional.of(
-            mistake(position(number, tab), "YAML doesn't allow tabs for indentation; use spaces"));
+            error(position(number, tab), "YAML doesn't allow tabs for indentation; use spaces"));
       } else if (space >= 0) {
         return Optional.of(
-            mistake(
+            error(
                 position(number, space),
                 "this is a non-breaking space (U+00A0); replace it with a normal space"));
       }
@@ -149,8 +149,8 @@ final class ManifestFile {
     return "%s, line %d, column %d".formatted(file, line + 1, column + 1);
   }
 
-  private static CliException mistake(String place, String cause) {
-    return new CliException(ExitCodes.TROUBLE, place + ": " + cause);
+  private static CliException error(String place, String cause) {
+    return new CliException(ExitCodes.FAILURE, place + ": " + cause);
   }
 
   private static String firstLine(RuntimeException e) {

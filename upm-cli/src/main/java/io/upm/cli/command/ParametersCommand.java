@@ -30,9 +30,9 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:the engine version is not supported",
-      ExitCodes.WRONG_USE,
+      ExitCodes.HELP_USAGE,
       "3:no plugin was found for that type"
     },
     footerHeading = "%nExample:%n",
@@ -80,7 +80,7 @@ public final class ParametersCommand implements Callable<Integer> {
       out.flush();
       return ExitCodes.OK;
     } finally {
-      Planning.delete(work);
+      Planning.deleteRecursively(work);
     }
   }
 

@@ -24,7 +24,7 @@ final class PauseAction {
   @SuppressWarnings("NullAway.Init") // required
   private String name;
 
-  int set(boolean pause) {
+  int setPaused(boolean pause) {
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
       UnitSet set = client.resources(UnitSet.class).inNamespace(namespace).withName(name).get();
@@ -32,7 +32,7 @@ final class PauseAction {
         throw ViewException.notFound("UnitSet", name, namespace);
       }
       if (set.getSpec().pause() != pause) {
-        new Patches(client, namespace).pause(name, pause);
+        new Patches(client, namespace).setPause(name, pause);
       }
       PrintWriter out = spec.commandLine().getOut();
       out.println(

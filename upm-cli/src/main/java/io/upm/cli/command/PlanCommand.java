@@ -15,13 +15,13 @@ import picocli.CommandLine.Mixin;
           + " configuration lines. The API server checks the manifests in a dry run."
     },
     mixinStandardHelpOptions = true,
-    exitCodeOnInvalidInput = ExitCodes.TROUBLE,
+    exitCodeOnInvalidInput = ExitCodes.FAILURE,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       "0:nothing would change",
       "1:invalid usage, or the manifests are rejected or can't be applied",
       "2:something would change",
-      ExitCodes.REFUSED
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {"  upm plan -f demo.yaml", "  upm plan -f - < demo.yaml"})

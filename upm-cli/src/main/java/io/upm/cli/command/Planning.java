@@ -15,8 +15,8 @@ import io.upm.cli.text.Style;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.plan.DryRun;
 import io.upm.runtime.plan.FieldChanges;
+import io.upm.runtime.plan.PlanInput;
 import io.upm.runtime.plan.PlanReader;
-import io.upm.runtime.plan.PlanWorld;
 import io.upm.runtime.plan.SetForecast;
 import io.upm.view.Fields;
 import io.upm.view.plan.PlanView;
@@ -84,7 +84,7 @@ public final class Planning {
       description = "text (default), json or yaml.")
   private Format output = Format.TEXT;
 
-  boolean isWanted() {
+  boolean hasFiles() {
     return !files.isEmpty();
   }
 
@@ -111,12 +111,12 @@ public final class Planning {
     try (var directory = new PluginDirectory(plugins, work, PlanReader.overrides(client))) {
       var view = new PlanView(plans(client, directory, manifests));
       print(view);
-      if (view.wrong()) {
-        return ExitCodes.TROUBLE;
+      if (view.hasProblems()) {
+        return ExitCodes.FAILURE;
       }
-      return view.changes() ? ExitCodes.CHANGES : ExitCodes.OK;
+      return view.hasChanges() ? ExitCodes.CHANGES : ExitCodes.OK;
     } finally {
-      delete(work);
+      deleteRecursively(work);
     }
   }
 
@@ -129,13 +129,13 @@ public final class Planning {
         String text = new UnicodeReader(stream).readAllAsString();
         manifests.addAll(ManifestFile.read(piped ? "standard input" : file, text));
       } catch (CharacterCodingException e) {
-        throw new CliException(ExitCodes.TROUBLE, "%s is not UTF-8 text".formatted(file));
+        throw new CliException(ExitCodes.FAILURE, "%s is not UTF-8 text".formatted(file));
       } catch (IOException e) {
-        throw new CliException(ExitCodes.TROUBLE, "%s can't be read".formatted(file));
+        throw new CliException(ExitCodes.FAILURE, "%s can't be read".formatted(file));
       }
     }
     if (manifests.isEmpty()) {
-      throw new CliException(ExitCodes.TROUBLE, "no manifest was found in " + files);
+      throw new CliException(ExitCodes.FAILURE, "no manifest was found in " + files);
     }
     return manifests;
   }
@@ -152,7 +152,7 @@ public final class Planning {
         object.getMetadata().setNamespace(connection.namespace(client));
       }
       try {
-        DryRun.Result result = new DryRun(client).ask(object);
+        DryRun.Result result = new DryRun(client).run(object);
         planned.add(result);
         plans.add(() ->
             plan(
@@ -167,7 +167,7 @@ public final class Planning {
         ObjectPlan plan =
             e.getCode() == 404 && planned.createsNamespace(object.getMetadata().getNamespace())
                 ? unchecked(object)
-                : refused(object, e.getStatus().getMessage());
+                : rejected(object, e.getStatus().getMessage());
         plans.add(() -> plan);
       }
     }
@@ -195,28 +195,28 @@ public final class Planning {
           List.of(),
           List.of());
     }
-    return ofSet(reader, directory, result.after(), new Change(verb, fields));
+    return planUnitSet(reader, directory, result.after(), new Change(verb, fields));
   }
 
   private record Change(Verb verb, List<FieldChange> fields) {}
 
-  private ObjectPlan ofSet(
+  private ObjectPlan planUnitSet(
       PlanReader reader, PluginDirectory directory, JsonNode after, Change change) {
-    UnitSet wanted = Serialization.unmarshal(after.toString(), UnitSet.class);
-    if (directory.find(wanted.getSpec().type()).isEmpty()) {
+    UnitSet desired = Serialization.unmarshal(after.toString(), UnitSet.class);
+    if (directory.find(desired.getSpec().type()).isEmpty()) {
       throw new CliException(
-          ExitCodes.TROUBLE,
+          ExitCodes.FAILURE,
           "no plugin for \"%s\" was found in %s. Set --plugins to the directory with the"
-                  .formatted(wanted.getSpec().type(), plugins)
+                  .formatted(desired.getSpec().type(), plugins)
               + " runtime's plugins.");
     }
-    PlanWorld world = reader.read(wanted);
-    tellOtherPlugin(world);
-    var forecast = new SetForecast(world);
+    PlanInput input = reader.read(desired);
+    warnIfPluginDiffers(input);
+    var forecast = new SetForecast(input);
     return new ObjectPlan(
-        wanted.getKind(),
-        wanted.getMetadata().getNamespace(),
-        wanted.getMetadata().getName(),
+        desired.getKind(),
+        desired.getMetadata().getNamespace(),
+        desired.getMetadata().getName(),
         change.verb(),
         change.fields(),
         forecast.problems(),
@@ -240,37 +240,38 @@ public final class Planning {
         List.of());
   }
 
-  private static ObjectPlan refused(HasMetadata manifest, String why) {
+  private static ObjectPlan rejected(HasMetadata manifest, String reason) {
     return new ObjectPlan(
         manifest.getKind(),
         Objects.requireNonNullElse(manifest.getMetadata().getNamespace(), ""),
         manifest.getMetadata().getName(),
         Verb.NOTHING,
         List.of(),
-        List.of(why),
+        List.of(reason),
         List.of(),
         List.of(),
         List.of());
   }
 
   /** The plan is only accurate if the tool uses the same plugin version as the runtime. */
-  private void tellOtherPlugin(PlanWorld world) {
+  private void warnIfPluginDiffers(PlanInput input) {
     PrintWriter err = spec.commandLine().getErr();
-    world
+    input
         .engine()
         .map(engine -> engine.plugin().version())
-        .ifPresent(here ->
-            world.units().stream()
+        .ifPresent(localVersion ->
+            input.units().stream()
                 .map(unit -> unit.getStatus())
                 .filter(status -> status != null && status.agent() != null)
                 .map(status -> Fields.text(status.agent().plugin()))
-                .filter(there -> !there.isEmpty() && !there.endsWith(here))
+                .filter(
+                    unitVersion -> !unitVersion.isEmpty() && !unitVersion.endsWith(localVersion))
                 .findFirst()
-                .ifPresent(there ->
+                .ifPresent(unitVersion ->
                     err.printf(
                         "upm: the units use plugin %s, but this tool uses %s, so the actual"
                             + " configuration may differ%n",
-                        there, here)));
+                        unitVersion, localVersion)));
     err.flush();
   }
 
@@ -278,14 +279,14 @@ public final class Planning {
     PrintWriter out = spec.commandLine().getOut();
     out.print(
         switch (output) {
-          case TEXT -> PlanText.draw(view, Style.here());
+          case TEXT -> PlanText.render(view, Style.detect());
           case JSON -> StatusCommand.json(view);
           case YAML -> Serialization.asYaml(view);
         });
     out.flush();
   }
 
-  public static void delete(Path directory) throws IOException {
+  public static void deleteRecursively(Path directory) throws IOException {
     try (Stream<Path> paths = Files.walk(directory)) {
       paths
           .sorted(Comparator.reverseOrder())

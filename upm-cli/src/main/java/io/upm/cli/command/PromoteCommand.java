@@ -19,26 +19,26 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:not finished within --timeout, abandoned, or the topology is paused",
-      ExitCodes.WRONG_USE,
-      ExitCodes.NOTHING_FOUND,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {"  upm promote demo --to demo-1 --accept-data-loss"})
 public final class PromoteCommand implements Callable<Integer> {
-  @Mixin private final TakeOver takeOver = new TakeOver();
+  @Mixin private final PrimaryChangeAction takeOver = new PrimaryChangeAction();
 
   @Option(
       names = "--accept-data-loss",
       description =
           "Promotes the unit even if it may lack acknowledged writes. Without this, it is"
               + " promoted only if it provably has all of them.")
-  private boolean lossy;
+  private boolean acceptDataLoss;
 
   @Override
   public Integer call() throws InterruptedException {
-    return takeOver.have((topology, to) -> TopologyEdit.promotion(topology, to, lossy));
+    return takeOver.run((topology, to) -> TopologyEdit.promotion(topology, to, acceptDataLoss));
   }
 }

@@ -6,7 +6,7 @@ import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
 import io.upm.view.StatusView.Concern;
 import io.upm.view.StatusView.UnitRow;
-import io.upm.view.operation.Patience;
+import io.upm.view.operation.Poller;
 import io.upm.view.status.ClusterReader;
 import io.upm.view.status.StatusAssembly;
 import java.io.PrintWriter;
@@ -32,37 +32,40 @@ final class ReadyWait {
    * @return the snapshot that ended the wait, so that a change a moment later doesn't affect the
    *     result
    */
-  Snapshot await(String namespace, String name, Duration limit) throws InterruptedException {
+  Snapshot await(String namespace, String name, Duration timeout) throws InterruptedException {
     try (var changes = new ChangeSignal(client, namespace)) {
       return await(
-          new Patience(changes::await, progress), limit, name, () -> reader.read(namespace, name));
+          new Poller(changes::await, progress), timeout, name, () -> reader.read(namespace, name));
     }
   }
 
-  static Snapshot await(
-      Patience patience, Duration limit, String name, Supplier<Snapshot> snapshots)
+  static Snapshot await(Poller poller, Duration timeout, String name, Supplier<Snapshot> snapshots)
       throws InterruptedException {
-    return patience
-        .until(
-            limit,
+    return poller
+        .pollUntilDone(
+            timeout,
             () -> {
               Snapshot snapshot = snapshots.get();
-              boolean well =
+              boolean ready =
                   snapshot.found() && StatusAssembly.assemble(snapshot).readyDespiteWarnings();
-              return new Patience.Look<>(snapshot, well, well ? "" : tell(snapshot, name));
+              return new Poller.Result<>(
+                  snapshot, ready, ready ? "" : progressMessage(snapshot, name));
             })
-        .found();
+        .value();
   }
 
-  private static String tell(Snapshot snapshot, String name) {
+  private static String progressMessage(Snapshot snapshot, String name) {
     if (!snapshot.found()) {
       return name + " doesn't exist yet";
     }
     StatusView view = StatusAssembly.assemble(snapshot);
-    String units = view.units().stream().map(ReadyWait::tell).collect(Collectors.joining(", "));
-    boolean all = view.subject().readyUnits() == view.subject().wantedUnits();
+    String units =
+        view.units().stream().map(ReadyWait::progressMessage).collect(Collectors.joining(", "));
+    boolean allUnitsReady = view.subject().readyUnits() == view.subject().wantedUnits();
     String concern =
-        all && !view.concerns().isEmpty() ? "; " + tell(view.concerns().getFirst()) : "";
+        allUnitsReady && !view.concerns().isEmpty()
+            ? "; " + progressMessage(view.concerns().getFirst())
+            : "";
     return "%d of %d ready%s%s"
         .formatted(
             view.subject().readyUnits(),
@@ -71,13 +74,13 @@ final class ReadyWait {
             concern);
   }
 
-  private static String tell(Concern concern) {
+  private static String progressMessage(Concern concern) {
     return concern.condition().equals(Concern.WAITING)
         ? "%s is waiting until %s".formatted(concern.about(), concern.reason())
         : "%s: %s".formatted(concern.about(), concern.message());
   }
 
-  private static String tell(UnitRow unit) {
+  private static String progressMessage(UnitRow unit) {
     String state = unit.state().isEmpty() ? "pending" : unit.state();
     return unit.name() + " " + (unit.ready() ? "ready" : state);
   }

@@ -9,9 +9,9 @@ import io.upm.cli.support.ChangeSignal;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
-import io.upm.view.Spans;
+import io.upm.view.DurationText;
 import io.upm.view.ViewException;
-import io.upm.view.operation.Patience;
+import io.upm.view.operation.Poller;
 import io.upm.view.operation.Rebuild;
 import io.upm.view.operation.TopologyFinder;
 import io.upm.view.operation.TopologyFinder.Found;
@@ -35,11 +35,11 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:it failed, would be unsafe, or was not finished within --timeout",
-      ExitCodes.WRONG_USE,
-      ExitCodes.NOTHING_FOUND,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {"  upm rebuild demo-2", "  upm rebuild demo-2 --from demo-1 --timeout 2h"})
@@ -72,8 +72,9 @@ public final class RebuildCommand implements Callable<Integer> {
       }
       String engine = EngineContainer.of(target).map(EngineContainer::type).orElse("");
       var finder = new TopologyFinder(client, namespace);
-      Found topology = finder.with(unit);
-      GrpcCall call = create(client, Rebuild.call(finder.progress(topology), engine, unit, from));
+      Found topology = finder.findByNode(unit);
+      GrpcCall call =
+          create(client, Rebuild.cloneCall(finder.progress(topology), engine, unit, from));
       PrintWriter out = spec.commandLine().getOut();
       out.printf(
           "rebuilding %s from %s with GrpcCall %s%n",
@@ -83,7 +84,7 @@ public final class RebuildCommand implements Callable<Integer> {
       out.flush();
       return !waiting.waits() || await(client, finder, topology, call)
           ? ExitCodes.OK
-          : ExitCodes.TROUBLE;
+          : ExitCodes.FAILURE;
     }
   }
 
@@ -104,21 +105,21 @@ public final class RebuildCommand implements Callable<Integer> {
       throws InterruptedException {
     PrintWriter err = spec.commandLine().getErr();
     try (var changes = new ChangeSignal(client, call.getMetadata().getNamespace())) {
-      var look =
-          new Patience(changes::await, err)
-              .until(
+      var result =
+          new Poller(changes::await, err)
+              .pollUntilDone(
                   waiting.timeout(),
                   () ->
-                      Rebuild.look(
-                          client.resource(call).require(), finder.again(topology).object()));
-      if (!look.done()) {
+                      Rebuild.checkProgress(
+                          client.resource(call).require(), finder.refresh(topology).object()));
+      if (!result.done()) {
         err.printf(
             "upm: timed out after %s. The rebuild continues; to check it, run: kubectl"
                 + " get grpccall %s%n",
-            Spans.of(waiting.timeout()), call.getMetadata().getName());
+            DurationText.format(waiting.timeout()), call.getMetadata().getName());
         err.flush();
       }
-      return look.done();
+      return result.done();
     }
   }
 }

@@ -6,9 +6,9 @@ import io.upm.cli.support.ChangeSignal;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
-import io.upm.view.Spans;
+import io.upm.view.DurationText;
 import io.upm.view.operation.Patches;
-import io.upm.view.operation.Patience;
+import io.upm.view.operation.Poller;
 import io.upm.view.operation.Restart;
 import io.upm.view.operation.Target;
 import io.upm.view.operation.TargetReader;
@@ -33,11 +33,11 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:not finished within --timeout, or not started because it would be unsafe",
-      ExitCodes.WRONG_USE,
-      ExitCodes.NOTHING_FOUND,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {"  upm restart demo", "  upm restart unit/demo-1 --timeout 2m"})
@@ -66,32 +66,34 @@ public final class RestartCommand implements Callable<Integer> {
       var reader = new TargetReader(client, namespace);
       Target target = reader.find(name);
       Restart restart = Restart.of(target, force);
-      tellOrder(target, restart);
-      begin(client, target);
+      printOrder(target, restart);
+      triggerRestart(client, target);
       if (!waiting.waits()) {
         return ExitCodes.OK;
       }
       PrintWriter progress = spec.commandLine().getErr();
       try (var changes = new ChangeSignal(client, namespace)) {
-        var look =
-            new Patience(changes::await, progress)
-                .until(waiting.timeout(), () -> restart.look(reader.again(target)));
-        return look.done() ? ExitCodes.OK : late(target);
+        var result =
+            new Poller(changes::await, progress)
+                .pollUntilDone(
+                    waiting.timeout(), () -> restart.checkProgress(reader.refresh(target)));
+        return result.done() ? ExitCodes.OK : reportTimeout(target);
       }
     }
   }
 
-  private void tellOrder(Target target, Restart restart) {
+  private void printOrder(Target target, Restart restart) {
     PrintWriter out = spec.commandLine().getOut();
-    out.printf("restarting %s: %s%n", target.about(), String.join(", then ", restart.units()));
+    out.printf(
+        "restarting %s: %s%n", target.displayName(), String.join(", then ", restart.units()));
     target.replicasFirst().stream()
-        .filter(unit -> !target.whole() && target.takesWrites(unit))
+        .filter(unit -> !target.whole() && target.isPrimary(unit))
         .forEach(
             unit -> out.printf("%s is the primary, so writes may wait until it is back%n", name));
     out.flush();
   }
 
-  private static void begin(KubernetesClient client, Target target) {
+  private static void triggerRestart(KubernetesClient client, Target target) {
     var patches = new Patches(client, target.namespace());
     if (target.whole()) {
       patches.restartSet(target.name(), Instant.now());
@@ -107,13 +109,13 @@ public final class RestartCommand implements Callable<Integer> {
     client.resource(pod).lockResourceVersion().delete();
   }
 
-  private int late(Target target) {
+  private int reportTimeout(Target target) {
     PrintWriter err = spec.commandLine().getErr();
     err.printf(
         "upm: timed out after %s. The restart continues; to check it, run: upm" + " status %s%n",
-        Spans.of(waiting.timeout()),
+        DurationText.format(waiting.timeout()),
         target.set().map(set -> set.getMetadata().getName()).orElse(target.name()));
     err.flush();
-    return ExitCodes.TROUBLE;
+    return ExitCodes.FAILURE;
   }
 }

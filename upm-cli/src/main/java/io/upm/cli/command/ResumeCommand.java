@@ -12,10 +12,10 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
-      ExitCodes.WRONG_USE,
-      ExitCodes.NOTHING_FOUND,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_OK,
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = "  upm resume demo")
@@ -24,6 +24,6 @@ public final class ResumeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return action.set(false);
+    return action.setPaused(false);
   }
 }

@@ -13,11 +13,11 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
-      ExitCodes.NOT_DONE,
-      ExitCodes.WRONG_USE,
-      ExitCodes.NOTHING_FOUND,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_OK,
+      ExitCodes.HELP_TIMEOUT,
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
       "  upm start unit/demo-0 --accept-data-loss"
     })
 public final class StartCommand implements Callable<Integer> {
-  @Mixin private final StartupAction action = new StartupAction();
+  @Mixin private final StartStopAction action = new StartStopAction();
 
   @Option(
       names = "--accept-data-loss",
@@ -34,10 +34,10 @@ public final class StartCommand implements Callable<Integer> {
         "Starts without the data of a lost volume. Applies once, to the units that"
             + " are waiting for their data now."
       })
-  private boolean lossy;
+  private boolean acceptDataLoss;
 
   @Override
   public Integer call() throws InterruptedException {
-    return lossy ? action.startWithoutData() : action.set(true);
+    return acceptDataLoss ? action.startWithoutData() : action.setRunning(true);
   }
 }

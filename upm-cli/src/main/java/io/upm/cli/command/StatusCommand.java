@@ -6,8 +6,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.ProxySpec;
 import io.upm.cli.support.Connection;
+import io.upm.cli.support.DurationConverter;
 import io.upm.cli.support.ExitCodes;
-import io.upm.cli.support.TimeSpan;
 import io.upm.cli.text.StatusText;
 import io.upm.cli.text.StatusText.Options;
 import io.upm.cli.text.Style;
@@ -40,9 +40,9 @@ import picocli.CommandLine.Spec;
     exitCodeList = {
       "0:no problems were found",
       "1:there is a problem",
-      ExitCodes.WRONG_USE,
+      ExitCodes.HELP_USAGE,
       "3:the UnitSet or topology was not found",
-      ExitCodes.REFUSED
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {"  upm status demo", "  upm status demo --namespace shop --wait 5m"})
@@ -76,44 +76,45 @@ public final class StatusCommand implements Callable<Integer> {
   @Option(
       names = "--wait",
       paramLabel = "TIME",
-      converter = TimeSpan.class,
+      converter = DurationConverter.class,
       description =
           "Waits up to this long (such as 90s or 5m) until it is Ready, and shows progress.")
-  private @Nullable Duration patience;
+  private @Nullable Duration timeout;
 
   @Override
   public Integer call() throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
-      String where = connection.namespace(client);
-      Instant began = Instant.now();
-      Snapshot snapshot = read(client, where, name, began);
+      String namespace = connection.namespace(client);
+      Instant startTime = Instant.now();
+      Snapshot snapshot = read(client, namespace, name, startTime);
       if (!snapshot.found()) {
-        throw ViewException.notFound("UnitSet or topology", name, where);
+        throw ViewException.notFound("UnitSet or topology", name, namespace);
       }
       StatusView view = assemble(client, snapshot);
       if (snapshot.set().filter(set -> set.getSpec().proxy() != null).isPresent()) {
-        Snapshot proxy = read(client, where, name + ProxySpec.SUFFIX, began);
+        Snapshot proxy = read(client, namespace, name + ProxySpec.SUFFIX, startTime);
         view = proxy.found() ? view.withProxy(assemble(client, proxy)) : view;
       }
       print(view);
-      boolean well = patience == null ? view.healthy() : view.readyDespiteWarnings();
-      return well ? ExitCodes.OK : ExitCodes.TROUBLE;
+      boolean success = timeout == null ? view.healthy() : view.readyDespiteWarnings();
+      return success ? ExitCodes.OK : ExitCodes.FAILURE;
     }
   }
 
   /** A database and its proxy share one timeout. */
-  private Snapshot read(KubernetesClient client, String namespace, String object, Instant began)
+  private Snapshot read(KubernetesClient client, String namespace, String object, Instant startTime)
       throws InterruptedException {
     var reader = new ClusterReader(client);
-    Duration left =
-        patience == null ? Duration.ZERO : Duration.between(Instant.now(), began.plus(patience));
-    return left.isPositive()
-        ? new ReadyWait(client, reader, spec.commandLine().getErr()).await(namespace, object, left)
+    Duration remaining =
+        timeout == null ? Duration.ZERO : Duration.between(Instant.now(), startTime.plus(timeout));
+    return remaining.isPositive()
+        ? new ReadyWait(client, reader, spec.commandLine().getErr())
+            .await(namespace, object, remaining)
         : reader.read(namespace, object);
   }
 
   private static StatusView assemble(KubernetesClient client, Snapshot snapshot) {
-    return new LastWords(client).in(StatusAssembly.assemble(snapshot), snapshot.units());
+    return new CrashLog(client).addTo(StatusAssembly.assemble(snapshot), snapshot.units());
   }
 
   private void print(StatusView view) {
@@ -123,8 +124,8 @@ public final class StatusCommand implements Callable<Integer> {
           case JSON -> json(view);
           case YAML -> Serialization.asYaml(view);
           case TEXT, WIDE ->
-              StatusText.draw(
-                  view, new Options(output == Format.WIDE, Style.here(), Instant.now()));
+              StatusText.render(
+                  view, new Options(output == Format.WIDE, Style.detect(), Instant.now()));
         });
     out.flush();
   }

@@ -15,19 +15,19 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
-      ExitCodes.NOT_DONE,
-      ExitCodes.WRONG_USE,
-      ExitCodes.NOTHING_FOUND,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_OK,
+      ExitCodes.HELP_TIMEOUT,
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {"  upm stop demo-2", "  upm stop demo --timeout 20m"})
 public final class StopCommand implements Callable<Integer> {
-  @Mixin private final StartupAction action = new StartupAction();
+  @Mixin private final StartStopAction action = new StartStopAction();
 
   @Override
   public Integer call() throws InterruptedException {
-    return action.set(false);
+    return action.setRunning(false);
   }
 }

@@ -17,19 +17,19 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:not finished within --timeout, abandoned, or the topology is paused",
-      ExitCodes.WRONG_USE,
-      ExitCodes.NOTHING_FOUND,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {"  upm switchover demo --to demo-1"})
 public final class SwitchoverCommand implements Callable<Integer> {
-  @Mixin private final TakeOver takeOver = new TakeOver();
+  @Mixin private final PrimaryChangeAction takeOver = new PrimaryChangeAction();
 
   @Override
   public Integer call() throws InterruptedException {
-    return takeOver.have(TopologyEdit::switchover);
+    return takeOver.run(TopologyEdit::switchover);
   }
 }

@@ -26,11 +26,11 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:the topology is not Ready",
-      ExitCodes.WRONG_USE,
-      ExitCodes.NOTHING_FOUND,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {"  upm topology demo"})
@@ -49,14 +49,14 @@ public final class TopologyCommand implements Callable<Integer> {
   public Integer call() {
     try (KubernetesClient client = connection.open()) {
       var finder = new TopologyFinder(client, connection.namespace(client));
-      TopologyFinder.Found topology = finder.named(name);
+      TopologyFinder.Found topology = finder.findByName(name);
       PrintWriter out = spec.commandLine().getOut();
-      TopologyText.draw(topology.object(), finder.records(topology), Instant.now())
+      TopologyText.render(topology.object(), finder.records(topology), Instant.now())
           .forEach(out::println);
       out.flush();
       return Boolean.TRUE.equals(Fields.at(topology.object(), "status", "ready"))
           ? ExitCodes.OK
-          : ExitCodes.TROUBLE;
+          : ExitCodes.FAILURE;
     }
   }
 }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
     description = {"Shows the versions of this tool, the runtime and the cluster."},
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
-    exitCodeList = {ExitCodes.DONE, ExitCodes.WRONG_USE, ExitCodes.REFUSED},
+    exitCodeList = {ExitCodes.HELP_OK, ExitCodes.HELP_USAGE, ExitCodes.HELP_NO_CLUSTER},
     footerHeading = "%nExample:%n",
     footer = {"  upm version", "  upm version --client"})
 public final class VersionCommand implements Callable<Integer>, IVersionProvider {
@@ -46,13 +46,13 @@ public final class VersionCommand implements Callable<Integer>, IVersionProvider
 
   @Override
   public String[] getVersion() {
-    return new String[] {"upm " + ofThisTool()};
+    return new String[] {"upm " + toolVersion()};
   }
 
   @Override
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
-    out.println("upm " + ofThisTool());
+    out.println("upm " + toolVersion());
     out.flush();
     if (client) {
       return ExitCodes.OK;
@@ -105,7 +105,7 @@ public final class VersionCommand implements Callable<Integer>, IVersionProvider
   }
 
   /** Returns the version that Maven wrote into the jar. */
-  public static String ofThisTool() {
+  public static String toolVersion() {
     var properties = new Properties();
     try (InputStream stream =
         VersionCommand.class.getResourceAsStream("/META-INF/maven/io.upm/upm-cli/pom.properties")) {

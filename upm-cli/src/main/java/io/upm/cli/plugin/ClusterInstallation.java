@@ -54,7 +54,7 @@ public final class ClusterInstallation {
    * @param digest null to accept whatever the source has for that version
    * @param source null to keep the current source
    */
-  Plugin want(String version, @Nullable String digest, @Nullable String source) {
+  Plugin setDesiredVersion(String version, @Nullable String digest, @Nullable String source) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     ObjectNode spec = patch.putObject("spec");
     spec.put("version", version);
@@ -80,42 +80,44 @@ public final class ClusterInstallation {
    *
    * @return the exit code
    */
-  public int await(Plugin wanted, WaitOptions waiting, PrintWriter progress) {
+  public int await(Plugin desired, WaitOptions waiting, PrintWriter progress) {
     if (!waiting.waits()) {
       return ExitCodes.OK;
     }
-    long generation = wanted.getMetadata().getGeneration();
-    var told = new StringBuilder();
+    long generation = desired.getMetadata().getGeneration();
+    var lastLine = new StringBuilder();
     try {
-      Plugin seen =
+      Plugin latest =
           resource.waitUntilCondition(
               plugin -> {
                 if (plugin == null) {
                   return true;
                 }
-                PluginLook look = PluginLook.at(plugin);
-                boolean over = look.done() || look.refused();
-                tell(look, over, told, progress);
-                return over && plugin.getMetadata().getGeneration() >= generation;
+                PluginInstallProgress state = PluginInstallProgress.of(plugin);
+                boolean finished = state.done() || state.rejected();
+                printProgress(state, finished, lastLine, progress);
+                return finished && plugin.getMetadata().getGeneration() >= generation;
               },
               waiting.timeout().toMillis(),
               TimeUnit.MILLISECONDS);
-      return seen != null && PluginLook.at(seen).done() ? ExitCodes.OK : ExitCodes.TROUBLE;
+      return latest != null && PluginInstallProgress.of(latest).done()
+          ? ExitCodes.OK
+          : ExitCodes.FAILURE;
     } catch (KubernetesClientTimeoutException e) {
       progress.printf(
           "Timed out after %d s. The operation continues; to check it, run: upm" + " plugin list%n",
           waiting.timeout().toSeconds());
       progress.flush();
-      return ExitCodes.TROUBLE;
+      return ExitCodes.FAILURE;
     }
   }
 
-  private static void tell(
-      PluginLook look, boolean over, StringBuilder told, PrintWriter progress) {
-    String line = (over ? "" : "waiting: ") + look.told();
-    if (!line.contentEquals(told)) {
-      told.setLength(0);
-      told.append(line);
+  private static void printProgress(
+      PluginInstallProgress state, boolean finished, StringBuilder lastLine, PrintWriter progress) {
+    String line = (finished ? "" : "waiting: ") + state.message();
+    if (!line.contentEquals(lastLine)) {
+      lastLine.setLength(0);
+      lastLine.append(line);
       progress.println(line);
       progress.flush();
     }

@@ -22,10 +22,10 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:rejected, or not finished within --timeout",
-      ExitCodes.WRONG_USE,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer =
@@ -74,10 +74,10 @@ public final class PluginInstallCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return action.want(this::make);
+    return action.applyAndWait(this::create);
   }
 
-  private Plugin make(KubernetesClient client, ClusterInstallation installation) {
+  private Plugin create(KubernetesClient client, ClusterInstallation installation) {
     String id = action.id();
     if (installation.exists()) {
       throw new CliException(

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
     description = "Lists the versions of installed plugins, with the active version first.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
-    exitCodeList = {ExitCodes.DONE, ExitCodes.WRONG_USE, ExitCodes.REFUSED},
+    exitCodeList = {ExitCodes.HELP_OK, ExitCodes.HELP_USAGE, ExitCodes.HELP_NO_CLUSTER},
     footerHeading = "%nExample:%n",
     footer = "  upm plugin list")
 public final class PluginListCommand implements Callable<Integer> {
@@ -39,7 +39,7 @@ public final class PluginListCommand implements Callable<Integer> {
       List<Plugin> plugins = client.resources(Plugin.class).list().getItems();
       PrintWriter out = spec.commandLine().getOut();
       if (plugins.isEmpty()) {
-        spec.commandLine().getErr().println(nothing(ServedEngines.of(client)));
+        spec.commandLine().getErr().println(noPluginsMessage(ServedEngines.of(client)));
         spec.commandLine().getErr().flush();
       } else {
         PluginText.lines(plugins).forEach(out::println);
@@ -50,7 +50,7 @@ public final class PluginListCommand implements Callable<Integer> {
   }
 
   /** Returns the message for a cluster without Plugin objects. */
-  static String nothing(Optional<SortedMap<String, String>> engines) {
+  static String noPluginsMessage(Optional<SortedMap<String, String>> engines) {
     if (engines.isEmpty()) {
       return "No plugin is installed. The runtime uses the plugins that are bundled in"
           + " its image.";

@@ -12,19 +12,19 @@ import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.PlanText;
 import io.upm.cli.text.Style;
-import io.upm.host.plugin.PluginArchive;
-import io.upm.host.plugin.PluginArchiveException;
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginArchiveException;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.ImageOverrides;
-import io.upm.runtime.engine.Installation;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.engine.PluginEngine;
+import io.upm.runtime.engine.PluginInstallation;
 import io.upm.runtime.engine.PluginState;
 import io.upm.runtime.plan.PlanReader;
 import io.upm.runtime.plan.PluginForecast;
 import io.upm.runtime.plugin.PluginBuilds;
 import io.upm.runtime.plugin.PluginSettings;
-import io.upm.runtime.plugin.PluginTrust;
+import io.upm.runtime.plugin.source.PluginTrust;
 import io.upm.view.plan.PlanView;
 import io.upm.view.plan.PlanView.Fate;
 import io.upm.view.plan.PlanView.ObjectPlan;
@@ -55,14 +55,14 @@ import picocli.CommandLine.Spec;
           + " Pods that would be replaced."
     },
     mixinStandardHelpOptions = true,
-    exitCodeOnInvalidInput = ExitCodes.TROUBLE,
+    exitCodeOnInvalidInput = ExitCodes.FAILURE,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       "0:nothing would change",
       "1:invalid usage, or the version would be rejected, or would reject a UnitSet",
       "2:something would change",
-      ExitCodes.NOTHING_FOUND,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {
@@ -93,7 +93,7 @@ public final class PluginPlanCommand implements Callable<Integer> {
       names = "--present",
       paramLabel = "FILE",
       description = "Zip of the current version, if neither its source nor --plugins has it.")
-  private @Nullable Path present;
+  private @Nullable Path currentZip;
 
   @Option(
       names = "--plugins",
@@ -119,11 +119,13 @@ public final class PluginPlanCommand implements Callable<Integer> {
     try (KubernetesClient client = connection.open()) {
       PlanView view = plan(client, work);
       print(view);
-      return view.wrong() ? ExitCodes.TROUBLE : view.changes() ? ExitCodes.CHANGES : ExitCodes.OK;
+      return view.hasProblems()
+          ? ExitCodes.FAILURE
+          : view.hasChanges() ? ExitCodes.CHANGES : ExitCodes.OK;
     } catch (PluginArchiveException e) {
-      throw new CliException(ExitCodes.TROUBLE, String.valueOf(e.getMessage()));
+      throw new CliException(ExitCodes.FAILURE, String.valueOf(e.getMessage()));
     } finally {
-      Planning.delete(work);
+      Planning.deleteRecursively(work);
     }
   }
 
@@ -139,28 +141,28 @@ public final class PluginPlanCommand implements Callable<Integer> {
                 work.resolve("cache"),
                 work.resolve("trial"),
                 object.map(one -> trust.of(one.getSpec().source())).orElse(PluginTrust.DEFAULT)));
-    PluginArchive next = next(builds, object);
+    PluginArchive next = nextArchive(builds, object);
     Map<String, String> images = object.map(one -> one.getSpec().images()).orElse(Map.of());
     ImageOverrides overrides = PlanReader.overrides(client);
     try (var before = new PluginDirectory(plugins, work.resolve("before"), overrides);
         var after = new PluginDirectory(work.resolve("none"), work.resolve("after"), overrides)) {
-      Optional<PluginArchive> serving = serving(builds, object);
+      Optional<PluginArchive> serving = activeArchive(builds, object);
       serving.ifPresent(archive -> install(before, archive, images));
       install(after, next, images);
-      return new PlanView(plans(client, new Sides(before, after)));
+      return new PlanView(plans(client, new PluginPair(before, after)));
     }
   }
 
   /** The current and the new plugin build. */
-  private record Sides(PluginDirectory before, PluginDirectory after) {}
+  private record PluginPair(PluginDirectory before, PluginDirectory after) {}
 
-  private PluginArchive next(PluginBuilds builds, Optional<Plugin> object)
+  private PluginArchive nextArchive(PluginBuilds builds, Optional<Plugin> object)
       throws InterruptedException {
     if (Files.exists(Path.of(version))) {
       PluginArchive archive = PluginArchive.read(Path.of(version));
       if (!archive.key().id().equals(id)) {
         throw new CliException(
-            ExitCodes.TROUBLE,
+            ExitCodes.FAILURE,
             "%s contains plugin %s, not %s".formatted(version, archive.key().id(), id));
       }
       return archive;
@@ -176,26 +178,26 @@ public final class PluginPlanCommand implements Callable<Integer> {
       return builds.version(plugin, version);
     } catch (IOException e) {
       throw new CliException(
-          ExitCodes.TROUBLE,
+          ExitCodes.FAILURE,
           ("version %s of plugin %s can't be downloaded to this machine: %s. Specify"
                   + " its zip file instead.")
               .formatted(version, id, e.getMessage()));
     }
   }
 
-  private Optional<PluginArchive> serving(PluginBuilds builds, Optional<Plugin> object)
+  private Optional<PluginArchive> activeArchive(PluginBuilds builds, Optional<Plugin> object)
       throws InterruptedException {
-    if (present != null) {
-      return Optional.of(PluginArchive.read(present));
+    if (currentZip != null) {
+      return Optional.of(PluginArchive.read(currentZip));
     }
     if (object.isEmpty()) {
       return Optional.empty();
     }
     try {
-      return builds.serving(object.get());
+      return builds.active(object.get());
     } catch (IOException e) {
       throw new CliException(
-          ExitCodes.TROUBLE,
+          ExitCodes.FAILURE,
           ("the active version of plugin %s can't be downloaded to this machine: %s."
                   + " Specify its zip file with --present.")
               .formatted(id, e.getMessage()));
@@ -206,27 +208,30 @@ public final class PluginPlanCommand implements Callable<Integer> {
       PluginDirectory directory, PluginArchive archive, Map<String, String> images) {
     directory.install(
         archive.key().id(),
-        new Installation(Optional.of(archive.key()), List.of(archive), images, Optional.empty()));
+        new PluginInstallation(
+            Optional.of(archive.key()), List.of(archive), images, Optional.empty()));
   }
 
-  private List<ObjectPlan> plans(KubernetesClient client, Sides sides) {
+  private List<ObjectPlan> plans(KubernetesClient client, PluginPair pair) {
     PluginEngine next =
-        sides.after().engines().stream()
+        pair.after().engines().stream()
             .findFirst()
             .orElseThrow(() ->
                 new CliException(
-                    ExitCodes.TROUBLE,
-                    sides.after().states().stream()
+                    ExitCodes.FAILURE,
+                    pair.after().states().stream()
                         .map(PluginState::problem)
                         .filter(problem -> !problem.isEmpty())
                         .findFirst()
                         .orElse("version %s of plugin %s can't be loaded".formatted(version, id))));
     String engine = next.descriptor().engine();
-    Optional<Engine> now = sides.before().find(engine).filter(one -> one.plugin().id().equals(id));
-    var reader = new PlanReader(client, sides.after());
+    Optional<Engine> current =
+        pair.before().find(engine).filter(one -> one.plugin().id().equals(id));
+    var reader = new PlanReader(client, pair.after());
     var plans = new ArrayList<ObjectPlan>();
     for (UnitSet set : sets(client, engine)) {
-      plans.add(new PluginForecast(set, now, next).of(reader.read(set).from(now)));
+      plans.add(
+          new PluginForecast(set, current, next).plan(reader.read(set).withCurrentEngine(current)));
     }
     return plans;
   }
@@ -250,7 +255,7 @@ public final class PluginPlanCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     switch (output) {
       case TEXT -> {
-        out.print(PlanText.draw(view, Style.here()));
+        out.print(PlanText.render(view, Style.detect()));
         out.println(summary(view));
       }
       case JSON -> out.print(StatusCommand.json(view));

@@ -26,11 +26,11 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:UnitSets use the plugin, and --orphan is not set",
-      ExitCodes.WRONG_USE,
-      ExitCodes.NOTHING_FOUND,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = "  upm plugin remove my-engine --orphan")
@@ -53,17 +53,17 @@ public final class PluginRemoveCommand implements Callable<Integer> {
     try (KubernetesClient client = connection.open()) {
       var installation = new ClusterInstallation(client, id);
       Plugin plugin = installation.find();
-      long served =
+      long usingSets =
           orphan
               ? 0
-              : ServedSets.count(
+              : PluginUsage.count(
                   plugin, client.resources(UnitSet.class).inAnyNamespace().list().getItems());
-      if (served > 0) {
+      if (usingSets > 0) {
         throw new CliException(
-            ExitCodes.TROUBLE,
+            ExitCodes.FAILURE,
             ("plugin %s is used by %d UnitSets, which would be unmanaged unless the"
                         + " runtime has a")
-                    .formatted(id, served)
+                    .formatted(id, usingSets)
                 + " bundled plugin for them. To remove it anyway, add --orphan.");
       }
       installation.remove();

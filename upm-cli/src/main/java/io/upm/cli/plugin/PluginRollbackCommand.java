@@ -22,11 +22,11 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:rejected, or not finished within --timeout",
-      ExitCodes.WRONG_USE,
-      ExitCodes.NOTHING_FOUND,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {"  upm plugin rollback my-engine", "  upm plugin rollback my-engine 1.0.0"})
@@ -42,7 +42,7 @@ public final class PluginRollbackCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return action.want((client, installation) -> {
+    return action.applyAndWait((client, installation) -> {
       VersionStatus target = target(installation.find(), version);
       action
           .out()
@@ -50,7 +50,7 @@ public final class PluginRollbackCommand implements Callable<Integer> {
               "rolling %s back to version %s (%s)%n",
               action.id(), target.version(), target.digest());
       action.out().flush();
-      return installation.want(target.version(), target.digest(), null);
+      return installation.setDesiredVersion(target.version(), target.digest(), null);
     });
   }
 
@@ -61,12 +61,12 @@ public final class PluginRollbackCommand implements Callable<Integer> {
    */
   static VersionStatus target(Plugin plugin, @Nullable String version) {
     String id = plugin.getMetadata().getName();
-    String serving = plugin.getStatus() == null ? null : plugin.getStatus().digest();
+    String activeDigest = plugin.getStatus() == null ? null : plugin.getStatus().digest();
     List<VersionStatus> others =
         plugin.getStatus() == null
             ? List.of()
             : plugin.getStatus().versions().stream()
-                .filter(one -> !one.digest().equals(serving))
+                .filter(one -> !one.digest().equals(activeDigest))
                 .toList();
     return others.stream()
         .filter(one -> version == null || one.version().equals(version))

@@ -41,11 +41,11 @@ final class PluginSubcommand {
    * @param change creates or updates the Plugin, and returns the result
    * @return the exit code
    */
-  int want(BiFunction<KubernetesClient, ClusterInstallation, Plugin> change) {
+  int applyAndWait(BiFunction<KubernetesClient, ClusterInstallation, Plugin> change) {
     try (KubernetesClient client = connection.open()) {
       var installation = new ClusterInstallation(client, id);
-      Plugin wanted = change.apply(client, installation);
-      return installation.await(wanted, waiting, spec.commandLine().getErr());
+      Plugin desired = change.apply(client, installation);
+      return installation.await(desired, waiting, spec.commandLine().getErr());
     }
   }
 }

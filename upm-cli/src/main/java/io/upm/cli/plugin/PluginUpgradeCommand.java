@@ -19,11 +19,11 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:rejected, or not finished within --timeout",
-      ExitCodes.WRONG_USE,
-      ExitCodes.NOTHING_FOUND,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = "  upm plugin upgrade my-engine 1.1.0")
@@ -48,9 +48,9 @@ public final class PluginUpgradeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return action.want((client, installation) -> {
+    return action.applyAndWait((client, installation) -> {
       installation.find();
-      return installation.want(version, digest, source);
+      return installation.setDesiredVersion(version, digest, source);
     });
   }
 }

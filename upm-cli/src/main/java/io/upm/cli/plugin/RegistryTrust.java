@@ -2,7 +2,7 @@ package io.upm.cli.plugin;
 
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
-import io.upm.runtime.plugin.PluginTrust;
+import io.upm.runtime.plugin.source.PluginTrust;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -17,7 +17,7 @@ import io.upm.cli.command.VersionCommand;
 import io.upm.cli.text.StatusText;
 import io.upm.cli.text.Style;
 import io.upm.runtime.plan.Redaction;
-import io.upm.view.Kinds;
+import io.upm.view.InstalledKinds;
 import io.upm.view.Snapshot;
 import io.upm.view.status.ClusterReader;
 import io.upm.view.status.StatusAssembly;
@@ -42,7 +42,7 @@ final class ReportCollector {
 
   private final KubernetesClient client;
   private final int tail;
-  private final List<String> refused = new ArrayList<>();
+  private final List<String> skipped = new ArrayList<>();
 
   ReportCollector(KubernetesClient client, int tail) {
     this.client = client;
@@ -50,8 +50,8 @@ final class ReportCollector {
   }
 
   /** Returns one line for each item that couldn't be read. */
-  List<String> refused() {
-    return List.copyOf(refused);
+  List<String> skipped() {
+    return List.copyOf(skipped);
   }
 
   /**
@@ -61,7 +61,7 @@ final class ReportCollector {
   List<String> secretValues(List<String> namespaces) {
     var values = new ArrayList<String>();
     for (String namespace : namespaces) {
-      read(
+      readOrSkip(
               "values of Secrets in " + namespace,
               () -> client.secrets().inNamespace(namespace).list().getItems())
           .forEach(secret -> values.addAll(values(secret)));
@@ -69,28 +69,29 @@ final class ReportCollector {
     return values;
   }
 
-  void namespace(ReportZip zip, String namespace) throws IOException {
+  void collectNamespace(ReportZip zip, String namespace) throws IOException {
     String folder = "namespaces/" + namespace + "/";
-    for (ResourceDefinitionContext kind : new Kinds(client).all().values()) {
+    for (ResourceDefinitionContext kind : new InstalledKinds(client).all().values()) {
       if (kind.isNamespaceScoped()) {
-        objects(
+        collectObjects(
             zip,
             folder + kind.getPlural(),
             () -> client.genericKubernetesResources(kind).inNamespace(namespace).list().getItems());
       }
     }
-    objects(zip, folder + "pods", () -> client.pods().inNamespace(namespace).list().getItems());
-    objects(
+    collectObjects(
+        zip, folder + "pods", () -> client.pods().inNamespace(namespace).list().getItems());
+    collectObjects(
         zip, folder + "services", () -> client.services().inNamespace(namespace).list().getItems());
-    objects(
+    collectObjects(
         zip,
         folder + "endpointslices",
         () -> client.discovery().v1().endpointSlices().inNamespace(namespace).list().getItems());
-    objects(
+    collectObjects(
         zip,
         folder + "persistentvolumeclaims",
         () -> client.persistentVolumeClaims().inNamespace(namespace).list().getItems());
-    objects(
+    collectObjects(
         zip,
         folder + "configmaps",
         () ->
@@ -100,20 +101,20 @@ final class ReportCollector {
                 .withLabel(Names.LABEL_UNIT)
                 .list()
                 .getItems());
-    objects(
+    collectObjects(
         zip, folder + "secrets", () -> client.secrets().inNamespace(namespace).list().getItems());
-    events(zip, namespace, folder);
-    statuses(zip, namespace, folder);
-    pods(zip, folder, unitPods(namespace), AGENT_PORT);
+    collectEvents(zip, namespace, folder);
+    collectStatuses(zip, namespace, folder);
+    collectLogsAndMetrics(zip, folder, unitPods(namespace), AGENT_PORT);
   }
 
-  void cluster(ReportZip zip) throws IOException {
-    objects(zip, "cluster/nodes", () -> client.nodes().list().getItems());
-    objects(
+  void collectCluster(ReportZip zip) throws IOException {
+    collectObjects(zip, "cluster/nodes", () -> client.nodes().list().getItems());
+    collectObjects(
         zip,
         "cluster/storageclasses",
         () -> client.storage().v1().storageClasses().list().getItems());
-    objects(
+    collectObjects(
         zip,
         "cluster/webhooks",
         () ->
@@ -128,9 +129,9 @@ final class ReportCollector {
   }
 
   /** Collects the runtime's Pods, logs, metrics and events, from any namespace. */
-  void runtime(ReportZip zip) throws IOException {
+  void collectRuntime(ReportZip zip) throws IOException {
     List<Pod> pods =
-        read(
+        readOrSkip(
             "the runtime's Pods",
             () ->
                 client
@@ -139,32 +140,32 @@ final class ReportCollector {
                     .withLabel(Names.RUNTIME_LABEL, Names.RUNTIME_NAME)
                     .list()
                     .getItems());
-    objects(zip, "runtime/pods", () -> pods);
-    pods(zip, "runtime/", pods, RUNTIME_PORT);
+    collectObjects(zip, "runtime/pods", () -> pods);
+    collectLogsAndMetrics(zip, "runtime/", pods, RUNTIME_PORT);
     List<String> namespaces =
         pods.stream().map(pod -> pod.getMetadata().getNamespace()).distinct().toList();
     for (String namespace : namespaces) {
-      events(zip, namespace, "runtime/");
+      collectEvents(zip, namespace, "runtime/");
     }
   }
 
   private String versions() {
     Stream<String> lines =
         Stream.concat(
-            Stream.of("upm " + VersionCommand.ofThisTool()),
-            read("versions", () -> VersionCommand.lines(client)).stream());
+            Stream.of("upm " + VersionCommand.toolVersion()),
+            readOrSkip("versions", () -> VersionCommand.lines(client)).stream());
     return lines.collect(Collectors.joining("\n", "", "\n"));
   }
 
   private List<Pod> unitPods(String namespace) {
-    return read(
+    return readOrSkip(
         "Pods in " + namespace,
         () -> client.pods().inNamespace(namespace).withLabel(Names.LABEL_UNIT).list().getItems());
   }
 
-  private void statuses(ReportZip zip, String namespace, String folder) throws IOException {
+  private void collectStatuses(ReportZip zip, String namespace, String folder) throws IOException {
     List<UnitSet> sets =
-        read(
+        readOrSkip(
             "UnitSets in " + namespace,
             () -> client.resources(UnitSet.class).inNamespace(namespace).list().getItems());
     for (UnitSet set : sets) {
@@ -173,14 +174,14 @@ final class ReportCollector {
       if (snapshot.found()) {
         zip.put(
             folder + "status/" + name + ".txt",
-            StatusText.draw(
+            StatusText.render(
                 StatusAssembly.assemble(snapshot),
                 new StatusText.Options(true, Style.PLAIN, Instant.now())));
       }
     }
   }
 
-  private void pods(ReportZip zip, String folder, List<Pod> pods, int metricsPort)
+  private void collectLogsAndMetrics(ReportZip zip, String folder, List<Pod> pods, int metricsPort)
       throws IOException {
     for (Pod pod : pods) {
       String name = pod.getMetadata().getName();
@@ -191,15 +192,15 @@ final class ReportCollector {
               .toList();
       for (Container container : containers) {
         String path = folder + "logs/" + name + "/" + container.getName();
-        log(zip, path + ".log", pod, container.getName(), false);
+        collectLog(zip, path + ".log", pod, container.getName(), false);
         if (restarts(pod, container.getName()) > 0) {
-          log(zip, path + ".previous.log", pod, container.getName(), true);
+          collectLog(zip, path + ".previous.log", pod, container.getName(), true);
         }
       }
       String metrics =
           "/api/v1/namespaces/%s/pods/%s:%d/proxy/metrics"
               .formatted(pod.getMetadata().getNamespace(), name, metricsPort);
-      read("metrics of " + name, () -> List.of(raw(metrics)))
+      readOrSkip("metrics of " + name, () -> List.of(raw(metrics)))
           .forEach(text -> putUnchecked(zip, folder + "metrics/" + name + ".txt", text));
     }
   }
@@ -217,10 +218,10 @@ final class ReportCollector {
     return text == null ? "" : text;
   }
 
-  private void log(ReportZip zip, String path, Pod pod, String container, boolean previous)
+  private void collectLog(ReportZip zip, String path, Pod pod, String container, boolean previous)
       throws IOException {
     var lines =
-        read(
+        readOrSkip(
             "log of %s/%s".formatted(pod.getMetadata().getName(), container),
             () -> {
               var log =
@@ -251,20 +252,20 @@ final class ReportCollector {
             .sum();
   }
 
-  private void events(ReportZip zip, String namespace, String folder) throws IOException {
+  private void collectEvents(ReportZip zip, String namespace, String folder) throws IOException {
     List<Event> events =
-        read(
+        readOrSkip(
             "events in " + namespace,
             () -> client.v1().events().inNamespace(namespace).list().getItems());
     String text =
         events.stream()
-            .sorted(Comparator.comparing(ReportCollector::when))
+            .sorted(Comparator.comparing(ReportCollector::timestamp))
             .map(ReportCollector::line)
             .collect(Collectors.joining());
     zip.put(folder + "events.txt", text);
   }
 
-  private static String when(Event event) {
+  private static String timestamp(Event event) {
     if (event.getLastTimestamp() != null) {
       return event.getLastTimestamp();
     }
@@ -276,7 +277,7 @@ final class ReportCollector {
   private static String line(Event event) {
     return "%s %s %s %s/%s: %s%n"
         .formatted(
-            when(event),
+            timestamp(event),
             event.getType(),
             event.getReason(),
             event.getInvolvedObject().getKind(),
@@ -284,9 +285,9 @@ final class ReportCollector {
             event.getMessage());
   }
 
-  private <T extends HasMetadata> void objects(
+  private <T extends HasMetadata> void collectObjects(
       ReportZip zip, String path, Supplier<List<T>> objects) throws IOException {
-    List<T> found = read(path, objects);
+    List<T> found = readOrSkip(path, objects);
     if (!found.isEmpty()) {
       zip.putRedacted(path + ".yaml", yaml(zip.redaction(), found));
     }
@@ -316,15 +317,15 @@ final class ReportCollector {
         .toList();
   }
 
-  private <T> List<T> read(String what, Supplier<List<T>> reading) {
+  private <T> List<T> readOrSkip(String what, Supplier<List<T>> reading) {
     try {
       return reading.get();
     } catch (KubernetesClientException e) {
-      String why =
+      String reason =
           e.getStatus() == null || e.getStatus().getMessage() == null
               ? String.valueOf(e.getMessage())
               : e.getStatus().getMessage();
-      refused.add(what + ": " + why);
+      skipped.add(what + ": " + reason);
       return List.of();
     }
   }

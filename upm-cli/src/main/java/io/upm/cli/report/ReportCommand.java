@@ -36,10 +36,10 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
-      ExitCodes.DONE,
+      ExitCodes.HELP_OK,
       "1:the file can't be written",
-      ExitCodes.WRONG_USE,
-      ExitCodes.REFUSED
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
     footer = {"  upm report", "  upm report --all-namespaces --file /tmp/upm.zip"})
@@ -56,7 +56,7 @@ public final class ReportCommand implements Callable<Integer> {
   @Option(
       names = {"-A", "--all-namespaces"},
       description = "Includes all namespaces that have Units.")
-  private boolean everywhere;
+  private boolean allNamespaces;
 
   @Option(
       names = "--file",
@@ -77,29 +77,30 @@ public final class ReportCommand implements Callable<Integer> {
     try (KubernetesClient client = connection.open()) {
       List<String> namespaces = namespaces(client);
       var collector = new ReportCollector(client, tail);
-      var redaction = new Redaction(collector.secretValues(withRuntimes(client, namespaces)));
+      var redaction =
+          new Redaction(collector.secretValues(withRuntimeNamespaces(client, namespaces)));
       try (var zip = new ReportZip(path, redaction)) {
-        collector.cluster(zip);
-        collector.runtime(zip);
+        collector.collectCluster(zip);
+        collector.collectRuntime(zip);
         for (String namespace : namespaces) {
-          collector.namespace(zip, namespace);
+          collector.collectNamespace(zip, namespace);
         }
-        zip.put("left-out.txt", String.join("\n", collector.refused()) + "\n");
+        zip.put("left-out.txt", String.join("\n", collector.skipped()) + "\n");
       }
-      tell(path, collector.refused());
+      printResult(path, collector.skipped());
       return ExitCodes.OK;
     } catch (FileAlreadyExistsException e) {
       throw new CliException(
-          ExitCodes.TROUBLE,
+          ExitCodes.FAILURE,
           "%s already exists. Specify another path with --file.".formatted(path));
     } catch (IOException e) {
       throw new CliException(
-          ExitCodes.TROUBLE, "%s can't be written: %s".formatted(path, e.getMessage()));
+          ExitCodes.FAILURE, "%s can't be written: %s".formatted(path, e.getMessage()));
     }
   }
 
   private List<String> namespaces(KubernetesClient client) {
-    if (!everywhere) {
+    if (!allNamespaces) {
       return List.of(connection.namespace(client));
     }
     return client.resources(Unit.class).inAnyNamespace().list().getItems().stream()
@@ -110,7 +111,8 @@ public final class ReportCommand implements Callable<Integer> {
   }
 
   /** Adds the runtime's namespaces, because their Secrets may appear in its log. */
-  private static List<String> withRuntimes(KubernetesClient client, List<String> namespaces) {
+  private static List<String> withRuntimeNamespaces(
+      KubernetesClient client, List<String> namespaces) {
     var all = new ArrayList<String>(namespaces);
     client
         .pods()
@@ -122,13 +124,13 @@ public final class ReportCommand implements Callable<Integer> {
     return all.stream().distinct().toList();
   }
 
-  private void tell(Path path, List<String> refused) {
+  private void printResult(Path path, List<String> skipped) {
     PrintWriter out = spec.commandLine().getOut();
     out.println("written: " + path.toAbsolutePath());
     out.flush();
-    if (!refused.isEmpty()) {
+    if (!skipped.isEmpty()) {
       PrintWriter err = spec.commandLine().getErr();
-      err.printf("%d items couldn't be read; left-out.txt in the zip lists them%n", refused.size());
+      err.printf("%d items couldn't be read; left-out.txt in the zip lists them%n", skipped.size());
       err.flush();
     }
   }

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 /** Wakes a waiting command when a Unit or UnitSet in the namespace changes. */
 public final class ChangeSignal implements AutoCloseable {
   /** Commands also poll, because a watch can break silently and topologies are not watched. */
-  private static final long LOOK_AGAIN = 2;
+  private static final long POLL_INTERVAL_SECONDS = 2;
 
   private final Semaphore changes = new Semaphore(0);
   private final Watch sets;
@@ -25,7 +25,7 @@ public final class ChangeSignal implements AutoCloseable {
 
   /** Returns at the next change, or after the poll interval. */
   public void await() throws InterruptedException {
-    if (changes.tryAcquire(LOOK_AGAIN, TimeUnit.SECONDS)) {
+    if (changes.tryAcquire(POLL_INTERVAL_SECONDS, TimeUnit.SECONDS)) {
       changes.drainPermits();
     }
   }

@@ -6,8 +6,8 @@ public final class CliException extends RuntimeException {
 
   private final int exitCode;
 
-  public CliException(int exitCode, String sentence) {
-    super(sentence);
+  public CliException(int exitCode, String message) {
+    super(message);
     this.exitCode = exitCode;
   }
 

@@ -57,18 +57,18 @@ public final class Connection {
 
   private Config config() {
     if (kubeconfig == null) {
-      return known(Config.autoConfigure(context));
+      return requireContext(Config.autoConfigure(context));
     }
     if (!Files.isReadable(kubeconfig)) {
       throw new CliException(
           ExitCodes.USAGE,
           "--kubeconfig: file %s doesn't exist or is not readable".formatted(kubeconfig));
     }
-    return known(Config.fromKubeconfig(context, kubeconfig.toFile()));
+    return requireContext(Config.fromKubeconfig(context, kubeconfig.toFile()));
   }
 
   /** Rejects an unknown context, which would otherwise silently select another cluster. */
-  private Config known(Config config) {
+  private Config requireContext(Config config) {
     if (context == null) {
       return config;
     }

@@ -8,7 +8,7 @@ public final class ExitCodes {
   public static final int OK = 0;
 
   /** The command failed, or found a problem. */
-  public static final int TROUBLE = 1;
+  public static final int FAILURE = 1;
 
   /** The command line is invalid. */
   public static final int USAGE = 2;
@@ -23,18 +23,19 @@ public final class ExitCodes {
   public static final int CHANGES = 2;
 
   public static final String HEADING = "%nExit codes:%n";
-  public static final String DONE = "0:done";
-  public static final String NOT_DONE = "1:started, but not finished within --timeout";
-  public static final String WRONG_USE = "2:invalid usage";
-  public static final String NOTHING_FOUND = "3:the object was not found";
-  public static final String REFUSED = "4:the cluster is unreachable or rejected the request";
+  public static final String HELP_OK = "0:done";
+  public static final String HELP_TIMEOUT = "1:started, but not finished within --timeout";
+  public static final String HELP_USAGE = "2:invalid usage";
+  public static final String HELP_NOT_FOUND = "3:the object was not found";
+  public static final String HELP_NO_CLUSTER =
+      "4:the cluster is unreachable or rejected the request";
 
   private ExitCodes() {}
 
   public static int of(ViewException.Kind kind) {
     return switch (kind) {
       case NOT_FOUND -> NOT_FOUND;
-      case REFUSED -> TROUBLE;
+      case REFUSED -> FAILURE;
       case INVALID -> USAGE;
     };
   }

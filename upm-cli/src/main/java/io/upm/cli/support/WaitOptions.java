@@ -17,7 +17,7 @@ public final class WaitOptions {
   @Option(
       names = "--timeout",
       paramLabel = "TIME",
-      converter = TimeSpan.class,
+      converter = DurationConverter.class,
       defaultValue = "10m",
       description =
           "How long to wait, such as 90s. Default: 10m. The operation continues after"

@@ -2,8 +2,8 @@ package io.upm.cli.text;
 
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
-import io.upm.host.plugin.PluginArchive;
-import io.upm.host.plugin.PluginArchiveException;
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginArchiveException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -20,7 +20,7 @@ public final class ArchiveText {
     try {
       return PluginArchive.read(file);
     } catch (PluginArchiveException e) {
-      throw new CliException(ExitCodes.TROUBLE, String.valueOf(e.getMessage()));
+      throw new CliException(ExitCodes.FAILURE, String.valueOf(e.getMessage()));
     }
   }
 

@@ -13,7 +13,7 @@ public final class ListText {
    * @param namespaces whether to show the namespace column
    * @param width the maximum line length
    */
-  public static String draw(List<ListRow> rows, boolean namespaces, int width) {
+  public static String render(List<ListRow> rows, boolean namespaces, int width) {
     var table = new Table(namespaces ? WITH_NAMESPACE : WITHOUT_NAMESPACE);
     for (ListRow row : rows) {
       table.row(cells(row, namespaces));
@@ -29,12 +29,12 @@ public final class ListText {
           row.name(),
           row.ready(),
           row.role(),
-          row.what(),
+          row.details(),
           row.age(),
-          row.why()
+          row.message()
         }
         : new String[] {
-          row.kind(), row.name(), row.ready(), row.role(), row.what(), row.age(), row.why()
+          row.kind(), row.name(), row.ready(), row.role(), row.details(), row.age(), row.message()
         };
   }
 

@@ -19,7 +19,7 @@ public record LogLine(String source, String text) {
   public static final String ENGINE = "engine";
 
   /** Matches the log format of the agent and of the launcher. */
-  private static final Pattern AGENTS =
+  private static final Pattern AGENT_LINE =
       Pattern.compile(
           "\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z (?:ERROR|WARN|INFO|DEBUG) agent .*|launcher: .*");
 
@@ -27,18 +27,18 @@ public record LogLine(String source, String text) {
    * The prefix of lines that the agent forwards from a log file. An engine may also write its own
    * JSON.
    */
-  private static final String COPIED = "{\"time\":\"";
+  private static final String FORWARDED_PREFIX = "{\"time\":\"";
 
   private static final JsonMapper JSON = new JsonMapper();
 
   public static LogLine of(String line) {
-    if (AGENTS.matcher(line).matches()) {
+    if (AGENT_LINE.matcher(line).matches()) {
       return new LogLine(AGENT, line);
     }
-    return line.startsWith(COPIED) ? copied(line) : new LogLine(ENGINE, line);
+    return line.startsWith(FORWARDED_PREFIX) ? parseForwarded(line) : new LogLine(ENGINE, line);
   }
 
-  private static LogLine copied(String line) {
+  private static LogLine parseForwarded(String line) {
     try {
       JsonNode object = JSON.readTree(line);
       if (object.path("unit").isTextual()
@@ -57,11 +57,11 @@ public record LogLine(String source, String text) {
    * Selects the lines of the agent, of the engine including its log files, of one log file, or all
    * lines.
    */
-  public static Predicate<LogLine> filter(String whom) {
-    return switch (whom) {
+  public static Predicate<LogLine> filter(String selector) {
+    return switch (selector) {
       case ALL -> line -> true;
       case ENGINE -> line -> !line.source.equals(AGENT);
-      default -> line -> line.source.equals(whom);
+      default -> line -> line.source.equals(selector);
     };
   }
 }

@@ -39,14 +39,14 @@ public final class ManualText {
    * @throws CliException if the version is not supported
    */
   public static ManualText of(EngineManual manual, @Nullable String version) {
-    String at = version == null ? manual.series().getLast().name() : version;
-    if (manual.seriesOf(at).isEmpty()) {
+    String effectiveVersion = version == null ? manual.series().getLast().name() : version;
+    if (manual.seriesOf(effectiveVersion).isEmpty()) {
       throw new CliException(
-          ExitCodes.TROUBLE,
+          ExitCodes.FAILURE,
           "VERSION: \"%s\" is not allowed: use a supported version of %s: %s"
-              .formatted(at, manual.name(), versions(manual)));
+              .formatted(effectiveVersion, manual.name(), versions(manual)));
     }
-    return new ManualText(manual, at);
+    return new ManualText(manual, effectiveVersion);
   }
 
   /** Returns the names and ranges of all release series. */
@@ -80,17 +80,17 @@ public final class ManualText {
   }
 
   /** Describes one parameter, action or mode. The result is empty if the name is unknown. */
-  public Optional<List<String>> one(String name) {
+  public Optional<List<String>> describe(String name) {
     return settings.values().stream()
-        .filter(one -> plain(one.name()).equals(plain(name)))
+        .filter(one -> normalize(one.name()).equals(normalize(name)))
         .findFirst()
-        .map(ManualText::about)
-        .or(() -> find(manual.actions(), ActionSummary::name, name).map(ManualText::about))
-        .or(() -> find(manual.modes(), ModeEntry::name, name).map(ManualText::about));
+        .map(ManualText::details)
+        .or(() -> find(manual.actions(), ActionSummary::name, name).map(ManualText::details))
+        .or(() -> find(manual.modes(), ModeEntry::name, name).map(ManualText::details));
   }
 
   /** Returns the known names that are similar to an unknown one. */
-  public List<String> near(String name) {
+  public List<String> suggestions(String name) {
     return Spelling.meant(
         name,
         Stream.of(
@@ -102,7 +102,7 @@ public final class ManualText {
   }
 
   /** Parameter names ignore case, and treat dashes and underscores alike. */
-  private static String plain(String name) {
+  private static String normalize(String name) {
     return name.replace('-', '_').toLowerCase(Locale.ROOT);
   }
 
@@ -135,12 +135,12 @@ public final class ManualText {
                 action.name(),
                 action.engine(),
                 action.destructive() ? "yes" : "no",
-                action.description().isEmpty() ? takes(action) : action.description()));
+                action.description().isEmpty() ? parameterSummary(action) : action.description()));
     return table;
   }
 
   /** The fallback description for an action that its plugin doesn't describe. */
-  private static String takes(ActionSummary action) {
+  private static String parameterSummary(ActionSummary action) {
     return action.parameters().isEmpty() ? "" : "takes " + String.join(" ", action.parameters());
   }
 
@@ -157,7 +157,7 @@ public final class ManualText {
     return table;
   }
 
-  private static List<String> about(Setting one) {
+  private static List<String> details(Setting one) {
     var lines =
         new ArrayList<>(
             List.of(
@@ -175,7 +175,7 @@ public final class ManualText {
     return lines;
   }
 
-  private static List<String> about(ActionSummary action) {
+  private static List<String> details(ActionSummary action) {
     return List.of(
         action.name()
             + ": "
@@ -189,7 +189,7 @@ public final class ManualText {
         "  run with:      spec.action of a GrpcCall");
   }
 
-  private static List<String> about(ModeEntry mode) {
+  private static List<String> details(ModeEntry mode) {
     return List.of(
         "%s: %s".formatted(mode.name(), mode.description()),
         "  units:    at least " + mode.units(),

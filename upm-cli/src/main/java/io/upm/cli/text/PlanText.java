@@ -20,18 +20,18 @@ public final class PlanText {
     this.style = style;
   }
 
-  public static String draw(PlanView view, Style style) {
+  public static String render(PlanView view, Style style) {
     return view.objects().stream()
-        .map(object -> new PlanText(style).draw(object))
+        .map(object -> new PlanText(style).render(object))
         .collect(Collectors.joining("\n"));
   }
 
-  private String draw(ObjectPlan object) {
+  private String render(ObjectPlan object) {
     lines.add(
         "%s %s%s: %s"
             .formatted(
                 object.kind(),
-                style.strong(object.name()),
+                style.bold(object.name()),
                 object.namespace().isEmpty() ? "" : " in " + object.namespace(),
                 headline(object)));
     object.problems().forEach(problem -> lines.add("  " + style.bad(problem)));
@@ -68,10 +68,11 @@ public final class PlanText {
   }
 
   private static String field(FieldChange change) {
-    return "%s: %s -> %s".formatted(change.path(), or(change.before()), or(change.after()));
+    return "%s: %s -> %s"
+        .formatted(change.path(), valueOrNotSet(change.before()), valueOrNotSet(change.after()));
   }
 
-  private static String or(String value) {
+  private static String valueOrNotSet(String value) {
     return value.isEmpty() ? "(not set)" : value;
   }
 
@@ -84,12 +85,15 @@ public final class PlanText {
             Column.of("POD"), Column.of("ACTION"), Column.of("ORDER"), Column.flexible("REASON"));
     for (UnitPlan unit : units) {
       table.row(
-          unit.name(), fate(unit), unit.turn() == 0 ? "" : String.valueOf(unit.turn()), unit.why());
+          unit.name(),
+          actionText(unit),
+          unit.turn() == 0 ? "" : String.valueOf(unit.turn()),
+          unit.why());
     }
     return table.lines(StatusText.WIDTH - 4);
   }
 
-  private static String fate(UnitPlan unit) {
+  private static String actionText(UnitPlan unit) {
     return switch (unit.fate()) {
       case MADE -> "create";
       case REPLACED -> "replace";

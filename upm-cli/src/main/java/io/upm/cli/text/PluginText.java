@@ -32,23 +32,23 @@ public final class PluginText {
             Column.of("MESSAGE"));
     plugins.stream()
         .sorted(Comparator.comparing(plugin -> plugin.getMetadata().getName()))
-        .forEach(plugin -> rows(table, plugin));
+        .forEach(plugin -> addRows(table, plugin));
     return table.lines(Integer.MAX_VALUE);
   }
 
   /** A desired version that is not cached yet gets its own row, with the reason. */
-  private static void rows(Table table, Plugin plugin) {
+  private static void addRows(Table table, Plugin plugin) {
     String name = plugin.getMetadata().getName();
     PluginPackageStatus status = plugin.getStatus();
     List<VersionStatus> versions = status == null ? List.of() : status.versions();
-    String wanted = plugin.getSpec().version();
-    String why = why(status);
-    boolean there = versions.stream().anyMatch(one -> one.version().equals(wanted));
-    if (!there) {
-      table.row(name, wanted, "", "", "", "", why.isEmpty() ? "not processed yet" : why);
+    String desired = plugin.getSpec().version();
+    String message = notReadyMessage(status);
+    boolean cached = versions.stream().anyMatch(one -> one.version().equals(desired));
+    if (!cached) {
+      table.row(name, desired, "", "", "", "", message.isEmpty() ? "not processed yet" : message);
     }
     for (VersionStatus version : versions) {
-      boolean told = version.version().equals(wanted);
+      boolean isDesired = version.version().equals(desired);
       table.row(
           name,
           version.version(),
@@ -56,7 +56,9 @@ public final class PluginText {
           phase(status, version),
           Integer.toString(version.unitSets()),
           Objects.requireNonNullElse(version.signedBy(), ""),
-          told && !why.isEmpty() ? why : Objects.requireNonNullElse(version.heldBy(), ""));
+          isDesired && !message.isEmpty()
+              ? message
+              : Objects.requireNonNullElse(version.heldBy(), ""));
     }
   }
 
@@ -67,10 +69,10 @@ public final class PluginText {
         .filter(rollout -> rollout.digest().equals(version.digest()))
         .filter(rollout -> rollout.phase() == RolloutPhase.CANARY)
         .map(rollout -> "Canary")
-        .orElseGet(() -> word(version.phase()));
+        .orElseGet(() -> displayName(version.phase()));
   }
 
-  private static String why(@Nullable PluginPackageStatus status) {
+  private static String notReadyMessage(@Nullable PluginPackageStatus status) {
     return Optional.ofNullable(status)
         .flatMap(one -> Conditions.find(one.conditions(), ConditionTypes.READY))
         .filter(ready -> !Conditions.TRUE.equals(ready.getStatus()))
@@ -78,7 +80,7 @@ public final class PluginText {
         .orElse("");
   }
 
-  private static String word(PluginPackageStatus.Phase phase) {
+  private static String displayName(PluginPackageStatus.Phase phase) {
     String name = phase.name();
     return name.charAt(0) + name.substring(1).toLowerCase(Locale.ROOT);
   }

@@ -1,7 +1,7 @@
 package io.upm.cli.text;
 
 import io.upm.cli.text.Table.Column;
-import io.upm.view.Spans;
+import io.upm.view.DurationText;
 import io.upm.view.StatusView;
 import io.upm.view.StatusView.BackupRow;
 import io.upm.view.StatusView.CallRow;
@@ -11,8 +11,8 @@ import io.upm.view.StatusView.ServiceRow;
 import io.upm.view.StatusView.Subject;
 import io.upm.view.StatusView.UnitRow;
 import io.upm.view.StatusView.VolumeRow;
-import io.upm.view.advice.Remedy;
-import io.upm.view.advice.Trouble;
+import io.upm.view.advice.Hint;
+import io.upm.view.advice.ProblemFinder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,12 +50,12 @@ public final class StatusText {
     this.style = options.style();
   }
 
-  public static String draw(StatusView view, Options options) {
-    String text = new StatusText(view, options).draw();
-    return view.proxy() == null ? text : text + "\n" + draw(view.proxy(), options);
+  public static String render(StatusView view, Options options) {
+    String text = new StatusText(view, options).render();
+    return view.proxy() == null ? text : text + "\n" + render(view.proxy(), options);
   }
 
-  private String draw() {
+  private String render() {
     return Stream.of(
             title(),
             units(),
@@ -64,7 +64,7 @@ public final class StatusText {
             declared(),
             calls(),
             backups(),
-            pause(),
+            pauseNotice(),
             warnings(),
             concerns())
         .filter(part -> !part.isEmpty())
@@ -75,7 +75,7 @@ public final class StatusText {
   private List<String> title() {
     Subject subject = view.subject();
     String state = subject.ready() ? style.good("Ready") : style.bad("not Ready");
-    String what =
+    String details =
         Stream.of(
                 (subject.engine() + " " + subject.version()).strip(),
                 subject.mode(),
@@ -85,7 +85,7 @@ public final class StatusText {
     return List.of(
         "%s %s in namespace %s: %s (%s)"
             .formatted(
-                subject.kind(), style.strong(subject.name()), subject.namespace(), state, what));
+                subject.kind(), style.bold(subject.name()), subject.namespace(), state, details));
   }
 
   private List<String> units() {
@@ -185,7 +185,7 @@ public final class StatusText {
             "%s %s: %s%s"
                 .formatted(
                     topology.kind(),
-                    style.strong(topology.name()),
+                    style.bold(topology.name()),
                     topology.ready() ? style.good("Ready") : style.bad("not Ready"),
                     topology.message().isEmpty() ? "" : ", " + topology.message()))
         .toList();
@@ -243,7 +243,7 @@ public final class StatusText {
     return !call.running()
         ? "pending"
         : (percent == null ? "running" : percent + " %")
-            + (left == null ? "" : ", " + Spans.of(Duration.ofSeconds(left)) + " left");
+            + (left == null ? "" : ", " + DurationText.format(Duration.ofSeconds(left)) + " left");
   }
 
   private List<String> backups() {
@@ -266,7 +266,7 @@ public final class StatusText {
           backup.name(),
           backup.unit(),
           backup.phase(),
-          ended == null ? "" : Spans.of(Duration.between(ended, options.now())) + " ago",
+          ended == null ? "" : DurationText.format(Duration.between(ended, options.now())) + " ago",
           bytes == null ? "" : size(bytes),
           backup.verified(),
           backup.location());
@@ -283,11 +283,12 @@ public final class StatusText {
    * A pause is intentional and not a problem, but the edits that hints suggest have no effect until
    * it ends.
    */
-  private List<String> pause() {
+  private List<String> pauseNotice() {
     Subject set = view.subject();
     return set.paused()
         ? wrapped(
-            "", Remedy.RESUME.about(new Trouble.Subject(set.kind(), set.namespace(), set.name())))
+            "",
+            Hint.RESUME.render(new ProblemFinder.Subject(set.kind(), set.namespace(), set.name())))
         : List.of();
   }
 
@@ -330,11 +331,11 @@ public final class StatusText {
     }
     Instant since = concern.since();
     if (since != null) {
-      state.add("for " + Spans.of(Duration.between(since, options.now())));
+      state.add("for " + DurationText.format(Duration.between(since, options.now())));
     }
     Instant deadline = concern.deadline();
     if (deadline != null) {
-      state.add("times out in " + Spans.of(Duration.between(options.now(), deadline)));
+      state.add("times out in " + DurationText.format(Duration.between(options.now(), deadline)));
     }
     if (!concern.message().isEmpty()) {
       description.add(concern.message());
@@ -375,7 +376,7 @@ public final class StatusText {
 
   private List<String> lines(Table table) {
     var lines = new ArrayList<>(table.lines(options.wide() ? Integer.MAX_VALUE : WIDTH));
-    lines.set(0, style.strong(lines.getFirst()));
+    lines.set(0, style.bold(lines.getFirst()));
     return lines;
   }
 

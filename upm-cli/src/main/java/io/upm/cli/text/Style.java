@@ -8,12 +8,12 @@ public enum Style {
   private static final String ESCAPE = "\u001B[";
 
   /** Honours the conventional variable {@code NO_COLOR}. */
-  static Style of(boolean terminal, boolean refused) {
-    return terminal && !refused ? COLOUR : PLAIN;
+  static Style of(boolean terminal, boolean noColor) {
+    return terminal && !noColor ? COLOUR : PLAIN;
   }
 
   /** Returns the style for this process's standard output. */
-  public static Style here() {
+  public static Style detect() {
     var console = System.console();
     return of(console != null && console.isTerminal(), System.getenv().containsKey("NO_COLOR"));
   }
@@ -26,7 +26,7 @@ public enum Style {
     return paint("31", text);
   }
 
-  String strong(String text) {
+  String bold(String text) {
     return paint("1", text);
   }
 

@@ -10,14 +10,14 @@ import java.util.stream.Collectors;
  */
 public final class Table {
   /** The minimum width of a truncated column. */
-  private static final int SHORTEST = 10;
+  private static final int MIN_WIDTH = 10;
 
   private static final String GAP = "  ";
 
   /**
    * @param truncatable whether long cells may be truncated in the middle
    */
-  record Column(String heading, boolean shortened) {
+  record Column(String heading, boolean truncatable) {
     static Column of(String heading) {
       return new Column(heading, false);
     }
@@ -85,8 +85,8 @@ public final class Table {
   private int widestFlexible(int[] widths) {
     int widest = -1;
     for (int i = 0; i < widths.length; i++) {
-      if (columns.get(i).shortened()
-          && widths[i] > SHORTEST
+      if (columns.get(i).truncatable()
+          && widths[i] > MIN_WIDTH
           && (widest < 0 || widths[i] > widths[widest])) {
         widest = i;
       }
@@ -97,7 +97,7 @@ public final class Table {
   private static String line(List<String> cells, int[] widths) {
     var padded = new ArrayList<String>();
     for (int i = 0; i < widths.length; i++) {
-      String cell = shorten(cells.get(i), widths[i]);
+      String cell = truncate(cells.get(i), widths[i]);
       padded.add(cell + " ".repeat(Math.max(0, widths[i] - cell.length())));
     }
     return padded.stream().collect(Collectors.joining(GAP)).stripTrailing();
@@ -106,7 +106,7 @@ public final class Table {
   /**
    * Truncates in the middle, because the end of a replication position is the part that changes.
    */
-  static String shorten(String text, int width) {
+  static String truncate(String text, int width) {
     if (text.length() <= width) {
       return text;
     }

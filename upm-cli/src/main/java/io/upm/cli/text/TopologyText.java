@@ -6,10 +6,10 @@ import io.upm.api.ConditionTypes;
 import io.upm.api.FailoverRecord;
 import io.upm.api.FailoverRecordSpec;
 import io.upm.cli.text.Table.Column;
+import io.upm.view.DurationText;
 import io.upm.view.Fields;
-import io.upm.view.Spans;
-import io.upm.view.advice.Trouble;
-import io.upm.view.advice.TypedCommands;
+import io.upm.view.advice.CommandHints;
+import io.upm.view.advice.ProblemFinder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,9 +36,9 @@ public final class TopologyText {
   /**
    * @param records the FailoverRecords, newest first
    */
-  public static List<String> draw(
+  public static List<String> render(
       GenericKubernetesResource topology, List<FailoverRecord> records, Instant now) {
-    return new TopologyText(topology, records, now).draw();
+    return new TopologyText(topology, records, now).render();
   }
 
   /** Returns the condition Paused if it is true. The runtime then only observes the topology. */
@@ -49,7 +49,7 @@ public final class TopologyText {
         .findFirst();
   }
 
-  private List<String> draw() {
+  private List<String> render() {
     var lines = new ArrayList<String>();
     lines.add(
         "%s %s  %s, epoch %s"
@@ -64,7 +64,7 @@ public final class TopologyText {
     }
     lines.add("");
     lines.addAll(nodes());
-    lines.addAll(underWay());
+    lines.addAll(inProgress());
     lines.addAll(history());
     return lines;
   }
@@ -83,7 +83,7 @@ public final class TopologyText {
             table.row(
                 name,
                 Fields.text(node.get("role")),
-                since(name),
+                roleSince(name),
                 Fields.text(node.get("status")),
                 node.get("lagSeconds") == null ? "" : node.get("lagSeconds") + " s",
                 Fields.text(node.get("problem"))));
@@ -94,7 +94,7 @@ public final class TopologyText {
    * Returns how long a node has had its role. This is only known if a FailoverRecord mentions the
    * node.
    */
-  private String since(String node) {
+  private String roleSince(String node) {
     return records.stream()
         .map(FailoverRecord::getSpec)
         .filter(record -> record.result() == FailoverRecordSpec.Result.DONE)
@@ -105,7 +105,7 @@ public final class TopologyText {
         .orElse("");
   }
 
-  private List<String> underWay() {
+  private List<String> inProgress() {
     var lines = new ArrayList<String>();
     paused(topology).ifPresent(one -> lines.add("Paused: " + one.getMessage()));
     if (Fields.at(topology, "status", "intent") instanceof Map<?, ?> intent) {
@@ -124,8 +124,8 @@ public final class TopologyText {
               .formatted(ago(awaited.get("since")), awaited.get("predicate")));
       lines.add(
           "  What to do: "
-              + TypedCommands.complete(
-                  Trouble.Subject.of(topology), Fields.text(awaited.get("unblock"))));
+              + CommandHints.complete(
+                  ProblemFinder.Subject.of(topology), Fields.text(awaited.get("unblock"))));
     }
     if (!lines.isEmpty()) {
       lines.addFirst("");
@@ -184,6 +184,6 @@ public final class TopologyText {
 
   private String ago(@Nullable Object time) {
     Instant at = Fields.time(time);
-    return at == null ? "" : Spans.of(Duration.between(at, now));
+    return at == null ? "" : DurationText.format(Duration.between(at, now));
   }
 }

@@ -3,7 +3,7 @@ package io.upm.cli.author;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.cli.UpmCli;
-import io.upm.host.plugin.PluginArchive;
+import io.upm.host.archive.PluginArchive;
 import io.upm.runtime.engine.ToyZip;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -38,20 +38,20 @@ class ExplainCommandTest {
 
   @Test
   void describesOneByItsNameHoweverItIsWritten() {
-    assertThat(text.one("Max-Links").orElseThrow())
+    assertThat(text.describe("Max-Links").orElseThrow())
         .containsExactly(
             "max_links: most links",
             "  allowed:      a whole number from 1 to 1000",
             "  default:      -",
             "  takes effect: at once",
             "  set with:     spec.parameters.max_links of the UnitSet");
-    assertThat(text.one("copy").orElseThrow())
+    assertThat(text.describe("copy").orElseThrow())
         .contains("copy: Copies a shelf.", "  parameters:    shelf [page]");
-    assertThat(text.one("tear").orElseThrow())
+    assertThat(text.describe("tear").orElseThrow())
         .contains("tear: an action that runs in the database's Pod");
-    assertThat(text.one("pair").orElseThrow()).contains("  units:    at least 2");
-    assertThat(text.one("max_link")).isEmpty();
-    assertThat(text.near("max_link")).isEqualTo(List.of("max_links"));
+    assertThat(text.describe("pair").orElseThrow()).contains("  units:    at least 2");
+    assertThat(text.describe("max_link")).isEmpty();
+    assertThat(text.suggestions("max_link")).isEqualTo(List.of("max_links"));
   }
 
   @Test

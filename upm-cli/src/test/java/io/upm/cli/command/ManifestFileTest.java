@@ -82,12 +82,14 @@ class ManifestFileTest {
   void anUnknownKindIsNamedWithTheNearestOne() {
     var known = Map.of("UnitSet", "upm/v2", "Unit", "upm/v2");
 
-    assertThat(KnownKinds.refusal(ofKind("UNITSET"), known))
+    assertThat(KnownKinds.unknownKindMessage(ofKind("UNITSET"), known))
         .isEqualTo(
             "a.yaml, line 1: the cluster has no kind \"UNITSET\" in v1. Did you mean kind UnitSet with"
                 + " apiVersion upm/v2?");
-    assertThat(KnownKinds.refusal(ofKind("UnitSets"), known)).contains("kind UnitSet with");
-    assertThat(KnownKinds.refusal(ofKind("Cluster"), known)).endsWith("kubectl api-resources");
+    assertThat(KnownKinds.unknownKindMessage(ofKind("UnitSets"), known))
+        .contains("kind UnitSet with");
+    assertThat(KnownKinds.unknownKindMessage(ofKind("Cluster"), known))
+        .endsWith("kubectl api-resources");
   }
 
   @Test

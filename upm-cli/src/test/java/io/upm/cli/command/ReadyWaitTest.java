@@ -2,10 +2,10 @@ package io.upm.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.view.Attached;
+import io.upm.view.RelatedObjects;
 import io.upm.view.Snapshot;
 import io.upm.view.Snapshots;
-import io.upm.view.operation.Patience;
+import io.upm.view.operation.Poller;
 import io.upm.view.status.StatusAssembly;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class ReadyWaitTest {
   private final StringWriter progress = new StringWriter();
-  private final Patience patience = new Patience(() -> {}, new PrintWriter(progress, true));
+  private final Poller patience = new Poller(() -> {}, new PrintWriter(progress, true));
 
   @Test
   void isContentWithTheLookThatFoundAllWell() throws InterruptedException {
@@ -42,7 +42,7 @@ class ReadyWaitTest {
             List.of(),
             List.of(),
             Map.of(),
-            Attached.NOTHING);
+            RelatedObjects.NONE);
     Snapshot well = Snapshots.healthy();
     var looks = looks(stirred, stirred, well);
 

@@ -25,7 +25,7 @@ class StatusOutputTest {
     StatusView view = StatusAssembly.assemble(Snapshots.of(set));
 
     assertThat(view.healthy()).isTrue();
-    assertThat(StatusText.draw(view, new StatusText.Options(false, Style.PLAIN, Instant.EPOCH)))
+    assertThat(StatusText.render(view, new StatusText.Options(false, Style.PLAIN, Instant.EPOCH)))
         .contains("Warning: nothing is replicated");
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.api.Conditions;
-import io.upm.api.Conditions.Wanted;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.Plugin;
 import io.upm.api.PluginPackageSpec;
 import io.upm.api.PluginPackageStatus;
@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class PluginTextTest {
-  private static final Wanted SERVING = Wanted.is("Ready", "Serving", "version 1.1.0 serves");
-  private static final Wanted REFUSED =
-      Wanted.not("Ready", "DigestMismatch", "its digest is another one");
+  private static final DesiredCondition SERVING =
+      DesiredCondition.is("Ready", "Serving", "version 1.1.0 serves");
+  private static final DesiredCondition REFUSED =
+      DesiredCondition.not("Ready", "DigestMismatch", "its digest is another one");
 
   @Test
   void listsVersionsTheOneThatServesFirst() {
@@ -57,27 +58,32 @@ class PluginTextTest {
 
   @Test
   void saysWhatThereIsWhenNoneIsInstalled() {
-    assertThat(PluginListCommand.nothing(Optional.of(new TreeMap<>())))
+    assertThat(PluginListCommand.noPluginsMessage(Optional.of(new TreeMap<>())))
         .contains("no engine is available. To install one, run: upm plugin install");
-    assertThat(PluginListCommand.nothing(Optional.of(new TreeMap<>(Map.of("toy", "toys 1.2.0")))))
+    assertThat(
+            PluginListCommand.noPluginsMessage(
+                Optional.of(new TreeMap<>(Map.of("toy", "toys 1.2.0")))))
         .endsWith("These engines are bundled with the runtime: toy (plugin toys 1.2.0)");
-    assertThat(PluginListCommand.nothing(Optional.empty()))
+    assertThat(PluginListCommand.noPluginsMessage(Optional.empty()))
         .doesNotContain("no engine is available");
   }
 
   @Test
   void waitsForTheSpecThatItWroteAndEndsAtARefusal() {
-    assertThat(PluginLook.at(plugin("1.1.0", SERVING)))
-        .isEqualTo(new PluginLook(true, false, "version 1.1.0 serves"));
-    assertThat(PluginLook.at(plugin("1.1.0", REFUSED)))
-        .isEqualTo(new PluginLook(false, true, "its digest is another one"));
+    assertThat(PluginInstallProgress.of(plugin("1.1.0", SERVING)))
+        .isEqualTo(new PluginInstallProgress(true, false, "version 1.1.0 serves"));
+    assertThat(PluginInstallProgress.of(plugin("1.1.0", REFUSED)))
+        .isEqualTo(new PluginInstallProgress(false, true, "its digest is another one"));
     assertThat(
-            PluginLook.at(plugin("1.1.0", Wanted.not("Ready", "FetchFailed", "it can't be read"))))
-        .isEqualTo(new PluginLook(false, false, "it can't be read"));
+            PluginInstallProgress.of(
+                plugin("1.1.0", DesiredCondition.not("Ready", "FetchFailed", "it can't be read"))))
+        .isEqualTo(new PluginInstallProgress(false, false, "it can't be read"));
     Plugin changed = plugin("1.1.0", SERVING);
     changed.getMetadata().setGeneration(2L);
-    assertThat(PluginLook.at(changed))
-        .isEqualTo(new PluginLook(false, false, "the runtime has not processed the change yet"));
+    assertThat(PluginInstallProgress.of(changed))
+        .isEqualTo(
+            new PluginInstallProgress(
+                false, false, "the runtime has not processed the change yet"));
   }
 
   @Test
@@ -97,7 +103,7 @@ class PluginTextTest {
             "no other build of version 1.2.0 of plugin toy is cached. Available versions: 1.1.0, 1.0.0");
   }
 
-  private static Plugin plugin(String version, Wanted ready, VersionStatus... versions) {
+  private static Plugin plugin(String version, DesiredCondition ready, VersionStatus... versions) {
     var plugin = new Plugin();
     plugin.getMetadata().setName("toy");
     plugin.getMetadata().setGeneration(1L);

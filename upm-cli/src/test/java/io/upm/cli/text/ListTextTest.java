@@ -16,7 +16,7 @@ class ListTextTest {
 
   @Test
   void drawsSetsUnitsAndTopologiesInOneTable() {
-    String table = ListText.draw(rows(), true, StatusText.WIDTH);
+    String table = ListText.render(rows(), true, StatusText.WIDTH);
 
     Golden.assertMatches("list.txt", table);
     assertThat(table.lines()).allMatch(line -> line.length() <= StatusText.WIDTH);
@@ -30,7 +30,8 @@ class ListTextTest {
 
   @Test
   void leavesTheNamespaceOut() {
-    assertThat(ListText.draw(rows(), false, StatusText.WIDTH)).doesNotContain("NAMESPACE", "shop");
+    assertThat(ListText.render(rows(), false, StatusText.WIDTH))
+        .doesNotContain("NAMESPACE", "shop");
   }
 
   private static List<ListRow> rows() {

@@ -12,6 +12,6 @@ class PlanTextTest {
   void showsWhatAnotherVersionAndAParameterDo() {
     ObjectPlan plan = new Forecasts().newVersionAndParameter();
 
-    Golden.assertMatches("plan.txt", PlanText.draw(new PlanView(List.of(plan)), Style.PLAIN));
+    Golden.assertMatches("plan.txt", PlanText.render(new PlanView(List.of(plan)), Style.PLAIN));
   }
 }

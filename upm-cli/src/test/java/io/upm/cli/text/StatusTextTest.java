@@ -65,6 +65,6 @@ class StatusTextTest {
   }
 
   private static String draw(StatusView view, boolean wide, Style style) {
-    return StatusText.draw(view, new StatusText.Options(wide, style, Views.NOW));
+    return StatusText.render(view, new StatusText.Options(wide, style, Views.NOW));
   }
 }

@@ -42,7 +42,7 @@ class TableTest {
 
   @Test
   void shorteningKeepsBothEnds() {
-    assertThat(Table.shorten("0123456789", 7)).isEqualTo("01…6789");
-    assertThat(Table.shorten("0123456789", 10)).isEqualTo("0123456789");
+    assertThat(Table.truncate("0123456789", 7)).isEqualTo("01…6789");
+    assertThat(Table.truncate("0123456789", 10)).isEqualTo("0123456789");
   }
 }

@@ -72,7 +72,7 @@ class TopologyTextTest {
 
   @Test
   void showsWhoHasWhichRoleWhatIsAwaitedAndWhatHappened() {
-    assertThat(String.join("\n", TopologyText.draw(topology, List.of(record), NOW)))
+    assertThat(String.join("\n", TopologyText.render(topology, List.of(record), NOW)))
         .isEqualTo(
             """
             ToyReplication db  not Ready, epoch 4
@@ -155,19 +155,20 @@ class TopologyTextTest {
 
   @Test
   void whoTakesTheWritesIsNeitherFencedNorRebuilt() {
-    assertThat(TopologyEdit.isolation(topology, "db-2", false).patch().toString())
+    assertThat(TopologyEdit.fencing(topology, "db-2", false).patch().toString())
         .contains("{\"op\":\"add\",\"path\":\"/spec/replica/1/isolated\",\"value\":false}");
-    assertThatThrownBy(() -> TopologyEdit.isolation(topology, "db-0", true))
+    assertThatThrownBy(() -> TopologyEdit.fencing(topology, "db-0", true))
         .hasMessageContaining("upm switchover db --to UNIT");
     assertThatThrownBy(() ->
-            Rebuild.call(new TopologyProgress(topology, List.of(), List.of()), "toy", "db-0", ""))
+            Rebuild.cloneCall(
+                new TopologyProgress(topology, List.of(), List.of()), "toy", "db-0", ""))
         .hasMessageContaining("db-0 is the primary");
   }
 
   @Test
   void copiesAUnitThatServesAndTakesNoWrites() {
     GrpcCall call =
-        Rebuild.call(new TopologyProgress(topology, List.of(), List.of()), "toy", "db-2", "");
+        Rebuild.cloneCall(new TopologyProgress(topology, List.of(), List.of()), "toy", "db-2", "");
 
     assertThat(call.getSpec().parameterTree())
         .hasToString("{\"donor\":\"db-1\",\"overwrite\":\"true\"}");
@@ -177,7 +178,7 @@ class TopologyTextTest {
   @Test
   void aPluginWithoutThatActionIsNamedInsteadOfAField() {
     GrpcCall call =
-        Rebuild.call(new TopologyProgress(topology, List.of(), List.of()), "toy", "db-2", "");
+        Rebuild.cloneCall(new TopologyProgress(topology, List.of(), List.of()), "toy", "db-2", "");
 
     assertThat(Rebuild.explainRefusal(call, refusal("spec.action", "reworded")))
         .hasMessageContainingAll("db-2 can't be rebuilt", "the toy plugin", "upm explain toy");
@@ -188,7 +189,7 @@ class TopologyTextTest {
   @Test
   void recognizesAnUnknownActionByTheReasonOfTheFailedCall() {
     GrpcCall call =
-        Rebuild.call(new TopologyProgress(topology, List.of(), List.of()), "toy", "db-2", "");
+        Rebuild.cloneCall(new TopologyProgress(topology, List.of(), List.of()), "toy", "db-2", "");
     call.setStatus(
         new KubernetesSerialization()
             .unmarshal(
@@ -200,7 +201,8 @@ class TopologyTextTest {
                 """,
                 GrpcCallStatus.class));
 
-    assertThatThrownBy(() -> Rebuild.look(call, topology)).hasMessageContaining("upm explain toy");
+    assertThatThrownBy(() -> Rebuild.checkProgress(call, topology))
+        .hasMessageContaining("upm explain toy");
   }
 
   private static KubernetesClientException refusal(String field, String message) {

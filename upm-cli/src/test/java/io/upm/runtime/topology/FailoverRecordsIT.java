@@ -5,11 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.upm.api.FailoverRecord;
 import io.upm.api.FailoverRecordSpec;
-import io.upm.api.FailoverRecordSpec.Deed;
 import io.upm.api.FailoverRecordSpec.Phase;
+import io.upm.api.FailoverRecordSpec.RecordedStep;
 import io.upm.api.FailoverRecordSpec.Result;
 import io.upm.api.Owners;
 import io.upm.cli.UpmCli;
+import io.upm.runtime.topology.history.FailoverRecordBuilder;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -79,7 +80,9 @@ final class FailoverRecordsIT extends TopologyScene {
     assertThat(Owners.controls(object("demo").require(), record)).isTrue();
     assertThat(List.of(done.from(), done.to(), done.intent(), done.began()))
         .containsExactly("demo-0", "demo-1", "promote", begun.began());
-    assertThat(done.steps()).extracting(Deed::kind).contains("promote", Chronicle.REMEMBER);
+    assertThat(done.steps())
+        .extracting(RecordedStep::kind)
+        .contains("promote", FailoverRecordBuilder.REMEMBER);
     assertThat(done.phases().stream().mapToLong(Phase::millis).sum()).isEqualTo(done.millis());
     awaitReady("demo");
     assertThat(upm("topology", "demo"))

@@ -22,7 +22,7 @@ import javax.crypto.spec.SecretKeySpec;
  * that is not text.
  */
 public final class SecretValues {
-  private static final int VECTOR_BYTES = 16;
+  private static final int IV_BYTES = 16;
   private static final int KEY_BYTES = 32;
 
   private SecretValues() {}
@@ -43,11 +43,11 @@ public final class SecretValues {
    * a password.
    */
   public static boolean isEncrypted(byte[] value) {
-    return value.length > VECTOR_BYTES && text(value, length(value)).isEmpty();
+    return value.length > IV_BYTES && text(value, lengthWithoutNewline(value)).isEmpty();
   }
 
   private static Password plain(byte[] value) {
-    return text(value, length(value))
+    return text(value, lengthWithoutNewline(value))
         .orElseThrow(() ->
             new UnreadableSecretException(
                 "the value is not text; if it is encrypted, name the Secret and key with its"
@@ -55,31 +55,31 @@ public final class SecretValues {
   }
 
   private static Password decrypt(byte[] value, byte[] cipherKey) {
-    int keyLength = length(cipherKey);
+    int keyLength = lengthWithoutNewline(cipherKey);
     if (keyLength != KEY_BYTES) {
       throw new UnreadableSecretException(
           "the AES key has %d bytes instead of %d".formatted(keyLength, KEY_BYTES));
     }
     var key = new SecretKeySpec(cipherKey, 0, KEY_BYTES, "AES");
-    return unarmoured(value)
+    return decodeBase64(value)
         .flatMap(bytes -> decrypt(bytes, key))
         .or(() -> decrypt(value, key))
         .orElseThrow(() ->
             new UnreadableSecretException(
-                value.length <= VECTOR_BYTES
+                value.length <= IV_BYTES
                     ? "the value is too short to be encrypted with an AES key"
                     : "the value does not decrypt to text: wrong AES key, or not encrypted"));
   }
 
   private static Optional<Password> decrypt(byte[] bytes, SecretKeySpec key) {
-    if (bytes.length <= VECTOR_BYTES) {
+    if (bytes.length <= IV_BYTES) {
       return Optional.empty();
     }
     byte[] result;
     try {
       Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
-      cipher.init(Cipher.DECRYPT_MODE, key, new IvParameterSpec(bytes, 0, VECTOR_BYTES));
-      result = cipher.doFinal(bytes, VECTOR_BYTES, bytes.length - VECTOR_BYTES);
+      cipher.init(Cipher.DECRYPT_MODE, key, new IvParameterSpec(bytes, 0, IV_BYTES));
+      result = cipher.doFinal(bytes, IV_BYTES, bytes.length - IV_BYTES);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JVM supports AES-256 in counter mode", e);
     }
@@ -91,9 +91,10 @@ public final class SecretValues {
   }
 
   /** Decodes base64, or returns empty if the value is not base64. */
-  private static Optional<byte[]> unarmoured(byte[] value) {
+  private static Optional<byte[]> decodeBase64(byte[] value) {
     try {
-      return Optional.of(Base64.getDecoder().decode(Arrays.copyOf(value, length(value))));
+      return Optional.of(
+          Base64.getDecoder().decode(Arrays.copyOf(value, lengthWithoutNewline(value))));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
@@ -115,7 +116,7 @@ public final class SecretValues {
   }
 
   /** Returns the length without one trailing newline, which editors and {@code echo} add. */
-  private static int length(byte[] value) {
+  private static int lengthWithoutNewline(byte[] value) {
     int length = value.length;
     if (length > 0 && value[length - 1] == '\n') {
       length--;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import io.upm.host.plugin.PluginKey;
+import io.upm.host.archive.PluginKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,10 +34,10 @@ final class DocumentReader {
       parser.nextToken();
       Object root = value(parser, 0);
       if (parser.nextToken() != null) {
-        throw refused("it has trailing content");
+        throw invalid("it has trailing content");
       }
       if (!(root instanceof Map<?, ?> fields)) {
-        throw refused("it is not an object");
+        throw invalid("it is not an object");
       }
       return new DocumentReader(fields, "").document();
     } catch (JsonProcessingException e) {
@@ -72,7 +72,7 @@ final class DocumentReader {
         in.required("namespace"),
         in.required("set"),
         in.required("unit"),
-        in.small("ordinal"),
+        in.integer("ordinal"),
         in.required("host"));
   }
 
@@ -81,7 +81,8 @@ final class DocumentReader {
   }
 
   private static InstanceDocument.Peer peer(DocumentReader in) {
-    return new InstanceDocument.Peer(in.required("unit"), in.small("ordinal"), in.required("host"));
+    return new InstanceDocument.Peer(
+        in.required("unit"), in.integer("ordinal"), in.required("host"));
   }
 
   private static PluginKey key(DocumentReader in) {
@@ -91,7 +92,7 @@ final class DocumentReader {
   private String required(String name) {
     String text = text(name);
     if (text.isEmpty()) {
-      throw refused(path + name + " is missing");
+      throw invalid(path + name + " is missing");
     }
     return text;
   }
@@ -100,7 +101,7 @@ final class DocumentReader {
     return switch (fields.get(name)) {
       case null -> "";
       case String text -> text;
-      default -> throw refused(path + name + " is not text");
+      default -> throw invalid(path + name + " is not text");
     };
   }
 
@@ -108,14 +109,14 @@ final class DocumentReader {
     return switch (fields.get(name)) {
       case null -> 0;
       case Long number -> number;
-      default -> throw refused(path + name + " is not a whole number");
+      default -> throw invalid(path + name + " is not a whole number");
     };
   }
 
-  private int small(String name) {
+  private int integer(String name) {
     long number = number(name);
     if (number != (int) number) {
-      throw refused(path + name + " is too large");
+      throw invalid(path + name + " is too large");
     }
     return (int) number;
   }
@@ -124,15 +125,15 @@ final class DocumentReader {
     return switch (fields.get(name)) {
       case null -> false;
       case Boolean flag -> flag;
-      default -> throw refused(path + name + " is neither true nor false");
+      default -> throw invalid(path + name + " is neither true nor false");
     };
   }
 
   private DocumentReader object(String name) {
     return switch (fields.get(name)) {
-      case null -> throw refused(path + name + " is missing");
+      case null -> throw invalid(path + name + " is missing");
       case Map<?, ?> inner -> new DocumentReader(inner, path + name + ".");
-      default -> throw refused(path + name + " is not an object");
+      default -> throw invalid(path + name + " is not an object");
     };
   }
 
@@ -141,7 +142,7 @@ final class DocumentReader {
   }
 
   private Map<String, Integer> numbers(String name) {
-    return map(name, DocumentReader::small);
+    return map(name, DocumentReader::integer);
   }
 
   private interface Entry<T> {
@@ -168,12 +169,12 @@ final class DocumentReader {
       case List<?> values -> {
         for (Object value : values) {
           if (!(value instanceof Map<?, ?> inner)) {
-            throw refused(path + name + " has an element that is not an object");
+            throw invalid(path + name + " has an element that is not an object");
           }
           list.add(entry.apply(new DocumentReader(inner, path + name + ".")));
         }
       }
-      default -> throw refused(path + name + " is not a list");
+      default -> throw invalid(path + name + " is not a list");
     }
     return list;
   }
@@ -181,10 +182,10 @@ final class DocumentReader {
   /** Reads the value that starts at the current token. */
   private static @Nullable Object value(JsonParser parser, int depth) throws IOException {
     if (depth > MAX_DEPTH) {
-      throw refused("it is nested too deeply");
+      throw invalid("it is nested too deeply");
     }
     return switch (parser.currentToken()) {
-      case null -> throw refused("it is empty");
+      case null -> throw invalid("it is empty");
       case START_OBJECT -> {
         var fields = new LinkedHashMap<String, @Nullable Object>();
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
@@ -207,11 +208,11 @@ final class DocumentReader {
       case VALUE_TRUE -> true;
       case VALUE_FALSE -> false;
       case VALUE_NULL -> null;
-      default -> throw refused("it is truncated");
+      default -> throw invalid("it is truncated");
     };
   }
 
-  private static IllegalArgumentException refused(String why) {
-    return new IllegalArgumentException("not an instance document: " + why);
+  private static IllegalArgumentException invalid(String reason) {
+    return new IllegalArgumentException("not an instance document: " + reason);
   }
 }

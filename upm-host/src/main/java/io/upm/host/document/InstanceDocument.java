@@ -1,7 +1,7 @@
 package io.upm.host.document;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import io.upm.host.plugin.PluginKey;
+import io.upm.host.archive.PluginKey;
 import java.util.List;
 import java.util.Map;
 

@@ -14,9 +14,9 @@ final class CallGate {
     /** An independent call, which is rejected. */
     NEW,
     /** Part of a running call, which is admitted while any call is in flight. */
-    WITHIN,
+    NESTED,
     /** Cleanup by the host, which is always admitted. */
-    LAST
+    CLEANUP
   }
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -34,8 +34,8 @@ final class CallGate {
       boolean admitted =
           switch (entry) {
             case NEW -> open;
-            case WITHIN -> open || inFlight > 0;
-            case LAST -> true;
+            case NESTED -> open || inFlight > 0;
+            case CLEANUP -> true;
           };
       if (admitted) {
         running.merge(operation, 1, Integer::sum);
@@ -60,7 +60,7 @@ final class CallGate {
     }
   }
 
-  void shut() {
+  void close() {
     lock.lock();
     try {
       open = false;
@@ -71,11 +71,11 @@ final class CallGate {
 
   /** Waits until no call is in flight, up to the limit, and returns whether that is so. */
   boolean awaitEmpty(Duration limit) throws InterruptedException {
-    long left = limit.toNanos();
+    long remainingNanos = limit.toNanos();
     lock.lockInterruptibly();
     try {
-      while (inFlight > 0 && left > 0) {
-        left = empty.awaitNanos(left);
+      while (inFlight > 0 && remainingNanos > 0) {
+        remainingNanos = empty.awaitNanos(remainingNanos);
       }
       return inFlight == 0;
     } finally {

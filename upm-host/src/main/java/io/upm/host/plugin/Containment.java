@@ -18,9 +18,9 @@ import java.time.Duration;
 public record Containment(
     Duration load,
     Duration call,
-    Duration brisk,
-    int patient,
-    int lost,
+    Duration fastCall,
+    int maxSlowCalls,
+    int maxAbandonedCalls,
     long logBurst,
     long logPerSecond) {
   /** The limits for a process that hosts many engines. */

@@ -1,5 +1,8 @@
 package io.upm.host.plugin;
 
+import io.upm.host.archive.Digests;
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -40,7 +43,7 @@ final class ExpandedArchives {
     try {
       Files.createDirectories(root);
       if (Files.isDirectory(directory)) {
-        if (holds(directory, archive.path())) {
+        if (matchesArchive(directory, archive.path())) {
           return directory;
         }
         delete(directory);
@@ -102,7 +105,7 @@ final class ExpandedArchives {
     }
   }
 
-  private static boolean holds(Path directory, Path archive) throws IOException {
+  private static boolean matchesArchive(Path directory, Path archive) throws IOException {
     try (var zip = new ZipFile(archive.toFile())) {
       for (Enumeration<? extends ZipEntry> all = zip.entries(); all.hasMoreElements(); ) {
         ZipEntry entry = all.nextElement();

@@ -1,5 +1,8 @@
 package io.upm.host.plugin;
 
+import io.upm.host.archive.PluginKey;
+import io.upm.host.codec.DetachedThrowable;
+import io.upm.host.codec.RecordCodec;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.EngineDescriptor;
@@ -38,7 +41,7 @@ public final class LoadedPlugin {
   private final EngineDescriptor descriptor;
   private final LoaderReference loader;
   private final Consumer<LoadedPlugin> onUnload;
-  private final @Nullable PluginRoom room;
+  private final @Nullable PluginExecutor executor;
   private final CallGate gate = new CallGate();
   private final Map<String, Integer> faults = new ConcurrentHashMap<>();
   private final Set<PluginObject<?>> held = ConcurrentHashMap.newKeySet();
@@ -69,12 +72,12 @@ public final class LoadedPlugin {
     }
 
     synchronized RecordCodec codec() {
-      RecordCodec made = codec;
-      if (made == null) {
-        made = new RecordCodec(plugin.getClass().getClassLoader());
-        codec = made;
+      RecordCodec existing = codec;
+      if (existing == null) {
+        existing = new RecordCodec(plugin.getClass().getClassLoader());
+        codec = existing;
       }
-      return made;
+      return existing;
     }
   }
 
@@ -82,10 +85,10 @@ public final class LoadedPlugin {
       PluginKey key,
       EngineDescriptor descriptor,
       Contents contents,
-      @Nullable PluginRoom room,
+      @Nullable PluginExecutor executor,
       Consumer<LoadedPlugin> onUnload) {
     this.key = key;
-    this.room = room;
+    this.executor = executor;
     this.descriptor = descriptor;
     this.contents = contents;
     this.loader = new LoaderReference(contents.plugin().getClass().getClassLoader());
@@ -163,11 +166,11 @@ public final class LoadedPlugin {
    * Creates a plugin object that outlives a call, such as a topology manager. At unload it is
    * released, and closed if it is closeable.
    */
-  public <T> PluginObject<T> hold(String operation, Function<EnginePlugin, T> maker) {
+  public <T> PluginObject<T> hold(String operation, Function<EnginePlugin, T> factory) {
     return call(
         operation,
         plugin -> {
-          var object = new PluginObject<>(this, maker.apply(plugin));
+          var object = new PluginObject<>(this, factory.apply(plugin));
           held.add(object);
           return object;
         });
@@ -179,9 +182,9 @@ public final class LoadedPlugin {
    * flight.
    */
   public <T> T callback(String operation, Callable<T> code) {
-    Supplier<T> work = () -> entered(operation, CallGate.Entry.WITHIN, code);
-    PluginRoom own = room;
-    return own == null ? work.get() : own.here(work);
+    Supplier<T> work = () -> runThroughGate(operation, CallGate.Entry.NESTED, code);
+    PluginExecutor pluginExecutor = executor;
+    return pluginExecutor == null ? work.get() : pluginExecutor.runAsPlugin(work);
   }
 
   /**
@@ -192,14 +195,14 @@ public final class LoadedPlugin {
    */
   public <T> T within(String operation, Duration limit, Supplier<T> work)
       throws InterruptedException {
-    PluginRoom own = room;
-    if (own == null) {
+    PluginExecutor pluginExecutor = executor;
+    if (pluginExecutor == null) {
       throw new IllegalStateException("this host has no threads for plugins");
     }
     try {
-      return own.within(operation, limit, work);
+      return pluginExecutor.within(operation, limit, work);
     } catch (StuckCallException e) {
-      count(operation, true);
+      recordOutcome(operation, true);
       throw e;
     }
   }
@@ -208,9 +211,9 @@ public final class LoadedPlugin {
    * Describes the misbehavior that the host has detected: stuck calls or excessive logging. The
    * text is stable while the cause lasts.
    */
-  public Optional<String> trouble() {
-    PluginRoom own = room;
-    return own == null ? Optional.empty() : own.trouble();
+  public Optional<String> misbehavior() {
+    PluginExecutor pluginExecutor = executor;
+    return pluginExecutor == null ? Optional.empty() : pluginExecutor.misbehavior();
   }
 
   /**
@@ -221,7 +224,7 @@ public final class LoadedPlugin {
   public boolean drain(Duration limit) throws InterruptedException {
     lifecycle.lock();
     try {
-      gate.shut();
+      gate.close();
       if (phase == PluginPhase.ACTIVE) {
         phase = PluginPhase.DRAINING;
       }
@@ -239,7 +242,7 @@ public final class LoadedPlugin {
   public void unload() {
     lifecycle.lock();
     try {
-      gate.shut();
+      gate.close();
       Contents last = contents;
       if (last == null) {
         return;
@@ -271,29 +274,29 @@ public final class LoadedPlugin {
     if (contents != null) {
       throw new IllegalStateException("plugin %s is not unloaded".formatted(key));
     }
-    boolean gone = loader.awaitCollected(limit);
-    phase = gone ? PluginPhase.RECLAIMED : PluginPhase.LEAKED;
-    return gone;
+    boolean collected = loader.awaitCollected(limit);
+    phase = collected ? PluginPhase.RECLAIMED : PluginPhase.LEAKED;
+    return collected;
   }
 
   /** Returns a weak reference to the plugin's class loader, for leak analysis. */
-  public WeakReference<ClassLoader> remains() {
+  public WeakReference<ClassLoader> loaderReference() {
     return loader.weak();
   }
 
   <T> T counted(String operation, Callable<T> code) {
-    return awaited(operation, () -> entered(operation, CallGate.Entry.NEW, code));
+    return runOnPluginThread(operation, () -> runThroughGate(operation, CallGate.Entry.NEW, code));
   }
 
   /** Closes a plugin object, even after the gate is closed. A failure is logged. */
-  void closing(String operation, AutoCloseable object) {
+  void closeObject(String operation, AutoCloseable object) {
     try {
-      awaited(
+      runOnPluginThread(
           operation,
           () ->
-              entered(
+              runThroughGate(
                   operation,
-                  CallGate.Entry.LAST,
+                  CallGate.Entry.CLEANUP,
                   () -> {
                     object.close();
                     return true;
@@ -303,20 +306,20 @@ public final class LoadedPlugin {
     }
   }
 
-  void letGo(PluginObject<?> object) {
+  void release(PluginObject<?> object) {
     held.remove(object);
   }
 
   /** Runs the work on one of the plugin's threads, unless the current thread is one. */
-  private <T> T awaited(String operation, Supplier<T> work) {
-    PluginRoom own = room;
-    if (own == null || own.isHere()) {
+  private <T> T runOnPluginThread(String operation, Supplier<T> work) {
+    PluginExecutor pluginExecutor = executor;
+    if (pluginExecutor == null || pluginExecutor.isCurrent()) {
       return work.get();
     }
     try {
-      return own.call(operation, work);
+      return pluginExecutor.call(operation, work);
     } catch (StuckCallException e) {
-      count(operation, true);
+      recordOutcome(operation, true);
       throw e;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -324,18 +327,18 @@ public final class LoadedPlugin {
     }
   }
 
-  private <T> T entered(String operation, CallGate.Entry entry, Callable<T> code) {
+  private <T> T runThroughGate(String operation, CallGate.Entry entry, Callable<T> code) {
     if (!gate.enter(operation, entry)) {
       throw new PluginDrainedException(key, operation);
     }
     try {
-      return contained(operation, code);
+      return runWithPluginLoader(operation, code);
     } finally {
       gate.leave(operation);
     }
   }
 
-  private <T> T contained(String operation, Callable<T> code) {
+  private <T> T runWithPluginLoader(String operation, Callable<T> code) {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     try {
@@ -344,8 +347,8 @@ public final class LoadedPlugin {
       faults.remove(operation);
       return result;
     } catch (PluginException e) {
-      count(operation, e.kind() == PluginException.Kind.INTERNAL);
-      throw Detached.copyOf(e);
+      recordOutcome(operation, e.kind() == PluginException.Kind.INTERNAL);
+      throw DetachedThrowable.copyOf(e);
     } catch (PluginDrainedException | PluginFault e) {
       // A nested call threw this, and has counted it already.
       throw e;
@@ -355,14 +358,14 @@ public final class LoadedPlugin {
     } catch (Throwable e) {
       // This includes stack overflows and out-of-memory errors. The call's memory is free again by
       // now.
-      count(operation, true);
+      recordOutcome(operation, true);
       throw new PluginFault(key, operation, e);
     } finally {
       thread.setContextClassLoader(before);
     }
   }
 
-  private void count(String operation, boolean fault) {
+  private void recordOutcome(String operation, boolean fault) {
     if (fault) {
       faults.merge(operation, 1, Integer::sum);
     } else {

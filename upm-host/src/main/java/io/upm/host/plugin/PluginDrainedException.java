@@ -1,5 +1,7 @@
 package io.upm.host.plugin;
 
+import io.upm.host.archive.PluginKey;
+
 /**
  * Thrown when a plugin rejects new calls because it is being replaced or removed. Retry with the
  * new plugin.

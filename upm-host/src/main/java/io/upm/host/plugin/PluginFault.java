@@ -1,5 +1,8 @@
 package io.upm.host.plugin;
 
+import io.upm.host.archive.PluginKey;
+import io.upm.host.codec.DetachedThrowable;
+
 /**
  * Thrown when a plugin throws anything other than a {@link io.upm.spi.PluginException}, which
  * indicates a bug in it or its libraries. It refers to no plugin object, so it is safe to keep.
@@ -12,8 +15,8 @@ public sealed class PluginFault extends RuntimeException permits StuckCallExcept
 
   PluginFault(PluginKey key, String operation, Throwable cause) {
     super(
-        "plugin %s failed in %s: %s".formatted(key, operation, Detached.summary(cause)),
-        Detached.copyOf(cause));
+        "plugin %s failed in %s: %s".formatted(key, operation, DetachedThrowable.summary(cause)),
+        DetachedThrowable.copyOf(cause));
     this.key = key;
     this.operation = operation;
   }

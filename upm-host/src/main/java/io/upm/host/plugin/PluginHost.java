@@ -1,5 +1,8 @@
 package io.upm.host.plugin;
 
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginKey;
+import io.upm.host.codec.DetachedThrowable;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.engine.EngineDescriptor;
 import java.nio.file.Path;
@@ -27,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PluginHost implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PluginHost.class);
-  private static final Duration LAST_CALLS = Duration.ofSeconds(10);
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
 
   private final Path workDirectory;
   private final String spiVersion;
@@ -78,7 +81,7 @@ public final class PluginHost implements AutoCloseable {
       if (loaded != null && loaded.phase() == PluginPhase.ACTIVE) {
         return loaded;
       }
-      LoadedPlugin fresh = admit(archive);
+      LoadedPlugin fresh = loadContained(archive);
       active.put(archive.key(), fresh);
       LOG.info("loaded plugin {}", archive.key());
       return fresh;
@@ -110,7 +113,7 @@ public final class PluginHost implements AutoCloseable {
   public void close() {
     for (LoadedPlugin plugin : loaded()) {
       try {
-        plugin.drain(LAST_CALLS);
+        plugin.drain(DRAIN_TIMEOUT);
         plugin.unload();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -122,24 +125,24 @@ public final class PluginHost implements AutoCloseable {
   }
 
   /** Calls the listener when a plugin's {@link LoadedPlugin#misbehavior} may have changed. */
-  public void onTrouble(Consumer<PluginKey> listener) {
+  public void onMisbehavior(Consumer<PluginKey> listener) {
     listeners.add(listener);
   }
 
   /** Returns whether contained plugins get their own carrier threads in this process. */
-  public static boolean separatesProcessors() {
-    return PluginThreads.separate();
+  public static boolean hasDedicatedCarriers() {
+    return PluginThreads.hasDedicatedCarriers();
   }
 
   /** Loads the plugin on its own executor, so that even its initializers are contained. */
-  private LoadedPlugin admit(PluginArchive archive) {
+  private LoadedPlugin loadContained(PluginArchive archive) {
     if (containment.isEmpty()) {
       return open(archive, null);
     }
     PluginKey key = archive.key();
-    var room = new PluginRoom(key, containment.get(), () -> tell(key));
+    var executor = new PluginExecutor(key, containment.get(), () -> notifyListeners(key));
     try {
-      return room.within("load", containment.get().load(), () -> open(archive, room));
+      return executor.within("load", containment.get().load(), () -> open(archive, executor));
     } catch (StuckCallException e) {
       throw new PluginLoadException(String.valueOf(e.getMessage()), e);
     } catch (InterruptedException e) {
@@ -148,13 +151,13 @@ public final class PluginHost implements AutoCloseable {
     }
   }
 
-  private void tell(PluginKey key) {
+  private void notifyListeners(PluginKey key) {
     listeners.forEach(listener -> listener.accept(key));
   }
 
-  private LoadedPlugin open(PluginArchive archive, @Nullable PluginRoom room) {
+  private LoadedPlugin open(PluginArchive archive, @Nullable PluginExecutor executor) {
     Path directory = expanded.of(archive);
-    var manager = new IsolatedPlugins(workDirectory, spiVersion);
+    var manager = new SinglePluginManager(workDirectory, spiVersion);
     PluginKey key = archive.key();
     boolean done = false;
     Thread thread = Thread.currentThread();
@@ -168,16 +171,17 @@ public final class PluginHost implements AutoCloseable {
       }
       ClassLoader loader = manager.getPluginClassLoader(key.id());
       thread.setContextClassLoader(loader);
-      EnginePlugin plugin = onlyOne(key, loader);
+      EnginePlugin plugin = instantiateSinglePlugin(key, loader);
       EngineDescriptor descriptor = plugin.descriptor();
       var contents = new LoadedPlugin.Contents(manager, plugin);
       done = true;
-      return new LoadedPlugin(key, descriptor, contents, room, this::forget);
+      return new LoadedPlugin(key, descriptor, contents, executor, this::onUnloaded);
     } catch (PluginLoadException e) {
       throw e;
     } catch (Throwable e) {
       throw new PluginLoadException(
-          "plugin %s can't be loaded: %s".formatted(key, Detached.summary(e)), Detached.copyOf(e));
+          "plugin %s can't be loaded: %s".formatted(key, DetachedThrowable.summary(e)),
+          DetachedThrowable.copyOf(e));
     } finally {
       thread.setContextClassLoader(before);
       if (!done) {
@@ -186,17 +190,18 @@ public final class PluginHost implements AutoCloseable {
     }
   }
 
-  private void forget(LoadedPlugin plugin) {
+  private void onUnloaded(LoadedPlugin plugin) {
     active.remove(plugin.key(), plugin);
   }
 
-  private static EnginePlugin onlyOne(PluginKey key, ClassLoader loader) {
+  private static EnginePlugin instantiateSinglePlugin(PluginKey key, ClassLoader loader) {
     List<ServiceLoader.Provider<EnginePlugin>> found;
     try {
       found = ServiceLoader.load(EnginePlugin.class, loader).stream().toList();
     } catch (ServiceConfigurationError e) {
       throw new PluginLoadException(
-          "plugin %s can't be loaded: %s".formatted(key, Detached.summary(e)), Detached.copyOf(e));
+          "plugin %s can't be loaded: %s".formatted(key, DetachedThrowable.summary(e)),
+          DetachedThrowable.copyOf(e));
     }
     if (found.size() != 1) {
       throw new PluginLoadException(

@@ -56,10 +56,10 @@ public final class PluginObject<T> implements AutoCloseable {
    */
   @Override
   public void close() {
-    plugin.letGo(this);
+    plugin.release(this);
     T last = object.getAndSet(null);
     if (last instanceof AutoCloseable closeable) {
-      plugin.closing("close", closeable);
+      plugin.closeObject("close", closeable);
     }
   }
 }

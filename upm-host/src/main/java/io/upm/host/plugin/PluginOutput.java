@@ -28,14 +28,14 @@ public final class PluginOutput extends OutputStream {
 
   @Override
   public void write(int one) throws IOException {
-    if (may(1)) {
+    if (mayWrite(1)) {
       target.write(one);
     }
   }
 
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
-    if (may(length)) {
+    if (mayWrite(length)) {
       target.write(bytes, offset, length);
     }
   }
@@ -45,7 +45,7 @@ public final class PluginOutput extends OutputStream {
     target.flush();
   }
 
-  private static boolean may(int bytes) {
-    return PluginRoom.current().map(room -> room.mayLog(bytes)).orElse(true);
+  private static boolean mayWrite(int bytes) {
+    return PluginExecutor.current().map(executor -> executor.mayLog(bytes)).orElse(true);
   }
 }

@@ -1,5 +1,6 @@
 package io.upm.host.plugin;
 
+import io.upm.host.archive.PluginKey;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InaccessibleObjectException;
 import java.util.concurrent.Executor;
@@ -16,16 +17,16 @@ import org.jspecify.annotations.Nullable;
 final class PluginThreads {
   private static final @Nullable Constructor<?> BUILDER = builder();
 
-  private final Processors processors;
+  private final CarrierPool carriers;
   private final Thread.Builder.OfVirtual threads;
 
   PluginThreads(PluginKey key) {
-    processors = new Processors(key);
-    threads = on(processors);
+    carriers = new CarrierPool(key);
+    threads = builderFor(carriers);
   }
 
   /** Returns whether plugins get their own carrier threads in this JVM. */
-  static boolean separate() {
+  static boolean hasDedicatedCarriers() {
     return BUILDER != null;
   }
 
@@ -36,17 +37,17 @@ final class PluginThreads {
   }
 
   /** Must be called at least twice during a slow call. */
-  void look() {
-    processors.look();
+  void sampleCpu() {
+    carriers.sampleCpu();
   }
 
-  private static Thread.Builder.OfVirtual on(Processors processors) {
+  private static Thread.Builder.OfVirtual builderFor(CarrierPool carriers) {
     Constructor<?> builder = BUILDER;
     if (builder == null) {
       return Thread.ofVirtual().inheritInheritableThreadLocals(false);
     }
     try {
-      return ((Thread.Builder.OfVirtual) builder.newInstance(processors.pool()))
+      return ((Thread.Builder.OfVirtual) builder.newInstance(carriers.pool()))
           .inheritInheritableThreadLocals(false);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);

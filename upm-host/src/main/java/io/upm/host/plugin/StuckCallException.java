@@ -1,5 +1,6 @@
 package io.upm.host.plugin;
 
+import io.upm.host.archive.PluginKey;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

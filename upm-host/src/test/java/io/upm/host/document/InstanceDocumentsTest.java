@@ -3,7 +3,7 @@ package io.upm.host.document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.upm.host.plugin.PluginKey;
+import io.upm.host.archive.PluginKey;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,8 @@ package io.upm.host.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginKey;
 import io.upm.spi.engine.EngineVersion;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -46,7 +48,7 @@ class ContainmentTest {
   @BeforeEach
   void open() {
     host = new PluginHost(directory.resolve("work"), "0.1.0", Optional.of(LIMITS));
-    host.onTrouble(told::add);
+    host.onMisbehavior(told::add);
   }
 
   @AfterEach
@@ -83,7 +85,7 @@ class ContainmentTest {
           .withMessageContaining("plugin " + hostile.key())
           .withMessageContaining("parameters");
     }
-    assertThat(hostile.trouble())
+    assertThat(hostile.misbehavior())
         .contains("calls are still running although they were interrupted: parameters");
     assertThat(hostile.faults()).isPositive();
     assertThat(told).contains(hostile.key()).doesNotContain(sound.key());
@@ -93,7 +95,7 @@ class ContainmentTest {
             "plugin %s is not called for parameters: calls are still running although they were"
                 + " interrupted: parameters",
             hostile.key());
-    assertThat(sound.trouble()).isEmpty();
+    assertThat(sound.misbehavior()).isEmpty();
 
     System.setProperty(END, "true");
     awaitNothing(hostile);
@@ -130,7 +132,7 @@ class ContainmentTest {
     } finally {
       System.setOut(before);
     }
-    assertThat(hostile.trouble())
+    assertThat(hostile.misbehavior())
         .contains("it exceeds its log rate limit, so part of its log is dropped");
     assertThat(told).containsExactly(hostile.key());
   }
@@ -176,7 +178,7 @@ class ContainmentTest {
   }
 
   private void awaitNothing(LoadedPlugin plugin) throws InterruptedException {
-    while (plugin.trouble().isPresent()) {
+    while (plugin.misbehavior().isPresent()) {
       assertThat(told.poll(60, TimeUnit.SECONDS)).isEqualTo(plugin.key());
     }
   }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.codec.DetachedThrowable;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.AgentContext;
@@ -73,7 +75,7 @@ class LoadedPluginTest {
         .withMessage("no such thing")
         .satisfies(e -> assertThat(e.kind()).isEqualTo(PluginException.Kind.USER))
         .havingCause()
-        .isInstanceOf(Detached.class)
+        .isInstanceOf(DetachedThrowable.class)
         .satisfies(cause -> assertThat(cause).hasToString("sample.Sample$Spiteful"));
     assertThat(plugin.faults()).isZero();
   }

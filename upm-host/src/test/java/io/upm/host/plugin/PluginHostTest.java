@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginKey;
+import io.upm.host.codec.DetachedThrowable;
 import io.upm.spi.engine.EngineVersion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -175,7 +178,7 @@ class PluginHostTest {
         .hasMessageContaining("can't be loaded: ")
         .hasMessageContaining("sample.Sample could not be instantiated")
         .cause()
-        .isInstanceOf(Detached.class);
+        .isInstanceOf(DetachedThrowable.class);
   }
 
   @Test

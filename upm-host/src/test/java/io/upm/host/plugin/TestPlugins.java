@@ -29,7 +29,7 @@ import org.slf4j.Logger;
  * Zips of plugins, compiled when a test asks for them, so that no class of theirs is on our class
  * path.
  */
-final class TestPlugins {
+public final class TestPlugins {
   static final String SERVICES = "classes/META-INF/services/io.upm.spi.EnginePlugin";
 
   private static final Map<Map<String, String>, Map<String, byte[]>> COMPILED =
@@ -38,7 +38,7 @@ final class TestPlugins {
   private final SortedMap<String, byte[]> entries = new TreeMap<>();
 
   /** A plugin that is as it should be; {@code sample.Sample} says what it can do. */
-  static TestPlugins sample(String version) {
+  public static TestPlugins sample(String version) {
     return new TestPlugins()
         .properties("sample", version, ">=0.1.0 & <0.2.0")
         .text(SERVICES, "sample.Sample\n")
@@ -65,33 +65,33 @@ final class TestPlugins {
         "plugin.id=%s\nplugin.version=%s\nplugin.requires=%s\n".formatted(id, version, requires));
   }
 
-  TestPlugins text(String name, String text) {
+  public TestPlugins text(String name, String text) {
     return bytes(name, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  TestPlugins bytes(String name, byte[] content) {
+  public TestPlugins bytes(String name, byte[] content) {
     entries.put(name, content);
     return this;
   }
 
-  TestPlugins without(String name) {
+  public TestPlugins without(String name) {
     entries.remove(name);
     return this;
   }
 
   /** Compiles sources by class name into {@code classes/}. */
-  TestPlugins classes(Map<String, String> sources) {
+  public TestPlugins classes(Map<String, String> sources) {
     COMPILED
         .computeIfAbsent(sources, TestPlugins::compile)
         .forEach((name, bytes) -> bytes("classes/" + name, bytes));
     return this;
   }
 
-  Path writeTo(Path zip) throws IOException {
+  public Path writeTo(Path zip) throws IOException {
     return Files.write(zip, zip(entries));
   }
 
-  static byte[] zip(Map<String, byte[]> entries) throws IOException {
+  public static byte[] zip(Map<String, byte[]> entries) throws IOException {
     var bytes = new ByteArrayOutputStream();
     try (var out = new ZipOutputStream(bytes)) {
       out.setLevel(Deflater.BEST_SPEED);
@@ -105,7 +105,7 @@ final class TestPlugins {
   }
 
   /** Class files by path. */
-  static Map<String, byte[]> compile(Map<String, String> sources) {
+  public static Map<String, byte[]> compile(Map<String, String> sources) {
     try {
       Path output = Files.createTempDirectory("upm-test-classes");
       List<JavaFileObject> files = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.upm.host.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.host.archive.PluginArchive;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.EngineVersion;
 import java.io.IOException;

@@ -32,7 +32,7 @@ public enum AddOnKind {
     return plural;
   }
 
-  String definition() {
+  String crdName() {
     return plural + "." + group;
   }
 

@@ -38,16 +38,16 @@ public final class AddOns {
    * @param onChange called with an object that has changed
    * @param onCrdInstalled called when a kind becomes available
    */
-  public record Interest(String label, Consumer<HasMetadata> changed, Runnable arrived) {}
+  public record Listener(String label, Consumer<HasMetadata> onChange, Runnable onCrdInstalled) {}
 
   public AddOns(KubernetesClient client) {
     this.client = client;
   }
 
   /** Discovers which kinds are installed, and starts watching those. */
-  public void open(Interest interest) {
+  public void start(Listener listener) {
     for (AddOnKind kind : AddOnKind.values()) {
-      kinds.put(kind, new WatchedKind(client, kind, interest));
+      kinds.put(kind, new WatchedKind(client, kind, listener));
     }
     Stream.of(AddOnKind.values())
         .collect(Collectors.groupingBy(AddOnKind::apiVersion))
@@ -55,7 +55,7 @@ public final class AddOns {
           Set<String> present = plurals(client.getApiResources(apiVersion));
           ofOneGroup.stream()
               .filter(kind -> present.contains(kind.plural()))
-              .forEach(kind -> watched(kind).startNow());
+              .forEach(kind -> watched(kind).startAndAwaitSync());
         });
     LOG.info("installed add-on kinds: {}", available());
   }
@@ -69,8 +69,8 @@ public final class AddOns {
   }
 
   /** Watches for the CRDs of these kinds, if they aren't installed. */
-  public void await(Collection<AddOnKind> wanted) {
-    wanted.forEach(kind -> watched(kind).await());
+  public void watchForCrds(Collection<AddOnKind> required) {
+    required.forEach(kind -> watched(kind).watchForCrd());
   }
 
   /** Returns the add-on objects that an owner controls. */

@@ -19,19 +19,19 @@ import org.slf4j.LoggerFactory;
 /** One add-on kind. Either its objects are watched, or its CRD is watched for, or neither. */
 final class WatchedKind {
   private static final Logger LOG = LoggerFactory.getLogger(WatchedKind.class);
-  private static final long PATIENCE_SECONDS = 10;
+  private static final long SYNC_TIMEOUT_SECONDS = 10;
 
   private final KubernetesClient client;
   private final AddOnKind kind;
-  private final AddOns.Interest interest;
+  private final AddOns.Listener listener;
   private final ReentrantLock starting = new ReentrantLock();
-  private @Nullable SharedIndexInformer<CustomResourceDefinition> arrival;
+  private @Nullable SharedIndexInformer<CustomResourceDefinition> crdInformer;
   private volatile @Nullable SharedIndexInformer<GenericKubernetesResource> objects;
 
-  WatchedKind(KubernetesClient client, AddOnKind kind, AddOns.Interest interest) {
+  WatchedKind(KubernetesClient client, AddOnKind kind, AddOns.Listener listener) {
     this.client = client;
     this.kind = kind;
-    this.interest = interest;
+    this.listener = listener;
   }
 
   boolean isAvailable() {
@@ -45,34 +45,34 @@ final class WatchedKind {
   }
 
   /** Starts watching the objects, and waits until the informer has synced or a timeout passes. */
-  void startNow() {
-    CompletionStage<Void> seen = start().start();
+  void startAndAwaitSync() {
+    CompletionStage<Void> synced = createInformer().start();
     try {
-      seen.toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      synced.toCompletableFuture().get(SYNC_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
       LOG.warn("objects of kind {} can't be read yet: {}", kind.kind(), e.toString());
-      seen.thenRun(interest.arrived());
+      synced.thenRun(listener.onCrdInstalled());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
   /** Starts watching for the CRD, unless that or the objects are already watched. */
-  void await() {
+  void watchForCrd() {
     starting.lock();
     try {
-      if (objects == null && arrival == null) {
+      if (objects == null && crdInformer == null) {
         LOG.info("waiting for the CRD of {} ({})", kind.kind(), kind.apiVersion());
         SharedIndexInformer<CustomResourceDefinition> informer =
             client
                 .apiextensions()
                 .v1()
                 .customResourceDefinitions()
-                .withName(kind.definition())
+                .withName(kind.crdName())
                 .runnableInformer(0);
         informer.exceptionHandler((started, failure) -> true);
-        informer.addEventHandler(new Arrival());
-        arrival = informer;
+        informer.addEventHandler(new CrdHandler());
+        crdInformer = informer;
         informer.start();
       }
     } finally {
@@ -80,32 +80,32 @@ final class WatchedKind {
     }
   }
 
-  private SharedIndexInformer<GenericKubernetesResource> start() {
+  private SharedIndexInformer<GenericKubernetesResource> createInformer() {
     SharedIndexInformer<GenericKubernetesResource> informer =
         client
             .genericKubernetesResources(kind.context())
             .inAnyNamespace()
-            .withLabel(interest.label())
+            .withLabel(listener.label())
             .runnableInformer(0);
     informer.exceptionHandler((started, failure) -> {
       LOG.warn("the watch of {} failed and will be retried: {}", kind.kind(), failure.getMessage());
       return true;
     });
-    informer.addEventHandler(new Change());
+    informer.addEventHandler(new ObjectHandler());
     objects = informer;
     return informer;
   }
 
   /** Switches from watching the CRD to watching the objects. */
-  private void arrived() {
+  private void onCrdEstablished() {
     starting.lock();
     try {
       if (objects == null) {
         LOG.info("the CRD of {} ({}) is installed", kind.kind(), kind.apiVersion());
-        start().start().thenRun(interest.arrived());
-        if (arrival != null) {
-          arrival.stop();
-          arrival = null;
+        createInformer().start().thenRun(listener.onCrdInstalled());
+        if (crdInformer != null) {
+          crdInformer.stop();
+          crdInformer = null;
         }
       }
     } finally {
@@ -113,50 +113,50 @@ final class WatchedKind {
     }
   }
 
-  private final class Arrival implements ResourceEventHandler<CustomResourceDefinition> {
+  private final class CrdHandler implements ResourceEventHandler<CustomResourceDefinition> {
     @Override
-    public void onAdd(CustomResourceDefinition definition) {
-      look(definition);
+    public void onAdd(CustomResourceDefinition crd) {
+      checkEstablished(crd);
     }
 
     @Override
-    public void onUpdate(CustomResourceDefinition before, CustomResourceDefinition definition) {
-      look(definition);
+    public void onUpdate(CustomResourceDefinition before, CustomResourceDefinition crd) {
+      checkEstablished(crd);
     }
 
     @Override
-    public void onDelete(CustomResourceDefinition definition, boolean unknown) {
+    public void onDelete(CustomResourceDefinition crd, boolean unknown) {
       // The CRD was deleted before it was ever used.
     }
 
-    private void look(CustomResourceDefinition definition) {
+    private void checkEstablished(CustomResourceDefinition crd) {
       boolean established =
-          definition.getStatus() != null
+          crd.getStatus() != null
               // A new CRD has a status before it has conditions.
-              && definition.getStatus().getConditions() != null
-              && definition.getStatus().getConditions().stream()
+              && crd.getStatus().getConditions() != null
+              && crd.getStatus().getConditions().stream()
                   .anyMatch(
                       one -> "Established".equals(one.getType()) && "True".equals(one.getStatus()));
       if (established) {
-        arrived();
+        onCrdEstablished();
       }
     }
   }
 
-  private final class Change implements ResourceEventHandler<GenericKubernetesResource> {
+  private final class ObjectHandler implements ResourceEventHandler<GenericKubernetesResource> {
     @Override
     public void onAdd(GenericKubernetesResource object) {
-      interest.changed().accept(object);
+      listener.onChange().accept(object);
     }
 
     @Override
     public void onUpdate(GenericKubernetesResource before, GenericKubernetesResource object) {
-      interest.changed().accept(object);
+      listener.onChange().accept(object);
     }
 
     @Override
     public void onDelete(GenericKubernetesResource object, boolean unknown) {
-      interest.changed().accept(object);
+      listener.onChange().accept(object);
     }
   }
 }

@@ -58,7 +58,7 @@ public final class ServingCertificate {
   public SSLContext context() {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(new KeyManager[] {new Keys()}, null, null);
+      context.init(new KeyManager[] {new CurrentKeyManager()}, null, null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("TLS is not available in this JVM", e);
@@ -90,7 +90,7 @@ public final class ServingCertificate {
    * Provides the current certificate. A handshake requests the chain and the key in two separate
    * calls.
    */
-  private final class Keys extends X509ExtendedKeyManager {
+  private final class CurrentKeyManager extends X509ExtendedKeyManager {
     @Override
     public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {
       return null;

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.UnitSet;
 import io.upm.runtime.engine.SetRef;
-import io.upm.runtime.unitset.UnitHoldings;
+import io.upm.runtime.unitset.ExistingUnitState;
 import io.upm.runtime.validation.SetSubject.Surroundings;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /** Looks up the stored state of UnitSets for validation. */
 public interface SetLookup {
   /** Returns the existing volumes, data and versions of a set's units. */
-  Surroundings holdings(SetRef set);
+  Surroundings existingState(SetRef set);
 
   /** Returns the set; empty if it doesn't exist or can't be read. */
   default Optional<UnitSet> find(SetRef set) {
@@ -21,13 +21,13 @@ public interface SetLookup {
   }
 
   /** Returns a lookup that queries the API server on every call. */
-  static SetLookup in(KubernetesClient client) {
+  static SetLookup using(KubernetesClient client) {
     return new SetLookup() {
       private static final Logger LOG = LoggerFactory.getLogger(SetLookup.class);
 
       @Override
-      public Surroundings holdings(SetRef set) {
-        return UnitHoldings.read(client, set);
+      public Surroundings existingState(SetRef set) {
+        return ExistingUnitState.read(client, set);
       }
 
       @Override

@@ -31,20 +31,20 @@ public final class WebhookServer implements AutoCloseable {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   /** This is larger than any object that etcd accepts. */
-  private static final int LARGEST_REQUEST = 8 << 20;
+  private static final int MAX_REQUEST_BYTES = 8 << 20;
 
   private static final int INVALID = 422;
 
   /** A node drain retries after this status, as it does for a PodDisruptionBudget. */
   private static final int TOO_MANY_REQUESTS = 429;
 
-  private final Review review;
+  private final AdmissionValidator validator;
   private final HttpsServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
   /** Binds the port. Requests are handled after {@link #start()}. */
-  public WebhookServer(int port, SSLContext tls, Review review) {
-    this.review = review;
+  public WebhookServer(int port, SSLContext tls, AdmissionValidator validator) {
+    this.validator = validator;
     try {
       server = HttpsServer.create(new InetSocketAddress(port), 0);
     } catch (IOException e) {
@@ -61,10 +61,11 @@ public final class WebhookServer implements AutoCloseable {
    * @param evictionBlocker returns why a Pod, given by namespace and name, can't be evicted yet;
    *     empty if it can
    */
-  public void reviewEvictions(BiFunction<String, String, Optional<String>> refusal) {
+  public void reviewEvictions(BiFunction<String, String, Optional<String>> evictionBlocker) {
     server.createContext(
         "/evict",
-        exchange -> serve(exchange, (request, response) -> evict(request, response, refusal)));
+        exchange ->
+            serve(exchange, (request, response) -> evict(request, response, evictionBlocker)));
   }
 
   public void start() {
@@ -82,37 +83,37 @@ public final class WebhookServer implements AutoCloseable {
     threads.close();
   }
 
-  private static void serve(HttpExchange exchange, BiConsumer<JsonNode, ObjectNode> judge)
+  private static void serve(HttpExchange exchange, BiConsumer<JsonNode, ObjectNode> handler)
       throws IOException {
     try (exchange) {
-      byte[] body = exchange.getRequestBody().readNBytes(LARGEST_REQUEST);
+      byte[] body = exchange.getRequestBody().readNBytes(MAX_REQUEST_BYTES);
       JsonNode request = MAPPER.readTree(body).path("request");
-      byte[] answer = MAPPER.writeValueAsBytes(answer(request, judge));
+      byte[] answer = MAPPER.writeValueAsBytes(answer(request, handler));
       exchange.getResponseHeaders().set("Content-Type", "application/json");
       exchange.sendResponseHeaders(200, answer.length);
       exchange.getResponseBody().write(answer);
     }
   }
 
-  private static ObjectNode answer(JsonNode request, BiConsumer<JsonNode, ObjectNode> judge) {
+  private static ObjectNode answer(JsonNode request, BiConsumer<JsonNode, ObjectNode> handler) {
     ObjectNode root = MAPPER.createObjectNode();
     root.put("apiVersion", "admission.k8s.io/v1").put("kind", "AdmissionReview");
     ObjectNode response = root.putObject("response");
     response.put("uid", request.path("uid").asText());
     try {
-      judge.accept(request, response);
+      handler.accept(request, response);
     } catch (RuntimeException e) {
       // A bug in a rule must not lock users out of their objects. The reconciler validates them
       // again.
       LOG.warn("Validation of an admission request failed, so the object is allowed", e);
       response.put("allowed", true);
-      response.putArray("warnings").add("this object could not be validated: " + text(e));
+      response.putArray("warnings").add("this object could not be validated: " + asciiMessage(e));
     }
     return root;
   }
 
   private void validate(JsonNode request, ObjectNode response) {
-    Review.Verdict verdict = review.judge(request);
+    AdmissionValidator.Verdict verdict = validator.validate(request);
     List<Problem> problems = verdict.problems();
     response.put("allowed", problems.isEmpty());
     if (!problems.isEmpty()) {
@@ -155,16 +156,19 @@ public final class WebhookServer implements AutoCloseable {
    * forever.
    */
   private static void evict(
-      JsonNode request, ObjectNode response, BiFunction<String, String, Optional<String>> refusal) {
-    boolean dry =
+      JsonNode request,
+      ObjectNode response,
+      BiFunction<String, String, Optional<String>> evictionBlocker) {
+    boolean dryRun =
         request.path("dryRun").asBoolean(false)
             || !request.path("object").path("deleteOptions").path("dryRun").isEmpty();
-    Optional<String> why =
-        dry
+    Optional<String> reason =
+        dryRun
             ? Optional.empty()
-            : refusal.apply(request.path("namespace").asText(), request.path("name").asText());
-    response.put("allowed", why.isEmpty());
-    why.ifPresent(message ->
+            : evictionBlocker.apply(
+                request.path("namespace").asText(), request.path("name").asText());
+    response.put("allowed", reason.isEmpty());
+    reason.ifPresent(message ->
         response
             .putObject("status")
             .put("code", TOO_MANY_REQUESTS)
@@ -172,7 +176,7 @@ public final class WebhookServer implements AutoCloseable {
             .put("message", message));
   }
 
-  private static String text(RuntimeException e) {
+  private static String asciiMessage(RuntimeException e) {
     String message = e.getMessage();
     return new String(
         (message == null ? e.getClass().getSimpleName() : message)

@@ -49,10 +49,10 @@ final class AgentChannels implements AutoCloseable {
   private static final int WINDOW_BYTES = 256 << 10;
 
   /** The idle time before the first TCP keepalive probe, and the interval between probes. */
-  private static final int PROBE_SECONDS = 1;
+  private static final int KEEPALIVE_SECONDS = 1;
 
   /** With this many unanswered probes, a partitioned node is detected in 3 s. */
-  private static final int PROBES = 2;
+  private static final int KEEPALIVE_PROBES = 2;
 
   private record Identity(SslContext context, Instant renewAfter) {}
 
@@ -64,7 +64,7 @@ final class AgentChannels implements AutoCloseable {
       new NioEventLoopGroup(EVENT_LOOPS, Thread.ofPlatform().daemon().name("agents-", 0).factory());
   private final ExecutorService callbacks =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("agent-callback").factory());
-  private final ReentrantLock renewal = new ReentrantLock();
+  private final ReentrantLock renewalLock = new ReentrantLock();
   private @Nullable Identity identity;
 
   /**
@@ -98,9 +98,9 @@ final class AgentChannels implements AutoCloseable {
         .channelType(NioSocketChannel.class)
         .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
         .withOption(ChannelOption.SO_KEEPALIVE, true)
-        .withOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), PROBE_SECONDS)
-        .withOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), PROBE_SECONDS)
-        .withOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), PROBES)
+        .withOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), KEEPALIVE_SECONDS)
+        .withOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), KEEPALIVE_SECONDS)
+        .withOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), KEEPALIVE_PROBES)
         .flowControlWindow(WINDOW_BYTES)
         .sslContext(context())
         .overrideAuthority(unit.name() + "." + unit.namespace() + ".upm")
@@ -118,7 +118,7 @@ final class AgentChannels implements AutoCloseable {
   }
 
   private SslContext context() {
-    renewal.lock();
+    renewalLock.lock();
     try {
       Identity current = identity;
       if (current == null || !clock.instant().isBefore(current.renewAfter())) {
@@ -127,7 +127,7 @@ final class AgentChannels implements AutoCloseable {
       }
       return current.context();
     } finally {
-      renewal.unlock();
+      renewalLock.unlock();
     }
   }
 
@@ -138,7 +138,7 @@ final class AgentChannels implements AutoCloseable {
       SslContextBuilder builder =
           GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
               .keyManager(stream(certificate.certificate()), stream(certificate.privateKey()))
-              .trustManager(stream(authority.authorityPem()));
+              .trustManager(stream(authority.caCertificatePem()));
       return new Identity(builder.build(), certificate.renewAfter());
     } catch (SSLException e) {
       throw new IllegalStateException("the runtime's own certificate can't be used", e);

@@ -36,10 +36,10 @@ final class AgentLink implements AutoCloseable {
    */
   record Timing(
       Duration heartbeat,
-      Duration silence,
-      Duration answer,
-      Duration reconnect,
-      Duration redeliver) {
+      Duration heartbeatTimeout,
+      Duration callTimeout,
+      Duration maxReconnectDelay,
+      Duration maxSyncDelay) {
     /**
      * Heartbeats are the last resort, so they are rare and cheap for a large fleet. A vanished peer
      * is detected by TCP keepalive within 4 s, or by an unanswered push. A hung agent is detected
@@ -55,60 +55,61 @@ final class AgentLink implements AutoCloseable {
   }
 
   /** What all links share. */
-  record Surroundings(
+  record Dependencies(
       AgentChannels channels,
-      Pushes pushes,
-      Silence silence,
+      PluginPushLimiter pushLimiter,
+      HeartbeatMonitor heartbeats,
       InstantSource clock,
       Timing timing,
       Runnable onChange) {}
 
   /** The current connection, with the agent's last report. */
-  private record Live(
+  private record Connection(
       ManagedChannel channel, ReportReader reports, String agentId, AgentView.Report report) {}
 
   /**
    * The last state that was pushed, so that a report from before the push does not trigger another.
    */
-  private record Delivery(String agentId, DesiredAgent desired, long nanoTime) {}
+  private record LastSync(String agentId, DesiredAgent desired, long nanoTime) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(AgentLink.class);
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+  private static final Duration INITIAL_DELAY = Duration.ofMillis(100);
 
   /** Wait until signalled. */
   private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
 
   /** Nothing else uses the connection meanwhile, so this many timeouts mean that it is broken. */
-  private static final int UNANSWERED = 2;
+  private static final int MAX_TIMEOUTS = 2;
 
   private final UnitKey unit;
   private final AgentTarget target;
-  private final Surroundings around;
-  private final Semaphore work = new Semaphore(0);
-  private final ReentrantLock viewing = new ReentrantLock();
+  private final Dependencies dependencies;
+  private final Semaphore syncSignal = new Semaphore(0);
+  private final ReentrantLock viewLock = new ReentrantLock();
   private final Thread watcher;
-  private final Thread courier;
+  private final Thread syncThread;
   private volatile DesiredAgent desired;
   private volatile AgentView view;
-  private volatile @Nullable Live live;
-  private volatile @Nullable Delivery delivered;
+  private volatile @Nullable Connection connection;
+  private volatile @Nullable LastSync lastSync;
   private volatile boolean closed;
   private String connectionProblem = "not connected yet";
-  private String deliveryProblem = "";
+  private String syncProblem = "";
 
-  AgentLink(UnitKey unit, AgentTarget target, DesiredAgent desired, Surroundings around) {
+  AgentLink(UnitKey unit, AgentTarget target, DesiredAgent desired, Dependencies dependencies) {
     this.unit = unit;
     this.target = target;
     this.desired = desired;
-    this.around = around;
-    this.view = new AgentView(false, around.clock().instant(), connectionProblem, Optional.empty());
-    this.watcher = Thread.ofVirtual().name("agent-watch-" + unit).unstarted(this::watch);
-    this.courier = Thread.ofVirtual().name("agent-courier-" + unit).unstarted(this::deliver);
+    this.dependencies = dependencies;
+    this.view =
+        new AgentView(false, dependencies.clock().instant(), connectionProblem, Optional.empty());
+    this.watcher = Thread.ofVirtual().name("agent-watch-" + unit).unstarted(this::watchLoop);
+    this.syncThread = Thread.ofVirtual().name("agent-courier-" + unit).unstarted(this::syncLoop);
   }
 
   void start() {
     watcher.start();
-    courier.start();
+    syncThread.start();
   }
 
   AgentTarget target() {
@@ -121,13 +122,13 @@ final class AgentLink implements AutoCloseable {
 
   /** Returns the current channel, which may break at any time. */
   Optional<Channel> channel() {
-    return Optional.ofNullable(live).map(Live::channel);
+    return Optional.ofNullable(connection).map(Connection::channel);
   }
 
-  void desire(DesiredAgent value) {
+  void setDesired(DesiredAgent value) {
     if (!value.equals(desired)) {
       desired = value;
-      work.release();
+      syncSignal.release();
     }
   }
 
@@ -135,138 +136,142 @@ final class AgentLink implements AutoCloseable {
   public void close() {
     closed = true;
     watcher.interrupt();
-    courier.interrupt();
+    syncThread.interrupt();
   }
 
-  private void watch() {
-    var pauses = new Backoff(FIRST_PAUSE, around.timing().reconnect());
+  private void watchLoop() {
+    var backoff = new Backoff(INITIAL_DELAY, dependencies.timing().maxReconnectDelay());
     while (!closed) {
       ManagedChannel channel = null;
       try {
-        channel = around.channels().open(unit, target);
-        readReports(channel, pauses);
+        channel = dependencies.channels().open(unit, target);
+        readReports(channel, backoff);
       } catch (StatusException e) {
-        lost("the agent at %s: %s".formatted(target.address(), Sentences.of(e)));
+        markDisconnected("the agent at %s: %s".formatted(target.address(), AgentErrors.of(e)));
       } catch (TimeoutException e) {
-        lost("the agent at %s %s".formatted(target.address(), e.getMessage()));
+        markDisconnected("the agent at %s %s".formatted(target.address(), e.getMessage()));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return;
       } catch (RuntimeException e) {
         LOG.warn("connection to the agent of {} failed", unit, e);
-        lost("the agent at %s: %s".formatted(target.address(), Sentences.of(e)));
+        markDisconnected("the agent at %s: %s".formatted(target.address(), AgentErrors.of(e)));
       } finally {
-        live = null;
+        connection = null;
         if (channel != null) {
           channel.shutdownNow();
         }
       }
-      if (!pause(pauses.next())) {
+      if (!sleep(backoff.next())) {
         return;
       }
     }
   }
 
-  private void readReports(ManagedChannel channel, Backoff pauses)
+  private void readReports(ManagedChannel channel, Backoff backoff)
       throws StatusException, TimeoutException, InterruptedException {
     var reports = new ReportReader();
     InstanceServiceGrpc.newStub(channel)
         .withExecutor(Runnable::run)
         .watch(
             WatchRequest.newBuilder()
-                .setHeartbeatMillis((int) around.timing().heartbeat().toMillis())
+                .setHeartbeatMillis((int) dependencies.timing().heartbeat().toMillis())
                 .setBriefHeartbeats(true)
                 .build(),
             reports);
-    around.silence().watch(reports);
+    dependencies.heartbeats().watch(reports);
     try {
       while (!closed) {
-        hear(channel, reports, reports.next());
-        pauses.reset();
+        onReport(channel, reports, reports.next());
+        backoff.reset();
       }
     } finally {
-      around.silence().forget(reports);
+      dependencies.heartbeats().forget(reports);
     }
   }
 
-  private void hear(ManagedChannel channel, ReportReader reports, InstanceReport said) {
-    var report = Reports.of(said);
-    var agent = new Live(channel, reports, said.getAgentId(), report);
-    live = agent;
-    boolean lacksNow = lacks(agent);
-    heard(report, lacksNow);
-    if (lacksNow) {
-      work.release();
+  private void onReport(ManagedChannel channel, ReportReader reports, InstanceReport message) {
+    var report = AgentReportMapper.of(message);
+    var agent = new Connection(channel, reports, message.getAgentId(), report);
+    connection = agent;
+    boolean syncNeeded = needsSync(agent);
+    markConnected(report, syncNeeded);
+    if (syncNeeded) {
+      syncSignal.release();
     }
   }
 
-  private boolean lacks(Live agent) {
-    DesiredAgent wanted = desired;
-    return isLacking(wanted, agent.report()) && !untilSeen(agent, wanted).isPositive();
+  private boolean needsSync(Connection agent) {
+    DesiredAgent desiredState = desired;
+    return isOutOfDate(desiredState, agent.report())
+        && !untilSyncVisible(agent, desiredState).isPositive();
   }
 
   /** Returns how much longer the last push may take to show in a report. */
-  private Duration untilSeen(Live agent, DesiredAgent wanted) {
-    Delivery last = delivered;
-    return last != null && last.agentId().equals(agent.agentId()) && last.desired().equals(wanted)
-        ? around.timing().silence().minusNanos(System.nanoTime() - last.nanoTime())
+  private Duration untilSyncVisible(Connection agent, DesiredAgent desiredState) {
+    LastSync last = lastSync;
+    return last != null
+            && last.agentId().equals(agent.agentId())
+            && last.desired().equals(desiredState)
+        ? dependencies.timing().heartbeatTimeout().minusNanos(System.nanoTime() - last.nanoTime())
         : Duration.ZERO;
   }
 
-  private static boolean isLacking(DesiredAgent wanted, AgentView.Report report) {
+  private static boolean isOutOfDate(DesiredAgent desiredState, AgentView.Report report) {
     boolean otherPlugin =
-        wanted
+        desiredState
             .engine()
             .map(engine -> !engine.plugin().digest().equals(report.pluginDigest()))
             .orElse(false);
     return otherPlugin
-        || report.revision() < wanted.revision()
-        || HandOver.needsRestart(wanted, report);
+        || report.revision() < desiredState.revision()
+        || AgentSync.needsRestart(desiredState, report);
   }
 
   /** Wakes up for each report of an out-of-date agent, and when a backoff expires. */
-  private void deliver() {
-    var pauses = new Backoff(FIRST_PAUSE, around.timing().redeliver());
+  private void syncLoop() {
+    var backoff = new Backoff(INITIAL_DELAY, dependencies.timing().maxSyncDelay());
     DesiredAgent refused = null;
     long notBefore = 0;
-    int unanswered = 0;
-    Duration rest = FOREVER;
+    int timeouts = 0;
+    Duration nextWait = FOREVER;
     try {
       while (!closed) {
-        var unused = work.tryAcquire(rest.toNanos(), TimeUnit.NANOSECONDS);
-        work.drainPermits();
-        rest = FOREVER;
-        Live agent = live;
-        DesiredAgent wanted = desired;
-        if (agent == null || !isLacking(wanted, agent.report())) {
+        var unused = syncSignal.tryAcquire(nextWait.toNanos(), TimeUnit.NANOSECONDS);
+        syncSignal.drainPermits();
+        nextWait = FOREVER;
+        Connection agent = connection;
+        DesiredAgent desiredState = desired;
+        if (agent == null || !isOutOfDate(desiredState, agent.report())) {
           continue;
         }
         Duration pause =
-            wanted.equals(refused)
+            desiredState.equals(refused)
                 ? Duration.ofNanos(notBefore - System.nanoTime())
-                : untilSeen(agent, wanted);
+                : untilSyncVisible(agent, desiredState);
         if (pause.isPositive()) {
-          rest = pause;
+          nextWait = pause;
           continue;
         }
         try {
-          new HandOver(agent.channel(), around.pushes(), around.timing().answer())
-              .deliver(wanted, agent.report());
-          delivered = new Delivery(agent.agentId(), wanted, System.nanoTime());
+          new AgentSync(
+                  agent.channel(), dependencies.pushLimiter(), dependencies.timing().callTimeout())
+              .sync(desiredState, agent.report());
+          lastSync = new LastSync(agent.agentId(), desiredState, System.nanoTime());
           refused = null;
-          rest = around.timing().silence();
-          unanswered = 0;
-          pauses.reset();
-          delivery("");
-        } catch (HandOver.Refused e) {
-          delivery(String.valueOf(e.getMessage()));
-          refused = wanted;
-          rest = pauses.next();
-          notBefore = System.nanoTime() + rest.toNanos();
-          unanswered = e.unanswered() ? unanswered + 1 : 0;
-          if (unanswered == UNANSWERED) {
-            unanswered = 0;
-            agent.reports().giveUp("did not answer when an update was pushed");
+          nextWait = dependencies.timing().heartbeatTimeout();
+          timeouts = 0;
+          backoff.reset();
+          setSyncProblem("");
+        } catch (AgentSync.SyncException e) {
+          setSyncProblem(String.valueOf(e.getMessage()));
+          refused = desiredState;
+          nextWait = backoff.next();
+          notBefore = System.nanoTime() + nextWait.toNanos();
+          timeouts = e.timedOut() ? timeouts + 1 : 0;
+          if (timeouts == MAX_TIMEOUTS) {
+            timeouts = 0;
+            agent.reports().abort("did not answer when an update was pushed");
           }
         }
       }
@@ -275,27 +280,27 @@ final class AgentLink implements AutoCloseable {
     }
   }
 
-  private void heard(AgentView.Report report, boolean lacks) {
+  private void markConnected(AgentView.Report report, boolean syncNeeded) {
     update(() -> {
       connectionProblem = "";
-      if (!lacks) {
-        deliveryProblem = "";
+      if (!syncNeeded) {
+        syncProblem = "";
       }
       return new AgentView(
-          true, view.connected() ? view.since() : now(), deliveryProblem, Optional.of(report));
+          true, view.connected() ? view.since() : now(), syncProblem, Optional.of(report));
     });
   }
 
-  private void lost(String problem) {
+  private void markDisconnected(String problem) {
     update(() -> {
       connectionProblem = problem;
       return new AgentView(false, view.connected() ? now() : view.since(), problem, view.report());
     });
   }
 
-  private void delivery(String problem) {
+  private void setSyncProblem(String problem) {
     update(() -> {
-      deliveryProblem = problem;
+      syncProblem = problem;
       String shown = view.connected() ? problem : connectionProblem;
       return new AgentView(view.connected(), view.since(), shown, view.report());
     });
@@ -303,25 +308,25 @@ final class AgentLink implements AutoCloseable {
 
   private void update(Supplier<AgentView> next) {
     boolean changed;
-    viewing.lock();
+    viewLock.lock();
     try {
       AgentView before = view;
       AgentView after = next.get();
       view = after;
-      changed = Reports.differ(before, after);
+      changed = AgentReportMapper.differ(before, after);
     } finally {
-      viewing.unlock();
+      viewLock.unlock();
     }
     if (changed && !closed) {
-      around.onChange().run();
+      dependencies.onChange().run();
     }
   }
 
   private Instant now() {
-    return around.clock().instant();
+    return dependencies.clock().instant();
   }
 
-  private static boolean pause(Duration duration) {
+  private static boolean sleep(Duration duration) {
     try {
       Thread.sleep(duration);
       return true;

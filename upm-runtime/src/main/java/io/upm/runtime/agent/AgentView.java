@@ -144,7 +144,7 @@ public record AgentView(boolean connected, Instant since, String problem, Option
       List<String> unchanged,
       Map<String, Password> outdated) {
     /** The engine accepts exactly the Secret's passwords. */
-    public static final Accounts TAKEN = new Accounts("", "", Optional.empty());
+    public static final Accounts APPLIED = new Accounts("", "", Optional.empty());
 
     public Accounts {
       unchanged = List.copyOf(unchanged);

@@ -25,7 +25,7 @@ public interface Agents extends AutoCloseable {
    * @param onChange called after each change of the watch's state
    * @return empty while there is no connection
    */
-  Optional<Following> follow(UnitKey unit, OperationOrder order, Runnable onChange);
+  Optional<OperationWatch> follow(UnitKey unit, OperationRequest order, Runnable onChange);
 
   /**
    * Kills an engine's process. Its agent restarts it if it should run. Returns when that process no

@@ -4,24 +4,24 @@ import java.time.Duration;
 
 /** Exponential backoff with an upper bound. Not thread-safe. */
 final class Backoff {
-  private final Duration first;
-  private final Duration bound;
+  private final Duration initial;
+  private final Duration max;
   private Duration next;
 
-  Backoff(Duration first, Duration bound) {
-    this.first = first;
-    this.bound = bound;
-    this.next = first;
+  Backoff(Duration initial, Duration max) {
+    this.initial = initial;
+    this.max = max;
+    this.next = initial;
   }
 
   Duration next() {
-    Duration pause = next;
+    Duration delay = next;
     Duration doubled = next.multipliedBy(2);
-    next = doubled.compareTo(bound) > 0 ? bound : doubled;
-    return pause;
+    next = doubled.compareTo(max) > 0 ? max : doubled;
+    return delay;
   }
 
   void reset() {
-    next = first;
+    next = initial;
   }
 }

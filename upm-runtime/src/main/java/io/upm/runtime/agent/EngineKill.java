@@ -11,7 +11,7 @@ import java.time.Duration;
 /** Asks an agent to kill its engine's process. */
 final class EngineKill {
   /** An agent waits 10 s for the process to exit. */
-  private static final Duration ANSWER = Duration.ofSeconds(12);
+  private static final Duration TIMEOUT = Duration.ofSeconds(12);
 
   private EngineKill() {}
 
@@ -19,7 +19,7 @@ final class EngineKill {
     try {
       var unused =
           InstanceServiceGrpc.newBlockingV2Stub(channel)
-              .withDeadlineAfter(ANSWER)
+              .withDeadlineAfter(TIMEOUT)
               .kill(
                   KillRequest.newBuilder()
                       .setEnginePid(run.pid())
@@ -33,7 +33,7 @@ final class EngineKill {
                 .formatted(unit));
       }
       throw PluginException.retryable(
-          "the engine of %s could not be killed: %s".formatted(unit, Sentences.of(e)), null);
+          "the engine of %s could not be killed: %s".formatted(unit, AgentErrors.of(e)), null);
     }
   }
 }

@@ -4,7 +4,7 @@ import io.grpc.Channel;
 import io.grpc.StatusException;
 import io.upm.agent.protocol.v1.ControlMessage;
 import io.upm.agent.protocol.v1.InstanceServiceGrpc;
-import io.upm.runtime.lease.Term;
+import io.upm.runtime.lease.LeaderTerm;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.spi.PluginException;
 import java.time.InstantSource;
@@ -23,17 +23,17 @@ public final class GrpcAgents implements Agents {
   private static final Logger LOG = LoggerFactory.getLogger(GrpcAgents.class);
 
   private final AgentChannels channels;
-  private final Pushes pushes = new Pushes();
-  private final Silence silence;
+  private final PluginPushLimiter pushLimiter = new PluginPushLimiter();
+  private final HeartbeatMonitor heartbeats;
   private final InstantSource clock;
   private final AgentLink.Timing timing;
   private final Map<UnitKey, AgentLink> links = new ConcurrentHashMap<>();
   private final List<Consumer<UnitKey>> listeners = new CopyOnWriteArrayList<>();
 
   /** Agents are called only while this process is the leader. */
-  public GrpcAgents(CertificateAuthority authority, InstantSource clock, Term term) {
+  public GrpcAgents(CertificateAuthority authority, InstantSource clock, LeaderTerm term) {
     this(
-        new AgentChannels(authority, clock, AgentChannels.PORT, term::await),
+        new AgentChannels(authority, clock, AgentChannels.PORT, term::awaitActive),
         clock,
         AgentLink.Timing.DEFAULT);
   }
@@ -42,7 +42,7 @@ public final class GrpcAgents implements Agents {
     this.channels = channels;
     this.clock = clock;
     this.timing = timing;
-    this.silence = new Silence(timing.silence());
+    this.heartbeats = new HeartbeatMonitor(timing.heartbeatTimeout());
   }
 
   @Override
@@ -51,7 +51,7 @@ public final class GrpcAgents implements Agents {
         unit,
         (key, current) -> {
           if (current != null && current.target().equals(target)) {
-            current.desire(desired);
+            current.setDesired(desired);
             return current;
           }
           if (current != null) {
@@ -75,29 +75,29 @@ public final class GrpcAgents implements Agents {
   }
 
   @Override
-  public Optional<Following> follow(UnitKey unit, OperationOrder order, Runnable onChange) {
+  public Optional<OperationWatch> follow(UnitKey unit, OperationRequest order, Runnable onChange) {
     return Optional.ofNullable(links.get(unit))
         .flatMap(AgentLink::channel)
-        .map(channel -> OperationLink.open(channel, order, onChange));
+        .map(channel -> GrpcOperationWatch.open(channel, order, onChange));
   }
 
   @Override
   public void kill(UnitKey unit, AgentView.EngineRun run, String reason) {
-    EngineKill.send(connected(unit), unit, run, reason);
+    EngineKill.send(requireChannel(unit), unit, run, reason);
   }
 
   @Override
   public Map<String, String> control(UnitKey unit, Map<String, String> request) {
     try {
-      return InstanceServiceGrpc.newBlockingV2Stub(connected(unit))
+      return InstanceServiceGrpc.newBlockingV2Stub(requireChannel(unit))
           .control(ControlMessage.newBuilder().putAllValues(request).build())
           .getValuesMap();
     } catch (StatusException e) {
-      throw PluginException.retryable(Sentences.of(e), null);
+      throw PluginException.retryable(AgentErrors.of(e), null);
     }
   }
 
-  private Channel connected(UnitKey unit) {
+  private Channel requireChannel(UnitKey unit) {
     return Optional.ofNullable(links.get(unit))
         .flatMap(AgentLink::channel)
         .orElseThrow(() ->
@@ -125,19 +125,20 @@ public final class GrpcAgents implements Agents {
   @Override
   public void close() {
     links.keySet().forEach(this::detach);
-    silence.close();
+    heartbeats.close();
     channels.close();
   }
 
   private AgentLink open(UnitKey unit, AgentTarget target, DesiredAgent desired) {
-    var around =
-        new AgentLink.Surroundings(channels, pushes, silence, clock, timing, () -> tell(unit));
-    var link = new AgentLink(unit, target, desired, around);
+    var dependencies =
+        new AgentLink.Dependencies(
+            channels, pushLimiter, heartbeats, clock, timing, () -> notifyListeners(unit));
+    var link = new AgentLink(unit, target, desired, dependencies);
     link.start();
     return link;
   }
 
-  private void tell(UnitKey unit) {
+  private void notifyListeners(UnitKey unit) {
     for (Consumer<UnitKey> listener : listeners) {
       try {
         listener.accept(unit);

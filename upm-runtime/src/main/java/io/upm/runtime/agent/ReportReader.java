@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReportReader implements ClientResponseObserver<WatchRequest, InstanceReport> {
   /** A report, the end of the stream, or a timeout. */
-  private sealed interface Arrival {
-    record Said(InstanceReport report) implements Arrival {}
+  private sealed interface StreamEvent {
+    record Received(InstanceReport report) implements StreamEvent {}
 
-    record Ended(Status status) implements Arrival {}
+    record Ended(Status status) implements StreamEvent {}
 
-    record Silent(String problem) implements Arrival {}
+    record TimedOut(String problem) implements StreamEvent {}
   }
 
-  private final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
-  private volatile long heard = System.nanoTime();
+  private final BlockingQueue<StreamEvent> events = new LinkedBlockingQueue<>();
+  private volatile long lastMessageNanos = System.nanoTime();
   private volatile @Nullable ClientCallStreamObserver<WatchRequest> call;
 
   @Override
@@ -39,24 +39,24 @@ final class ReportReader implements ClientResponseObserver<WatchRequest, Instanc
 
   /** Called on the connection's thread. */
   @Override
-  public void onNext(InstanceReport said) {
-    heard = System.nanoTime();
-    if (said.getUnchanged()) {
+  public void onNext(InstanceReport message) {
+    lastMessageNanos = System.nanoTime();
+    if (message.getUnchanged()) {
       request();
     } else {
-      arrivals.add(new Arrival.Said(said));
+      events.add(new StreamEvent.Received(message));
     }
   }
 
   @Override
   public void onError(Throwable failure) {
-    arrivals.add(new Arrival.Ended(Status.fromThrowable(failure)));
+    events.add(new StreamEvent.Ended(Status.fromThrowable(failure)));
   }
 
   @Override
   public void onCompleted() {
-    arrivals.add(
-        new Arrival.Ended(Status.UNAVAILABLE.withDescription("the agent ended the stream")));
+    events.add(
+        new StreamEvent.Ended(Status.UNAVAILABLE.withDescription("the agent ended the stream")));
   }
 
   /**
@@ -66,20 +66,20 @@ final class ReportReader implements ClientResponseObserver<WatchRequest, Instanc
    * @throws TimeoutException if the agent timed out; the message says what it failed to do
    */
   InstanceReport next() throws StatusException, TimeoutException, InterruptedException {
-    return switch (arrivals.take()) {
-      case Arrival.Said said -> {
+    return switch (events.take()) {
+      case StreamEvent.Received message -> {
         request();
-        yield said.report();
+        yield message.report();
       }
-      case Arrival.Ended ended -> throw ended.status().asException();
-      case Arrival.Silent silent -> throw new TimeoutException(silent.problem());
+      case StreamEvent.Ended ended -> throw ended.status().asException();
+      case StreamEvent.TimedOut silent -> throw new TimeoutException(silent.problem());
     };
   }
 
   /** Aborts the reader if no message has arrived within the limit. */
-  void endIfSilent(long nanoTime, Duration limit) {
-    if (nanoTime - heard >= limit.toNanos()) {
-      giveUp("has sent no heartbeat for %d s".formatted(limit.toSeconds()));
+  void abortIfTimedOut(long nanoTime, Duration limit) {
+    if (nanoTime - lastMessageNanos >= limit.toNanos()) {
+      abort("has sent no heartbeat for %d s".formatted(limit.toSeconds()));
     }
   }
 
@@ -88,8 +88,8 @@ final class ReportReader implements ClientResponseObserver<WatchRequest, Instanc
    *
    * @param problem what the agent failed to do
    */
-  void giveUp(String problem) {
-    arrivals.add(new Arrival.Silent(problem));
+  void abort(String problem) {
+    events.add(new StreamEvent.TimedOut(problem));
   }
 
   private void request() {

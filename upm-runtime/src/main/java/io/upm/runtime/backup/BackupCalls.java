@@ -19,39 +19,41 @@ import java.util.Optional;
 /** Builds the GrpcCalls of a Backup. Pure. */
 final class BackupCalls {
   private static final int UID_DIGITS = 8;
-  private static final int TRIES = 3;
+  private static final int MAX_ATTEMPTS = 3;
 
   private BackupCalls() {}
 
   /** The name includes the uid, so it differs for a recreated Backup of the same name. */
-  static String makerName(Backup backup) {
+  static String backupCallName(Backup backup) {
     return backup.getMetadata().getName()
         + "-"
         + backup.getMetadata().getUid().substring(0, UID_DIGITS);
   }
 
-  static String removerName(Backup backup) {
-    return makerName(backup) + "-discard";
+  static String discardCallName(Backup backup) {
+    return backupCallName(backup) + "-discard";
   }
 
-  static GrpcCall maker(Backup backup, String unit, Instant now) {
+  static GrpcCall backupCall(Backup backup, String unit, Instant now) {
     BackupSpec spec = backup.getSpec();
-    Optional<Integer> left =
-        DecideBackup.left(spec, Instant.parse(backup.getMetadata().getCreationTimestamp()), now)
+    Optional<Integer> remainingSeconds =
+        DecideBackup.remainingSeconds(
+                spec, Instant.parse(backup.getMetadata().getCreationTimestamp()), now)
             .map(seconds -> Math.toIntExact(Math.max(1, seconds)));
-    GrpcCall call = call(backup, makerName(backup), spec.call(unit, left.orElse(null)));
-    if (PickUnit.needsCurrentData(backup)) {
+    GrpcCall call =
+        call(backup, backupCallName(backup), spec.call(unit, remainingSeconds.orElse(null)));
+    if (BackupUnitSelector.needsCurrentData(backup)) {
       // The unit may lose its data while the call is queued, or between two attempts.
       call.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_CURRENT_DATA, "true"));
     }
     return call;
   }
 
-  static GrpcCall remover(Backup backup, String unit, String location, BackupRemoval removal) {
+  static GrpcCall discardCall(Backup backup, String unit, String location, BackupRemoval removal) {
     BackupSpec spec = backup.getSpec();
     return call(
         backup,
-        removerName(backup),
+        discardCallName(backup),
         new GrpcCallSpec(
             unit,
             spec.type(),
@@ -60,20 +62,20 @@ final class BackupCalls {
             spec.secretRef(),
             null,
             null,
-            TRIES,
+            MAX_ATTEMPTS,
             null));
   }
 
   /** Returns the backup's location, and those of its parameters that the discard action accepts. */
   private static JsonNode parameters(BackupSpec spec, String location, BackupRemoval removal) {
-    ObjectNode taken = JsonNodeFactory.instance.objectNode();
+    ObjectNode accepted = JsonNodeFactory.instance.objectNode();
     JsonNode given = spec.parameters();
     if (given != null && given.isObject()) {
       given.properties().stream()
           .filter(one -> removal.parameters().contains(one.getKey()))
-          .forEach(one -> taken.set(one.getKey(), one.getValue()));
+          .forEach(one -> accepted.set(one.getKey(), one.getValue()));
     }
-    return taken.put(BackupDescriptor.SOURCE, location);
+    return accepted.put(BackupDescriptor.SOURCE, location);
   }
 
   private static GrpcCall call(Backup backup, String name, GrpcCallSpec spec) {

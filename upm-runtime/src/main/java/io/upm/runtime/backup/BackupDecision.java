@@ -20,19 +20,19 @@ record BackupDecision(
     Phase phase,
     String message,
     Optional<Candidate> unit,
-    Optional<Lacking> lacking,
+    Optional<Blocker> blocker,
     Optional<Duration> recheck) {
   /** The step to perform. */
   enum Step {
     NONE,
     /** Create the backup call, unless it exists. */
-    MAKE,
+    CREATE_CALL,
     /** Cancel the backup call. */
     CANCEL,
     /** Create the call that deletes the stored data, unless it exists. */
     REMOVE,
     /** Delete the failed discard call, so that a new one is created. */
-    REMOVE_AGAIN,
+    RETRY_REMOVE,
     /** Delete the Backup object, because no stored data remains. */
     DELETE
   }
@@ -42,22 +42,22 @@ record BackupDecision(
    *
    * @param unblock what the user can do
    */
-  record Lacking(String predicate, String unblock) {}
+  record Blocker(String predicate, String unblock) {}
 
   static BackupDecision of(Step step, Phase phase, String message) {
     return new BackupDecision(
         step, phase, message, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  BackupDecision by(Candidate taken) {
-    return new BackupDecision(step, phase, message, Optional.of(taken), lacking, recheck);
+  BackupDecision onUnit(Candidate chosen) {
+    return new BackupDecision(step, phase, message, Optional.of(chosen), blocker, recheck);
   }
 
-  BackupDecision again(Duration after) {
-    return new BackupDecision(step, phase, message, unit, lacking, Optional.of(after));
+  BackupDecision recheckAfter(Duration after) {
+    return new BackupDecision(step, phase, message, unit, blocker, Optional.of(after));
   }
 
-  BackupDecision waiting(Lacking what, Duration after) {
-    return new BackupDecision(step, phase, message, unit, Optional.of(what), Optional.of(after));
+  BackupDecision waiting(Blocker blocker, Duration after) {
+    return new BackupDecision(step, phase, message, unit, Optional.of(blocker), Optional.of(after));
   }
 }

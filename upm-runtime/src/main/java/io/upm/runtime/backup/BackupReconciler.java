@@ -28,8 +28,8 @@ import io.upm.runtime.backup.BackupView.Candidate;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Applier;
-import io.upm.runtime.kube.Gone;
-import io.upm.runtime.kube.Guard;
+import io.upm.runtime.kube.DeletedResources;
+import io.upm.runtime.kube.ErrorBarrier;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
 import io.upm.runtime.metrics.RuntimeMetrics;
@@ -72,7 +72,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
   private final TopologyObjects topologies;
   private final Applier applier;
   private final StatusWriter<BackupStatus, Backup> statuses;
-  private final Trials trials;
+  private final TestRestores testRestores;
   private volatile @Nullable IndexerResourceCache<Backup> backups;
   private volatile boolean stopping;
 
@@ -98,13 +98,13 @@ public final class BackupReconciler implements Reconciler<Backup> {
                 environment.clock(),
                 Backup::new,
                 BackupStatus::conditions,
-                BackupReport.told(),
-                BackupStatus::over)
-            .exact();
-    this.trials = new Trials(environment, engines, applier, this::in);
+                BackupReport.eventConditions(),
+                BackupStatus::finished)
+            .withOptimisticLock();
+    this.testRestores = new TestRestores(environment, engines, applier, this::backupsIn);
   }
 
-  private Stream<Backup> in(String namespace) {
+  private Stream<Backup> backupsIn(String namespace) {
     IndexerResourceCache<Backup> cache = backups;
     return cache == null ? Stream.empty() : cache.list(namespace);
   }
@@ -128,7 +128,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
   @Override
   public UpdateControl<Backup> reconcile(Backup backup, Context<Backup> context) {
     return metrics.reconciliation(
-        "Backup", () -> Guard.contain(backup, () -> look(backup, context)));
+        "Backup", () -> ErrorBarrier.wrapErrors(backup, () -> reconcileOnce(backup, context)));
   }
 
   /** Must be called before the informers stop, because their caches look empty afterwards. */
@@ -139,15 +139,15 @@ public final class BackupReconciler implements Reconciler<Backup> {
   @Override
   public ErrorStatusUpdateControl<Backup> updateErrorStatus(
       Backup backup, Context<Backup> context, Exception failure) {
-    return Gone.orRetry(backup, failure);
+    return DeletedResources.errorControl(backup, failure);
   }
 
-  private UpdateControl<Backup> look(Backup backup, Context<Backup> context) {
+  private UpdateControl<Backup> reconcileOnce(Backup backup, Context<Backup> context) {
     if (backup.getMetadata().getDeletionTimestamp() != null || backup.getSpec() == null) {
       return UpdateControl.noUpdate();
     }
-    if (DecideTrial.concerns(backup)) {
-      return tryOut(backup);
+    if (DecideTestRestore.needsWork(backup)) {
+      return reconcileTestRestore(backup);
     }
     BackupView view = observe(backup, context);
     if (stopping) {
@@ -157,89 +157,99 @@ public final class BackupReconciler implements Reconciler<Backup> {
     act(view, decision);
     return decision.step() == BackupDecision.Step.DELETE
         ? UpdateControl.noUpdate()
-        : told(
+        : writeStatus(
             backup, withVolumeAge(backup, BackupReport.status(view, decision)), decision.recheck());
   }
 
   /** Records the age of the set's volumes once, when the backup has just succeeded. */
   private BackupStatus withVolumeAge(Backup backup, BackupStatus status) {
     BackupStatus previous = backup.getStatus();
-    if (status.phase() != BackupStatus.Phase.SUCCEEDED || (previous != null && previous.over())) {
+    if (status.phase() != BackupStatus.Phase.SUCCEEDED
+        || (previous != null && previous.finished())) {
       return status;
     }
     BackupSpec spec = backup.getSpec();
     Optional<String> set =
-        units(backup).filter(unit -> isMeant(spec, unit)).findFirst().flatMap(UnitLabels::set);
+        units(backup).filter(unit -> isTarget(spec, unit)).findFirst().flatMap(UnitLabels::set);
     List<Unit> members =
         units(backup)
             .filter(
-                unit -> set.isPresent() ? UnitLabels.set(unit).equals(set) : isMeant(spec, unit))
+                unit -> set.isPresent() ? UnitLabels.set(unit).equals(set) : isTarget(spec, unit))
             .toList();
     if (members.isEmpty()) {
       return status;
     }
     String[] names =
         members.stream().map(unit -> unit.getMetadata().getName()).toArray(String[]::new);
-    var claims =
+    var pvcs =
         client
             .persistentVolumeClaims()
             .inNamespace(backup.getMetadata().getNamespace())
             .withLabelIn(Names.LABEL_UNIT, names)
             .list()
             .getItems();
-    return VolumeAge.creationTime(members, claims)
+    return VolumeAge.creationTime(members, pvcs)
         .map(time -> status.withVolumesCreationTime(time.toString()))
         .orElse(status);
   }
 
   /** A status write triggers no event, so a backup that needs a test restore is requeued. */
-  private UpdateControl<Backup> told(
+  private UpdateControl<Backup> writeStatus(
       Backup backup, BackupStatus status, Optional<Duration> recheck) {
-    boolean tried =
-        DecideTrial.wanted(backup.getSpec()) && status.phase() == BackupStatus.Phase.SUCCEEDED;
+    boolean needsTestRestore =
+        DecideTestRestore.isRequested(backup.getSpec())
+            && status.phase() == BackupStatus.Phase.SUCCEEDED;
     return statuses.write(
-        backup, status, tried && status.trial() == null ? Optional.of(DecideTrial.NEXT) : recheck);
+        backup,
+        status,
+        needsTestRestore && status.trial() == null
+            ? Optional.of(DecideTestRestore.NEXT_STEP_DELAY)
+            : recheck);
   }
 
   /** A started test restore ends before anything else is done with the backup. */
-  private UpdateControl<Backup> tryOut(Backup backup) {
-    TrialView view = trials.observe(backup);
+  private UpdateControl<Backup> reconcileTestRestore(Backup backup) {
+    TestRestoreView view = testRestores.observe(backup);
     if (stopping) {
       return UpdateControl.noUpdate();
     }
-    TrialDecision decision = trials.act(view, DecideTrial.decide(view));
+    TestRestoreDecision decision = testRestores.act(view, DecideTestRestore.decide(view));
     return statuses.write(
         backup,
-        TrialReport.status(backup, decision.status(), view.now()),
-        decision.recheck().or(() -> afterwards(backup)));
+        TestRestoreReport.status(backup, decision.status(), view.now()),
+        decision.recheck().or(() -> recheckIfDiscarded(backup)));
   }
 
   /** Requeues a discarded backup that was waiting for its test restore to end. */
-  private static Optional<Duration> afterwards(Backup backup) {
-    return backup.getSpec().discarded() ? Optional.of(DecideTrial.NEXT) : Optional.empty();
+  private static Optional<Duration> recheckIfDiscarded(Backup backup) {
+    return backup.getSpec().discarded()
+        ? Optional.of(DecideTestRestore.NEXT_STEP_DELAY)
+        : Optional.empty();
   }
 
   private BackupView observe(Backup backup, Context<Backup> context) {
     BackupSpec spec = backup.getSpec();
     BackupStatus status = backup.getStatus();
-    boolean over = status != null && status.over();
-    if (over && !spec.discarded()) {
-      return settled(backup);
+    boolean finished = status != null && status.finished();
+    if (finished && !spec.discarded()) {
+      return viewOfFinished(backup);
     }
     Optional<Engine> engine = engines.find(spec.type());
     return new BackupView(
         backup,
-        over ? List.of() : problems(backup, engine),
+        finished ? List.of() : problems(backup, engine),
         engine.isPresent(),
         engine.map(Engine::backups).map(removals -> removals.get(spec.action())),
         candidates(backup),
-        over ? Optional.empty() : call(backup, BackupCalls.makerName(backup), context),
-        over ? call(backup, BackupCalls.removerName(backup), context) : Optional.empty(),
+        finished ? Optional.empty() : findCall(backup, BackupCalls.backupCallName(backup), context),
+        finished
+            ? findCall(backup, BackupCalls.discardCallName(backup), context)
+            : Optional.empty(),
         clock.instant());
   }
 
   /** Returns a minimal view for a backup that needs no more work. */
-  private BackupView settled(Backup backup) {
+  private BackupView viewOfFinished(Backup backup) {
     return new BackupView(
         backup,
         List.of(),
@@ -255,7 +265,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
     BackupSpec spec = backup.getSpec();
     Optional<String> other =
         units(backup)
-            .filter(unit -> isMeant(spec, unit))
+            .filter(unit -> isTarget(spec, unit))
             .flatMap(unit -> EngineContainer.of(unit).stream())
             .map(EngineContainer::type)
             .filter(type -> !type.equals(spec.type()))
@@ -270,7 +280,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
     return engine.map(is -> BackupRules.checkFor(is, spec)).orElse(List.of());
   }
 
-  private static boolean isMeant(BackupSpec spec, Unit unit) {
+  private static boolean isTarget(BackupSpec spec, Unit unit) {
     return spec.unitSet() == null
         ? unit.getMetadata().getName().equals(spec.unit())
         : UnitLabels.set(unit).filter(spec.unitSet()::equals).isPresent();
@@ -283,10 +293,11 @@ public final class BackupReconciler implements Reconciler<Backup> {
   private List<Candidate> candidates(Backup backup) {
     String type = backup.getSpec().type();
     Set<String> failed =
-        PickUnit.failedLast(backup.getSpec(), in(backup.getMetadata().getNamespace()));
+        BackupUnitSelector.unitsWhoseLastBackupFailed(
+            backup.getSpec(), backupsIn(backup.getMetadata().getNamespace()));
     Map<String, NodeFitness> fitness = topologies.fitness(backup.getMetadata().getNamespace());
     return units(backup)
-        .filter(unit -> !isForTrial(unit))
+        .filter(unit -> !isTestRestoreUnit(unit))
         .flatMap(unit ->
             EngineContainer.of(unit)
                 .filter(container -> container.type().equals(type))
@@ -296,7 +307,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
   }
 
   /** The Unit of a test restore is about to be deleted. */
-  private static boolean isForTrial(Unit unit) {
+  private static boolean isTestRestoreUnit(Unit unit) {
     Map<String, String> labels = unit.getMetadata().getLabels();
     return labels != null && labels.containsKey(Names.LABEL_TRIAL);
   }
@@ -332,21 +343,21 @@ public final class BackupReconciler implements Reconciler<Backup> {
   }
 
   /** Falls back to the API server, because a call that was just created may not be cached yet. */
-  private Optional<GrpcCall> call(Backup backup, String name, Context<Backup> context) {
+  private Optional<GrpcCall> findCall(Backup backup, String name, Context<Backup> context) {
     return context
         .getSecondaryResourcesAsStream(GrpcCall.class)
         .filter(call -> call.getMetadata().getName().equals(name))
         .findFirst()
-        .or(() -> mayBeThere(backup) ? find(backup, name) : Optional.empty())
+        .or(() -> mayHaveCall(backup) ? fetchCall(backup, name) : Optional.empty())
         .filter(call -> Owners.controls(backup, call))
         .filter(call -> call.getMetadata().getDeletionTimestamp() == null);
   }
 
-  private static boolean mayBeThere(Backup backup) {
+  private static boolean mayHaveCall(Backup backup) {
     return backup.getStatus() != null && backup.getStatus().call() != null;
   }
 
-  private Optional<GrpcCall> find(Backup backup, String name) {
+  private Optional<GrpcCall> fetchCall(Backup backup, String name) {
     return Optional.ofNullable(
         client
             .resources(GrpcCall.class)
@@ -358,14 +369,14 @@ public final class BackupReconciler implements Reconciler<Backup> {
   private void act(BackupView view, BackupDecision decision) {
     Backup backup = view.backup();
     switch (decision.step()) {
-      case MAKE ->
+      case CREATE_CALL ->
           decision
               .unit()
               .ifPresent(
-                  unit -> applier.create(BackupCalls.maker(backup, unit.name(), view.now())));
-      case CANCEL -> view.maker().ifPresent(this::cancel);
+                  unit -> applier.create(BackupCalls.backupCall(backup, unit.name(), view.now())));
+      case CANCEL -> view.backupCall().ifPresent(this::cancel);
       case REMOVE -> decision.unit().ifPresent(unit -> remove(view, unit.name()));
-      case REMOVE_AGAIN -> view.remover().ifPresent(call -> client.resource(call).delete());
+      case RETRY_REMOVE -> view.discardCall().ifPresent(call -> client.resource(call).delete());
       case DELETE -> {
         LOG.info("deleting {}: {}", backup.getMetadata().getName(), decision.message());
         client.resource(backup).delete();
@@ -390,7 +401,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
   private void remove(BackupView view, String unit) {
     String location = Objects.requireNonNull(view.backup().getStatus()).location();
     applier.create(
-        BackupCalls.remover(
+        BackupCalls.discardCall(
             view.backup(), unit, Objects.requireNonNull(location), view.removal().orElseThrow()));
   }
 }

@@ -5,11 +5,11 @@ import io.upm.api.BackupStatus;
 import io.upm.api.BackupStatus.Phase;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
-import io.upm.api.Conditions.Wanted;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.UnitStatus.WaitingFor;
-import io.upm.runtime.backup.BackupDecision.Lacking;
+import io.upm.runtime.backup.BackupDecision.Blocker;
 import io.upm.runtime.backup.BackupView.Candidate;
 import io.upm.spi.action.BackupDescriptor;
 import java.util.List;
@@ -40,18 +40,18 @@ final class BackupReport {
   }
 
   /** Returns the conditions whose changes produce an Event. */
-  static Set<String> told() {
+  static Set<String> eventConditions() {
     return Set.of(COMPLETE, FAILED, VERIFIED);
   }
 
   static BackupStatus status(BackupView view, BackupDecision decision) {
     var report = new BackupReport(view, decision);
     BackupStatus last = report.last;
-    return last != null && last.over() ? report.after(last) : report.making();
+    return last != null && last.finished() ? report.afterCompletion(last) : report.inProgress();
   }
 
   /** The facts of a finished backup never change. Only its phase and message do. */
-  private BackupStatus after(BackupStatus known) {
+  private BackupStatus afterCompletion(BackupStatus known) {
     return new BackupStatus(
         view.backup().getMetadata().getGeneration(),
         decision.phase(),
@@ -73,12 +73,12 @@ final class BackupReport {
         known.conditions());
   }
 
-  private BackupStatus making() {
-    Optional<GrpcCall> call = view.maker();
-    Optional<GrpcCallStatus> said = call.map(GrpcCall::getStatus);
+  private BackupStatus inProgress() {
+    Optional<GrpcCall> call = view.backupCall();
+    Optional<GrpcCallStatus> callStatus = call.map(GrpcCall::getStatus);
     Map<String, String> values =
         decision.phase() == Phase.SUCCEEDED
-            ? said.map(GrpcCallStatus::values).orElse(Map.of())
+            ? callStatus.map(GrpcCallStatus::values).orElse(Map.of())
             : Map.of();
     return new BackupStatus(
         view.backup().getMetadata().getGeneration(),
@@ -88,18 +88,18 @@ final class BackupReport {
             .or(() -> decision.unit().map(Candidate::name))
             .orElse(last == null ? null : last.unit()),
         call.map(one -> one.getMetadata().getName())
-            .or(() -> decision.unit().map(unit -> BackupCalls.makerName(view.backup())))
+            .or(() -> decision.unit().map(unit -> BackupCalls.backupCallName(view.backup())))
             .orElse(last == null ? null : last.call()),
-        said.map(GrpcCallStatus::plugin).orElse(last == null ? null : last.plugin()),
+        callStatus.map(GrpcCallStatus::plugin).orElse(last == null ? null : last.plugin()),
         engineVersion(),
-        said.map(GrpcCallStatus::startTime).orElse(last == null ? null : last.startTime()),
-        completion(said),
+        callStatus.map(GrpcCallStatus::startTime).orElse(last == null ? null : last.startTime()),
+        completion(callStatus),
         null,
         values.get(BackupDescriptor.LOCATION),
         number(values.get(BackupDescriptor.BYTES)),
         number(values.get(BackupDescriptor.STORED_BYTES)),
         others(values),
-        said.map(GrpcCallStatus::progress).orElse(last == null ? null : last.progress()),
+        callStatus.map(GrpcCallStatus::progress).orElse(last == null ? null : last.progress()),
         waiting(),
         null,
         conditions());
@@ -112,7 +112,7 @@ final class BackupReport {
         .map(Candidate::version)
         .or(() -> Optional.ofNullable(last).map(BackupStatus::engineVersion))
         .or(() ->
-            view.maker()
+            view.backupCall()
                 .map(call -> call.getSpec().targetUnit())
                 .flatMap(target ->
                     view.units().stream().filter(unit -> unit.name().equals(target)).findFirst())
@@ -120,9 +120,11 @@ final class BackupReport {
         .orElse(null);
   }
 
-  private @Nullable String completion(Optional<GrpcCallStatus> said) {
+  private @Nullable String completion(Optional<GrpcCallStatus> callStatus) {
     return decision.phase().isOver()
-        ? said.map(GrpcCallStatus::completionTime).orElseGet(() -> Conditions.time(view.now()))
+        ? callStatus
+            .map(GrpcCallStatus::completionTime)
+            .orElseGet(() -> Conditions.time(view.now()))
         : null;
   }
 
@@ -137,17 +139,17 @@ final class BackupReport {
   }
 
   private @Nullable WaitingFor waiting() {
-    return decision.lacking().map(this::waiting).orElse(null);
+    return decision.blocker().map(this::waiting).orElse(null);
   }
 
-  private WaitingFor waiting(Lacking lacking) {
+  private WaitingFor waiting(Blocker blocker) {
     WaitingFor before = last == null ? null : last.waitingFor();
     return new WaitingFor(
-        lacking.predicate(),
-        before != null && before.predicate().equals(lacking.predicate())
+        blocker.predicate(),
+        before != null && before.predicate().equals(blocker.predicate())
             ? before.since()
             : Conditions.time(view.now()),
-        lacking.unblock());
+        blocker.unblock());
   }
 
   /** Like a Job, a Backup has no conditions until it has finished. */
@@ -155,10 +157,10 @@ final class BackupReport {
     if (!decision.phase().isOver()) {
       return List.of();
     }
-    Wanted end =
+    DesiredCondition end =
         decision.phase() == Phase.FAILED
-            ? Wanted.is(FAILED, "Failed", decision.message())
-            : Wanted.is(COMPLETE, "Succeeded", decision.message());
+            ? DesiredCondition.is(FAILED, "Failed", decision.message())
+            : DesiredCondition.is(COMPLETE, "Succeeded", decision.message());
     return Conditions.merge(
         last == null ? null : last.conditions(),
         List.of(end),

@@ -18,7 +18,7 @@ public final class BackupRules {
 
   /** Returns all problems that the installed plugins can detect. */
   public static List<Problem> check(BackupSpec spec, EngineRegistry engines) {
-    return both(
+    return merge(
         CallRules.check(call(spec), engines),
         engines.find(spec.type()).map(engine -> checkAction(engine, spec)).orElse(List.of()));
   }
@@ -26,7 +26,7 @@ public final class BackupRules {
   /** Checks immutable fields beyond the schema's own rules. A test restore may still be added. */
   public static List<Problem> checkChange(
       BackupSpec before, BackupSpec after, EngineRegistry engines) {
-    return both(
+    return merge(
         CallRules.sameParameters(call(before), call(after), "Backup"),
         before.verify() == null
             ? engines.find(after.type()).map(engine -> checkVerify(engine, after)).orElse(List.of())
@@ -35,11 +35,11 @@ public final class BackupRules {
 
   /** Returns all problems for one engine. */
   static List<Problem> checkFor(Engine engine, BackupSpec spec) {
-    return both(ActionRules.check(engine, call(spec)), checkAction(engine, spec));
+    return merge(ActionRules.check(engine, call(spec)), checkAction(engine, spec));
   }
 
   /** Keeps only the first list's problems for a field that both report. */
-  private static List<Problem> both(List<Problem> first, List<Problem> second) {
+  private static List<Problem> merge(List<Problem> first, List<Problem> second) {
     Set<String> fields = first.stream().map(Problem::field).collect(Collectors.toSet());
     return Stream.concat(
             first.stream(), second.stream().filter(problem -> !fields.contains(problem.field())))
@@ -47,16 +47,17 @@ public final class BackupRules {
   }
 
   private static List<Problem> checkAction(Engine engine, BackupSpec spec) {
-    Set<String> makers = engine.backups().keySet();
-    return makers.contains(spec.action())
+    Set<String> backupActions = engine.backups().keySet();
+    return backupActions.contains(spec.action())
         ? checkVerify(engine, spec)
         : List.of(
             new Problem(
                 "spec.action",
                 spec.action(),
-                makers.isEmpty()
+                backupActions.isEmpty()
                     ? "%s has no backup action".formatted(spec.type())
-                    : "a backup action: " + String.join(", ", makers.stream().sorted().toList())));
+                    : "a backup action: "
+                        + String.join(", ", backupActions.stream().sorted().toList())));
   }
 
   private static List<Problem> checkVerify(Engine engine, BackupSpec spec) {

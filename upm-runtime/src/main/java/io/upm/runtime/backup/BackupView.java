@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
 record BackupView(
     Backup backup,
     List<Problem> problems,
-    boolean pluginThere,
+    boolean pluginAvailable,
     Optional<BackupRemoval> removal,
     List<Candidate> units,
-    Optional<GrpcCall> maker,
-    Optional<GrpcCall> remover,
+    Optional<GrpcCall> backupCall,
+    Optional<GrpcCall> discardCall,
     Instant now) {
 
   /**

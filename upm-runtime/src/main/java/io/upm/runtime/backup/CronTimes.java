@@ -23,7 +23,7 @@ final class CronTimes {
       new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
 
   /** The macros of crontab(5) and Kubernetes CronJobs. */
-  private static final Map<String, String> NAMES =
+  private static final Map<String, String> MACROS =
       Map.of(
           "@yearly", "0 0 1 1 *",
           "@annually", "0 0 1 1 *",
@@ -33,11 +33,11 @@ final class CronTimes {
           "@midnight", "0 0 * * *",
           "@hourly", "0 * * * *");
 
-  private final ExecutionTime faces;
+  private final ExecutionTime localSchedule;
   private final ZoneId zone;
 
-  private CronTimes(ExecutionTime faces, ZoneId zone) {
-    this.faces = faces;
+  private CronTimes(ExecutionTime localSchedule, ZoneId zone) {
+    this.localSchedule = localSchedule;
     this.zone = zone;
   }
 
@@ -47,44 +47,48 @@ final class CronTimes {
    * @throws IllegalArgumentException if it is invalid; the message says why
    */
   static CronTimes of(String expression, ZoneId zone) {
-    String fields = NAMES.getOrDefault(expression.strip(), expression);
+    String fields = MACROS.getOrDefault(expression.strip(), expression);
     return new CronTimes(ExecutionTime.forCron(PARSER.parse(fields).validate()), zone);
   }
 
   /** Returns the first scheduled time after the given one, if any. */
   Optional<Instant> next(Instant after) {
-    Optional<LocalDateTime> face = nextFace(reached(after).minusSeconds(1));
-    while (face.isPresent() && !at(face.get()).isAfter(after)) {
-      face = nextFace(face.get());
+    Optional<LocalDateTime> localTime = nextLocalTime(firstUnseenMinute(after).minusSeconds(1));
+    while (localTime.isPresent() && !toInstant(localTime.get()).isAfter(after)) {
+      localTime = nextLocalTime(localTime.get());
     }
-    return face.map(this::at);
+    return localTime.map(this::toInstant);
   }
 
   /** Returns the last scheduled time up to the given one, if any. */
   Optional<Instant> last(Instant until) {
-    return faces
-        .lastExecution(reached(until).atZone(ZoneOffset.UTC))
-        .map(face -> at(face.toLocalDateTime()));
+    return localSchedule
+        .lastExecution(firstUnseenMinute(until).atZone(ZoneOffset.UTC))
+        .map(localTime -> toInstant(localTime.toLocalDateTime()));
   }
 
-  private Optional<LocalDateTime> nextFace(LocalDateTime after) {
-    return faces.nextExecution(after.atZone(ZoneOffset.UTC)).map(face -> face.toLocalDateTime());
+  private Optional<LocalDateTime> nextLocalTime(LocalDateTime after) {
+    return localSchedule
+        .nextExecution(after.atZone(ZoneOffset.UTC))
+        .map(localTime -> localTime.toLocalDateTime());
   }
 
   /** Returns the first occurrence of a local time, or the transition that skips it. */
-  private Instant at(LocalDateTime face) {
-    ZoneOffsetTransition change = zone.getRules().getTransition(face);
-    return change == null
-        ? face.atZone(zone).toInstant()
-        : change.isGap() ? change.getInstant() : face.toInstant(change.getOffsetBefore());
+  private Instant toInstant(LocalDateTime localTime) {
+    ZoneOffsetTransition transition = zone.getRules().getTransition(localTime);
+    return transition == null
+        ? localTime.atZone(zone).toInstant()
+        : transition.isGap()
+            ? transition.getInstant()
+            : localTime.toInstant(transition.getOffsetBefore());
   }
 
   /** Returns the first local minute that has not occurred by the given instant. */
-  private LocalDateTime reached(Instant until) {
-    LocalDateTime face = until.atZone(zone).toLocalDateTime();
-    ZoneOffsetTransition change = zone.getRules().getTransition(face);
-    return change != null && change.isOverlap() && !until.isBefore(change.getInstant())
-        ? change.getDateTimeBefore()
-        : face.truncatedTo(ChronoUnit.MINUTES).plusMinutes(1);
+  private LocalDateTime firstUnseenMinute(Instant until) {
+    LocalDateTime localTime = until.atZone(zone).toLocalDateTime();
+    ZoneOffsetTransition transition = zone.getRules().getTransition(localTime);
+    return transition != null && transition.isOverlap() && !until.isBefore(transition.getInstant())
+        ? transition.getDateTimeBefore()
+        : localTime.truncatedTo(ChronoUnit.MINUTES).plusMinutes(1);
   }
 }

@@ -5,7 +5,7 @@ import io.upm.api.BackupStatus;
 import io.upm.api.BackupStatus.Phase;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
-import io.upm.runtime.backup.BackupDecision.Lacking;
+import io.upm.runtime.backup.BackupDecision.Blocker;
 import io.upm.runtime.backup.BackupDecision.Step;
 import io.upm.runtime.backup.BackupView.Candidate;
 import io.upm.spi.Problem;
@@ -29,10 +29,10 @@ import java.util.stream.Collectors;
  */
 final class DecideBackup {
   /** Changes of Units trigger no event here, and polling is enough. */
-  static final Duration PAUSE = Duration.ofSeconds(5);
+  static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
   /** A refused deletion may succeed later, for example after the credentials are corrected. */
-  static final Duration REMOVE_AGAIN = Duration.ofMinutes(5);
+  static final Duration REMOVE_RETRY_DELAY = Duration.ofMinutes(5);
 
   private final BackupView view;
   private final BackupSpec spec;
@@ -45,10 +45,10 @@ final class DecideBackup {
   static BackupDecision decide(BackupView view) {
     var decide = new DecideBackup(view);
     BackupStatus status = view.status();
-    if (status != null && status.over()) {
-      return decide.over(status);
+    if (status != null && status.finished()) {
+      return decide.whenFinished(status);
     }
-    return view.maker().map(decide::follow).orElseGet(decide::begin);
+    return view.backupCall().map(decide::followCall).orElseGet(decide::begin);
   }
 
   private BackupDecision begin() {
@@ -65,56 +65,57 @@ final class DecideBackup {
       return failed(
           view.problems().stream().map(Problem::sentence).collect(Collectors.joining("; ")));
     }
-    Optional<Candidate> unit = PickUnit.toBackUp(view.backup(), view.units());
+    Optional<Candidate> unit = BackupUnitSelector.toBackUp(view.backup(), view.units());
     if (isOverdue()) {
       return failed("its deadline of %d s has expired".formatted(spec.deadlineSeconds()));
     }
-    if (!view.pluginThere()) {
-      return lacks(Phase.PENDING, noPlugin());
+    if (!view.pluginAvailable()) {
+      return blockedBy(Phase.PENDING, noPlugin());
     }
-    return unit.map(taken ->
-            BackupDecision.of(Step.MAKE, Phase.PENDING, "starting on " + taken.name()).by(taken))
-        .orElseGet(() -> lacks(Phase.PENDING, noUnit()));
+    return unit.map(chosen ->
+            BackupDecision.of(Step.CREATE_CALL, Phase.PENDING, "starting on " + chosen.name())
+                .onUnit(chosen))
+        .orElseGet(() -> blockedBy(Phase.PENDING, noUnit()));
   }
 
-  private Lacking noUnit() {
+  private Blocker noUnit() {
     String subject = spec.unitSet() == null ? spec.subject() : "a Unit of " + spec.subject();
-    return PickUnit.ready(spec, view.units())
+    return BackupUnitSelector.ready(spec, view.units())
         .findFirst()
         .map(unit ->
-            new Lacking(
+            new Blocker(
                 subject
                     + " is the primary, or a healthy replica that is not fenced and doesn't lag",
                 unit.set().isEmpty()
                     ? "kubectl get unit " + unit.name()
                     : "upm status " + unit.set()))
         .orElseGet(() ->
-            new Lacking(
+            new Blocker(
                 subject + " is ready",
                 spec.unitSet() == null
                     ? "kubectl get unit " + spec.unit()
                     : "upm status " + spec.unitSet()));
   }
 
-  private BackupDecision follow(GrpcCall call) {
+  private BackupDecision followCall(GrpcCall call) {
     GrpcCallStatus status = call.getStatus();
     if (status == null || status.phase() == null) {
-      return BackupDecision.of(cancelling(call), Phase.PENDING, "starting");
+      return BackupDecision.of(cancelIfDiscarded(call), Phase.PENDING, "starting");
     }
     String message = Objects.requireNonNullElse(status.message(), "");
     return switch (status.phase()) {
-      case PENDING -> BackupDecision.of(cancelling(call), Phase.PENDING, message);
-      case RUNNING -> BackupDecision.of(cancelling(call), Phase.RUNNING, message);
+      case PENDING -> BackupDecision.of(cancelIfDiscarded(call), Phase.PENDING, message);
+      case RUNNING -> BackupDecision.of(cancelIfDiscarded(call), Phase.RUNNING, message);
       case SUCCEEDED -> BackupDecision.of(Step.NONE, Phase.SUCCEEDED, message);
       case FAILED, CANCELLED -> failed(message);
     };
   }
 
-  private Step cancelling(GrpcCall call) {
+  private Step cancelIfDiscarded(GrpcCall call) {
     return spec.discarded() && !call.getSpec().cancelled() ? Step.CANCEL : Step.NONE;
   }
 
-  private BackupDecision over(BackupStatus status) {
+  private BackupDecision whenFinished(BackupStatus status) {
     Phase phase = Objects.requireNonNull(status.phase());
     if (!spec.discarded()) {
       return BackupDecision.of(Step.NONE, phase, Objects.requireNonNullElse(status.message(), ""));
@@ -122,34 +123,34 @@ final class DecideBackup {
     if (status.location() == null) {
       return BackupDecision.of(Step.DELETE, phase, "nothing is stored");
     }
-    return view.remover().map(this::removing).orElseGet(this::remove);
+    return view.discardCall().map(this::followRemoval).orElseGet(this::startRemoval);
   }
 
-  private BackupDecision remove() {
+  private BackupDecision startRemoval() {
     if (view.removal().isEmpty()) {
-      return lacks(
+      return blockedBy(
           Phase.DISCARDING,
-          new Lacking(
+          new Blocker(
               "there is a plugin for \"%s\" that can delete backups of %s"
                   .formatted(spec.type(), spec.action()),
               "upm plugin list"));
     }
-    return PickUnit.toRemove(spec, view.units())
-        .map(taken ->
+    return BackupUnitSelector.toRemove(spec, view.units())
+        .map(chosen ->
             BackupDecision.of(
                     Step.REMOVE,
                     Phase.DISCARDING,
-                    "deleting the stored data through " + taken.name())
-                .by(taken))
+                    "deleting the stored data through " + chosen.name())
+                .onUnit(chosen))
         .orElseGet(() ->
-            lacks(
+            blockedBy(
                 Phase.DISCARDING,
-                new Lacking(
+                new Blocker(
                     "a Unit of %s is ready to delete the stored data".formatted(spec.type()),
                     "upm get units; or delete the stored data yourself, and then this object")));
   }
 
-  private BackupDecision removing(GrpcCall call) {
+  private BackupDecision followRemoval(GrpcCall call) {
     GrpcCallStatus status = call.getStatus();
     if (status == null || !status.ended()) {
       return BackupDecision.of(
@@ -162,14 +163,16 @@ final class DecideBackup {
     if (status.phase() == GrpcCallStatus.Phase.SUCCEEDED) {
       return BackupDecision.of(Step.DELETE, Phase.DISCARDING, "the stored data is deleted");
     }
-    Duration left = Duration.between(view.now(), ended(status).plus(REMOVE_AGAIN));
+    Duration remaining =
+        Duration.between(view.now(), completionTime(status).plus(REMOVE_RETRY_DELAY));
     String message = "cannot delete the stored data, will retry: " + status.message();
-    return left.isPositive()
-        ? BackupDecision.of(Step.NONE, Phase.DISCARDING, message).again(left)
-        : BackupDecision.of(Step.REMOVE_AGAIN, Phase.DISCARDING, message).again(PAUSE);
+    return remaining.isPositive()
+        ? BackupDecision.of(Step.NONE, Phase.DISCARDING, message).recheckAfter(remaining)
+        : BackupDecision.of(Step.RETRY_REMOVE, Phase.DISCARDING, message)
+            .recheckAfter(POLL_INTERVAL);
   }
 
-  private Instant ended(GrpcCallStatus status) {
+  private Instant completionTime(GrpcCallStatus status) {
     String time = status.completionTime();
     return time == null ? view.now() : Instant.parse(time);
   }
@@ -178,23 +181,23 @@ final class DecideBackup {
     return BackupDecision.of(Step.NONE, Phase.FAILED, message);
   }
 
-  private static BackupDecision lacks(Phase phase, Lacking what) {
-    return BackupDecision.of(Step.NONE, phase, "waiting until " + what.predicate())
-        .waiting(what, PAUSE);
+  private static BackupDecision blockedBy(Phase phase, Blocker blocker) {
+    return BackupDecision.of(Step.NONE, phase, "waiting until " + blocker.predicate())
+        .waiting(blocker, POLL_INTERVAL);
   }
 
-  private Lacking noPlugin() {
-    return new Lacking("there is a plugin for \"%s\"".formatted(spec.type()), "upm plugin list");
+  private Blocker noPlugin() {
+    return new Blocker("there is a plugin for \"%s\"".formatted(spec.type()), "upm plugin list");
   }
 
   private boolean isOverdue() {
-    return left(view.backup().getSpec(), created(), view.now())
+    return remainingSeconds(view.backup().getSpec(), created(), view.now())
         .filter(seconds -> seconds <= 0)
         .isPresent();
   }
 
   /** Returns the seconds until the deadline, if there is one. */
-  static Optional<Long> left(BackupSpec spec, Instant created, Instant now) {
+  static Optional<Long> remainingSeconds(BackupSpec spec, Instant created, Instant now) {
     return spec.deadline()
         .map(deadline -> Duration.between(now, created.plus(deadline)).toSeconds());
   }

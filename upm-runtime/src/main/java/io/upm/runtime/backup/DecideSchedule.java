@@ -25,10 +25,10 @@ import java.util.stream.Stream;
  */
 final class DecideSchedule {
   /** Normal clock skew and clock adjustments are smaller than this. */
-  static final Duration TOLERANCE = Duration.ofHours(1);
+  static final Duration CLOCK_SKEW_TOLERANCE = Duration.ofHours(1);
 
   /** Limits the delay that a clock adjustment during the wait can cause. */
-  private static final Duration LONGEST_WAIT = Duration.ofHours(1);
+  private static final Duration MAX_REQUEUE_DELAY = Duration.ofHours(1);
 
   private final ScheduleView view;
   private final BackupScheduleSpec spec;
@@ -45,28 +45,29 @@ final class DecideSchedule {
   /** Returns whether a backup is neither finished nor discarded. */
   static boolean isActive(Backup backup) {
     BackupStatus status = backup.getStatus();
-    return !backup.getSpec().discarded() && (status == null || !status.over());
+    return !backup.getSpec().discarded() && (status == null || !status.finished());
   }
 
   private ScheduleDecision decide() {
-    Optional<Instant> last = last();
-    Optional<Instant> due = due(last);
+    Optional<Instant> last = lastScheduleTime();
+    Optional<Instant> due = dueTime(last);
     Optional<Instant> next =
         spec.suspended() || !view.problems().isEmpty()
             ? Optional.empty()
             : view.times().flatMap(times -> times.next(view.now()));
     List<Backup> expired =
-        Retention.free(Retention.expired(view.backups(), spec, view.now()), view.bases());
+        Retention.withoutDependents(
+            Retention.expired(view.backups(), spec, view.now()), view.bases());
     return new ScheduleDecision(
         due,
         expired,
-        Retention.forgotten(view.backups(), spec),
+        Retention.excessFailed(view.backups(), spec),
         due.or(() -> last),
         next,
         recheck(next));
   }
 
-  private Optional<Instant> due(Optional<Instant> last) {
+  private Optional<Instant> dueTime(Optional<Instant> last) {
     if (spec.suspended() || !view.problems().isEmpty()) {
       return Optional.empty();
     }
@@ -82,12 +83,14 @@ final class DecideSchedule {
         .flatMap(times -> times.last(view.now()))
         .filter(time -> time.isAfter(after))
         .filter(time ->
-            spec.startingDeadline().map(late -> !view.now().isAfter(time.plus(late))).orElse(true))
+            spec.startingDeadline()
+                .map(deadline -> !view.now().isAfter(time.plus(deadline)))
+                .orElse(true))
         .filter(time -> view.backups().stream().noneMatch(one -> time.equals(timeOf(one))));
   }
 
   private boolean isPast(Instant time) {
-    return !time.isAfter(view.now().plus(TOLERANCE));
+    return !time.isAfter(view.now().plus(CLOCK_SKEW_TOLERANCE));
   }
 
   private Instant created() {
@@ -97,13 +100,13 @@ final class DecideSchedule {
   /**
    * Also considers the Backups, because the runtime may have crashed before it wrote the status.
    */
-  private Optional<Instant> last() {
+  private Optional<Instant> lastScheduleTime() {
     BackupScheduleStatus status = view.status();
-    Stream<Instant> told =
+    Stream<Instant> recorded =
         status == null || status.lastScheduleTime() == null
             ? Stream.empty()
             : Stream.of(Instant.parse(status.lastScheduleTime()));
-    return Stream.concat(told, view.backups().stream().map(DecideSchedule::timeOf))
+    return Stream.concat(recorded, view.backups().stream().map(DecideSchedule::timeOf))
         .filter(this::isPast)
         .max(Comparator.naturalOrder());
   }
@@ -116,10 +119,10 @@ final class DecideSchedule {
   private Optional<Duration> recheck(Optional<Instant> next) {
     return Stream.of(
             next.map(time -> Duration.between(view.now(), time)),
-            Retention.untilNext(view.backups(), spec, view.now()))
+            Retention.untilNextExpiry(view.backups(), spec, view.now()))
         .flatMap(Optional::stream)
         .filter(Duration::isPositive)
         .min(Comparator.naturalOrder())
-        .map(wait -> wait.compareTo(LONGEST_WAIT) < 0 ? wait : LONGEST_WAIT);
+        .map(wait -> wait.compareTo(MAX_REQUEUE_DELAY) < 0 ? wait : MAX_REQUEUE_DELAY);
   }
 }

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 final class Retention {
   private static final Comparator<Backup> NEWEST_FIRST =
-      Comparator.comparing(Retention::ended)
+      Comparator.comparing(Retention::completionTime)
           .thenComparing((Backup backup) -> backup.getMetadata().getName())
           .reversed();
 
@@ -43,25 +43,27 @@ final class Retention {
     if (rule == null) {
       return List.of();
     }
-    List<Backup> there = inPhase(backups, Phase.SUCCEEDED);
-    List<Backup> good = there.stream().filter(Retention::isGood).toList();
+    List<Backup> succeeded = inPhase(backups, Phase.SUCCEEDED);
+    List<Backup> good = succeeded.stream().filter(Retention::isGood).toList();
     Set<String> kept =
-        Stream.concat(covered(there, rule, now), covered(good, rule, now))
+        Stream.concat(retained(succeeded, rule, now), retained(good, rule, now))
             .map(backup -> backup.getMetadata().getName())
             .collect(Collectors.toSet());
-    return there.stream().filter(one -> !kept.contains(one.getMetadata().getName())).toList();
+    return succeeded.stream().filter(one -> !kept.contains(one.getMetadata().getName())).toList();
   }
 
   /**
    * Returns the backups that a rule keeps. With {@code keepFor}, that includes the newest one
    * before the window, because a restore to the start of the window needs it.
    */
-  private static Stream<Backup> covered(List<Backup> newestFirst, RetentionSpec rule, Instant now) {
+  private static Stream<Backup> retained(
+      List<Backup> newestFirst, RetentionSpec rule, Instant now) {
     long byCount = Math.max(1, Objects.requireNonNullElse(rule.keepLast(), 1));
     long byAge =
-        rule.span()
+        rule.keepDuration()
             .map(now::minus)
-            .map(since -> 1 + newestFirst.stream().filter(one -> ended(one).isAfter(since)).count())
+            .map(since ->
+                1 + newestFirst.stream().filter(one -> completionTime(one).isAfter(since)).count())
             .orElse(0L);
     return IntStream.range(0, newestFirst.size())
         .filter(at ->
@@ -74,7 +76,7 @@ final class Retention {
   private static boolean volumesReplacedBetween(Backup older, Backup newer) {
     Optional<Instant> created = volumesCreated(newer);
     return !created.equals(volumesCreated(older))
-        && created.filter(ended(older)::isBefore).isPresent();
+        && created.filter(completionTime(older)::isBefore).isPresent();
   }
 
   private static Optional<Instant> volumesCreated(Backup backup) {
@@ -96,7 +98,7 @@ final class Retention {
    *
    * @param bases locations that other backups are based on
    */
-  static List<Backup> free(List<Backup> backups, Set<String> bases) {
+  static List<Backup> withoutDependents(List<Backup> backups, Set<String> bases) {
     return backups.stream()
         .filter(backup -> {
           BackupStatus status = backup.getStatus();
@@ -115,20 +117,21 @@ final class Retention {
   }
 
   /** Returns the time until the next backup expires by age, if any will. */
-  static Optional<Duration> untilNext(List<Backup> backups, BackupScheduleSpec spec, Instant now) {
+  static Optional<Duration> untilNextExpiry(
+      List<Backup> backups, BackupScheduleSpec spec, Instant now) {
     RetentionSpec rule = spec.retention();
     return rule == null
         ? Optional.empty()
-        : rule.span()
+        : rule.keepDuration()
             .flatMap(span ->
                 inPhase(backups, Phase.SUCCEEDED).stream()
-                    .map(backup -> Duration.between(now, ended(backup).plus(span)))
+                    .map(backup -> Duration.between(now, completionTime(backup).plus(span)))
                     .filter(Duration::isPositive)
                     .min(Comparator.naturalOrder()));
   }
 
   /** Returns the failed backups beyond the history limit. */
-  static List<Backup> forgotten(List<Backup> backups, BackupScheduleSpec spec) {
+  static List<Backup> excessFailed(List<Backup> backups, BackupScheduleSpec spec) {
     return inPhase(backups, Phase.FAILED).stream().skip(spec.failedHistory()).toList();
   }
 
@@ -156,7 +159,7 @@ final class Retention {
     return status != null && status.phase() == phase;
   }
 
-  static Instant ended(Backup backup) {
+  static Instant completionTime(Backup backup) {
     BackupStatus status = backup.getStatus();
     String time = status == null ? null : status.completionTime();
     return Instant.parse(

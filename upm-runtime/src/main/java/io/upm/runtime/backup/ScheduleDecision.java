@@ -19,12 +19,12 @@ import java.util.Optional;
 record ScheduleDecision(
     Optional<Instant> due,
     List<Backup> expired,
-    List<Backup> forgotten,
+    List<Backup> excessFailed,
     Optional<Instant> last,
     Optional<Instant> next,
     Optional<Duration> recheck) {
   ScheduleDecision {
     expired = List.copyOf(expired);
-    forgotten = List.copyOf(forgotten);
+    excessFailed = List.copyOf(excessFailed);
   }
 }

@@ -21,9 +21,9 @@ import io.upm.api.BackupScheduleStatus;
 import io.upm.api.Names;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Applier;
-import io.upm.runtime.kube.Gone;
-import io.upm.runtime.kube.Guard;
-import io.upm.runtime.kube.Nudges;
+import io.upm.runtime.kube.DeletedResources;
+import io.upm.runtime.kube.ErrorBarrier;
+import io.upm.runtime.kube.ReconcileTrigger;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
 import io.upm.runtime.metrics.RuntimeMetrics;
@@ -57,7 +57,8 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
   private final EngineRegistry engines;
   private final Applier applier;
   private final StatusWriter<BackupScheduleStatus, BackupSchedule> statuses;
-  private final Nudges<BackupSchedule> nudges = new Nudges<>("backupschedule-nudges");
+  private final ReconcileTrigger<BackupSchedule> trigger =
+      new ReconcileTrigger<>("backupschedule-nudges");
   private volatile @Nullable IndexerResourceCache<BackupSchedule> schedules;
   private volatile @Nullable InformerEventSource<Backup, BackupSchedule> scheduled;
   private volatile boolean stopping;
@@ -74,8 +75,8 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
                 environment.clock(),
                 BackupSchedule::new,
                 BackupScheduleStatus::conditions,
-                ScheduleReport.told())
-            .exact();
+                ScheduleReport.eventConditions())
+            .withOptimisticLock();
   }
 
   @Override
@@ -84,7 +85,8 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
     IndexerResourceCache<BackupSchedule> cache = context.getPrimaryCache();
     schedules = cache;
     // Adding or removing a plugin can change whether a spec is valid.
-    engines.onChange(type -> cache.list(one -> isOf(one, type)).forEach(nudges::nudge));
+    engines.onChange(
+        type -> cache.list(one -> hasType(one, type)).forEach(trigger::requestReconcile));
     var backups =
         new InformerEventSource<>(
             InformerEventSourceConfiguration.from(Backup.class, BackupSchedule.class)
@@ -97,14 +99,15 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
                 .build(),
             context);
     scheduled = backups;
-    return List.of(backups, nudges.source());
+    return List.of(backups, trigger.source());
   }
 
   @Override
   public UpdateControl<BackupSchedule> reconcile(
       BackupSchedule schedule, Context<BackupSchedule> context) {
     return metrics.reconciliation(
-        "BackupSchedule", () -> Guard.contain(schedule, () -> look(schedule, context)));
+        "BackupSchedule",
+        () -> ErrorBarrier.wrapErrors(schedule, () -> reconcileOnce(schedule, context)));
   }
 
   /** Must be called before the informers stop, because their caches look empty afterwards. */
@@ -131,10 +134,10 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
   @Override
   public ErrorStatusUpdateControl<BackupSchedule> updateErrorStatus(
       BackupSchedule schedule, Context<BackupSchedule> context, Exception failure) {
-    return Gone.orRetry(schedule, failure);
+    return DeletedResources.errorControl(schedule, failure);
   }
 
-  private UpdateControl<BackupSchedule> look(
+  private UpdateControl<BackupSchedule> reconcileOnce(
       BackupSchedule schedule, Context<BackupSchedule> context) {
     if (schedule.getMetadata().getDeletionTimestamp() != null || schedule.getSpec() == null) {
       return UpdateControl.noUpdate();
@@ -175,7 +178,7 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
       LOG.info("discarding the expired backup {}", backup.getMetadata().getName());
       discard(backup);
     }
-    decision.forgotten().forEach(backup -> client.resource(backup).delete());
+    decision.excessFailed().forEach(backup -> client.resource(backup).delete());
   }
 
   private void discard(Backup backup) {
@@ -189,7 +192,7 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
             "{\"spec\":{\"discard\":true}}");
   }
 
-  private static boolean isOf(BackupSchedule schedule, String type) {
+  private static boolean hasType(BackupSchedule schedule, String type) {
     return schedule.getSpec() != null && schedule.getSpec().backup().type().equals(type);
   }
 

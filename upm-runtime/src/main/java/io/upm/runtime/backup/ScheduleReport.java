@@ -6,7 +6,7 @@ import io.upm.api.BackupScheduleStatus;
 import io.upm.api.BackupStatus;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
-import io.upm.api.Conditions.Wanted;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.spi.Problem;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ final class ScheduleReport {
   private ScheduleReport() {}
 
   /** Returns the conditions whose changes produce an Event. */
-  static Set<String> told() {
+  static Set<String> eventConditions() {
     return Set.of(READY, LAST_SUCCEEDED);
   }
 
@@ -42,7 +42,7 @@ final class ScheduleReport {
         generation,
         decision.last().map(Conditions::time).orElse(null),
         success
-            .map(backup -> Retention.ended(backup).toString())
+            .map(backup -> Retention.completionTime(backup).toString())
             .orElse(last == null ? null : last.lastSuccessfulTime()),
         success
             .map(backup -> backup.getMetadata().getName())
@@ -61,30 +61,31 @@ final class ScheduleReport {
         .or(() ->
             Conditions.find(last == null ? null : last.conditions(), LAST_SUCCEEDED)
                 .map(one ->
-                    new Wanted(one.getType(), one.getStatus(), one.getReason(), one.getMessage())))
+                    new DesiredCondition(
+                        one.getType(), one.getStatus(), one.getReason(), one.getMessage())))
         .ifPresent(wanted::add);
     return Conditions.merge(
         last == null ? null : last.conditions(), wanted, generation, view.now());
   }
 
-  private static Wanted ready(ScheduleView view) {
+  private static DesiredCondition ready(ScheduleView view) {
     if (!view.problems().isEmpty()) {
-      return Wanted.not(
+      return DesiredCondition.not(
           READY,
           "Invalid",
           view.problems().stream().map(Problem::sentence).collect(Collectors.joining("; ")));
     }
     return view.spec().suspended()
-        ? Wanted.is(READY, "Suspended", "spec.suspend is true: no backup is started")
-        : Wanted.is(READY, "Scheduled", "backups are started when they are due");
+        ? DesiredCondition.is(READY, "Suspended", "spec.suspend is true: no backup is started")
+        : DesiredCondition.is(READY, "Scheduled", "backups are started when they are due");
   }
 
-  private static Wanted lastSucceeded(Backup backup) {
+  private static DesiredCondition lastSucceeded(Backup backup) {
     BackupStatus status = Objects.requireNonNull(backup.getStatus());
     String name = backup.getMetadata().getName();
     return status.phase() == BackupStatus.Phase.SUCCEEDED
-        ? Wanted.is(LAST_SUCCEEDED, "Succeeded", "Backup %s succeeded".formatted(name))
-        : Wanted.not(
+        ? DesiredCondition.is(LAST_SUCCEEDED, "Succeeded", "Backup %s succeeded".formatted(name))
+        : DesiredCondition.not(
             LAST_SUCCEEDED, "Failed", "Backup %s failed: %s".formatted(name, status.message()));
   }
 }

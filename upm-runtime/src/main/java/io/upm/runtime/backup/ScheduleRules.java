@@ -34,16 +34,16 @@ public final class ScheduleRules {
   /** Returns the problems of the schedule and the time zone. */
   public static List<Problem> checkTimes(BackupScheduleSpec spec, Instant now) {
     var problems = new ArrayList<Problem>();
-    timing(spec, now, problems);
+    parseSchedule(spec, now, problems);
     return problems;
   }
 
   /** Returns the parsed schedule, or empty if it is invalid. */
   static Optional<CronTimes> times(BackupScheduleSpec spec, Instant now) {
-    return timing(spec, now, new ArrayList<>());
+    return parseSchedule(spec, now, new ArrayList<>());
   }
 
-  private static Optional<CronTimes> timing(
+  private static Optional<CronTimes> parseSchedule(
       BackupScheduleSpec spec, Instant now, List<Problem> problems) {
     Optional<ZoneId> zone = zone(spec.zone());
     if (zone.isEmpty()) {

@@ -20,14 +20,14 @@ final class VolumeAge {
   private VolumeAge() {}
 
   /** Returns the earliest time since which one of the units has had all of its volumes. */
-  static Optional<Instant> creationTime(List<Unit> units, List<PersistentVolumeClaim> claims) {
-    return units.stream().map(unit -> newestVolume(unit, claims)).min(Comparator.naturalOrder());
+  static Optional<Instant> creationTime(List<Unit> units, List<PersistentVolumeClaim> pvcs) {
+    return units.stream().map(unit -> newestVolume(unit, pvcs)).min(Comparator.naturalOrder());
   }
 
-  private static Instant newestVolume(Unit unit, List<PersistentVolumeClaim> claims) {
+  private static Instant newestVolume(Unit unit, List<PersistentVolumeClaim> pvcs) {
     String name = unit.getMetadata().getName();
-    return claims.stream()
-        .filter(claim -> name.equals(claim.getMetadata().getLabels().get(Names.LABEL_UNIT)))
+    return pvcs.stream()
+        .filter(pvc -> name.equals(pvc.getMetadata().getLabels().get(Names.LABEL_UNIT)))
         .map(VolumeAge::created)
         .max(Comparator.naturalOrder())
         .orElseGet(() -> created(unit));

@@ -1,7 +1,7 @@
 package io.upm.runtime.call;
 
 import io.upm.api.GrpcCallStatus.Phase;
-import io.upm.runtime.agent.Following.Report;
+import io.upm.runtime.agent.OperationWatch.Report;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -22,7 +22,7 @@ record CallDecision(
     String message,
     int attempt,
     Optional<Report> report,
-    Optional<CallView.Lacking> lacking,
+    Optional<CallView.Blocker> blocker,
     Optional<Duration> recheck) {
   /** The step to perform. */
   enum Step {

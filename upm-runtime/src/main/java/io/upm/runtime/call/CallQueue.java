@@ -5,7 +5,7 @@ import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
 import io.upm.runtime.agent.UnitKey;
-import io.upm.runtime.kube.FormerOperator;
+import io.upm.runtime.kube.LegacyOperator;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,15 +27,15 @@ final class CallQueue {
           .thenComparing(call -> call.getMetadata().getName());
 
   private final IndexerResourceCache<GrpcCall> calls;
-  private final Predicate<GrpcCall> cannotBegin;
+  private final Predicate<GrpcCall> isBlocked;
 
   /**
    * @param isBlocked whether a call cannot start although it is next
    */
-  CallQueue(IndexerResourceCache<GrpcCall> calls, Predicate<GrpcCall> cannotBegin) {
-    this.cannotBegin = cannotBegin;
+  CallQueue(IndexerResourceCache<GrpcCall> calls, Predicate<GrpcCall> isBlocked) {
+    this.isBlocked = isBlocked;
     this.calls = calls;
-    calls.addIndexer(OPEN, CallQueue::openFor);
+    calls.addIndexer(OPEN, CallQueue::indexKeys);
   }
 
   /** Returns a Unit's unfinished calls. A call that is being updated may be missing. */
@@ -47,19 +47,19 @@ final class CallQueue {
    * Returns the call that this one must wait for. An empty result is confirmed against all calls,
    * because an index can briefly miss one (fabric8 issue 7265).
    */
-  Optional<GrpcCall> before(GrpcCall call) {
+  Optional<GrpcCall> blockingCall(GrpcCall call) {
     UnitKey unit = unitOf(call);
-    return ahead(call, of(unit))
+    return findBlockingCall(call, of(unit))
         .or(() ->
-            ahead(
+            findBlockingCall(
                 call,
                 calls
-                    .list(unit.namespace(), other -> openFor(other).contains(unit.toString()))
+                    .list(unit.namespace(), other -> indexKeys(other).contains(unit.toString()))
                     .sorted(OLDEST_FIRST)
                     .toList()));
   }
 
-  private Optional<GrpcCall> ahead(GrpcCall call, List<GrpcCall> open) {
+  private Optional<GrpcCall> findBlockingCall(GrpcCall call, List<GrpcCall> open) {
     Optional<GrpcCall> running =
         open.stream()
             .filter(other -> OLDEST_FIRST.compare(other, call) != 0 && isRunning(other))
@@ -70,10 +70,11 @@ final class CallQueue {
     List<GrpcCall> older =
         open.stream()
             .filter(other -> OLDEST_FIRST.compare(other, call) < 0)
-            .filter(other -> !(needsCurrentData(other) && cannotBegin.test(other)))
+            .filter(other -> !(needsCurrentData(other) && isBlocked.test(other)))
             .toList();
-    boolean passes = isOfTopology(call) && !older.isEmpty() && cannotBegin.test(older.getFirst());
-    return older.stream().filter(other -> !passes || isOfTopology(other)).findFirst();
+    boolean overtakes =
+        isFromTopology(call) && !older.isEmpty() && isBlocked.test(older.getFirst());
+    return older.stream().filter(other -> !overtakes || isFromTopology(other)).findFirst();
   }
 
   static boolean isRunning(GrpcCall call) {
@@ -85,7 +86,7 @@ final class CallQueue {
     return annotations != null && annotations.containsKey(Names.ANNOTATION_CURRENT_DATA);
   }
 
-  private static boolean isOfTopology(GrpcCall call) {
+  private static boolean isFromTopology(GrpcCall call) {
     Map<String, String> labels = call.getMetadata().getLabels();
     return labels != null && labels.containsKey(Names.LABEL_TOPOLOGY_KIND);
   }
@@ -94,11 +95,11 @@ final class CallQueue {
    * Indexes an unfinished call by its Unit, because agents report often and there may be many
    * calls.
    */
-  private static List<String> openFor(GrpcCall call) {
+  private static List<String> indexKeys(GrpcCall call) {
     boolean open =
         call.getSpec() != null
             && call.getMetadata().getDeletionTimestamp() == null
-            && !FormerOperator.hasBegun(call)
+            && !LegacyOperator.hasStarted(call)
             && (call.getStatus() == null || !call.getStatus().ended());
     return open ? List.of(unitOf(call).toString()) : List.of();
   }

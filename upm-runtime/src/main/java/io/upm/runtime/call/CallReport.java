@@ -2,13 +2,13 @@ package io.upm.runtime.call;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.Conditions;
-import io.upm.api.Conditions.Wanted;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.GrpcCallStatus.Phase;
 import io.upm.api.GrpcCallStatus.ProgressStatus;
 import io.upm.api.GrpcCallStatus.Result;
 import io.upm.api.UnitStatus;
-import io.upm.runtime.agent.Following.Report;
+import io.upm.runtime.agent.OperationWatch.Report;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ final class CallReport {
   }
 
   /** Returns the conditions whose changes produce an Event. */
-  static Set<String> told() {
+  static Set<String> eventConditions() {
     return Set.of(COMPLETE, FAILED);
   }
 
@@ -47,78 +47,83 @@ final class CallReport {
     }
     Optional<Report> report = decision.report();
     Phase phase = decision.phase();
-    GrpcCallStatus same = before();
+    GrpcCallStatus sameAttempt = statusOfSameAttempt();
     Long generation = view.call().getMetadata().getGeneration();
     return new GrpcCallStatus(
         generation,
         phase,
         result(phase),
         decision.message(),
-        report.map(said -> time(said.beganMillis())).orElse(same == null ? null : same.startTime()),
-        phase.isLast() ? completion(report) : null,
+        report
+            .map(agentReport -> time(agentReport.beganMillis()))
+            .orElse(sameAttempt == null ? null : sameAttempt.startTime()),
+        phase.isTerminal() ? completion(report) : null,
         decision.attempt(),
         CallView.operation(view.call(), decision.attempt()),
-        report.map(Report::plugin).orElse(same == null ? null : same.plugin()),
-        report.flatMap(this::progress).orElse(same == null ? null : same.progress()),
+        report.map(Report::plugin).orElse(sameAttempt == null ? null : sameAttempt.plugin()),
+        report.flatMap(this::progress).orElse(sameAttempt == null ? null : sameAttempt.progress()),
         report.map(Report::values).orElse(Map.of()),
         report.map(Report::log).orElse(last == null ? List.of() : last.log()),
-        decision.lacking().map(this::waiting).orElse(null),
+        decision.blocker().map(this::waiting).orElse(null),
         conditions(phase, generation));
   }
 
   /** Returns the previous status if it refers to the same attempt. */
-  private @Nullable GrpcCallStatus before() {
+  private @Nullable GrpcCallStatus statusOfSameAttempt() {
     return last != null && Objects.equals(last.attempt(), decision.attempt()) ? last : null;
   }
 
   private static @Nullable Result result(Phase phase) {
-    return !phase.isLast() ? null : phase == Phase.SUCCEEDED ? Result.SUCCESS : Result.FAILED;
+    return !phase.isTerminal() ? null : phase == Phase.SUCCEEDED ? Result.SUCCESS : Result.FAILED;
   }
 
   private String completion(Optional<Report> report) {
     return report
-        .filter(said -> said.endedMillis() > 0)
-        .map(said -> time(said.endedMillis()))
+        .filter(agentReport -> agentReport.endedMillis() > 0)
+        .map(agentReport -> time(agentReport.endedMillis()))
         .orElseGet(() -> Conditions.time(view.now()));
   }
 
-  private Optional<ProgressStatus> progress(Report said) {
-    if (said.done() == 0 && said.total() == 0) {
+  private Optional<ProgressStatus> progress(Report agentReport) {
+    if (agentReport.done() == 0 && agentReport.total() == 0) {
       return Optional.empty();
     }
-    long until = said.endedMillis() > 0 ? said.endedMillis() : view.now().toEpochMilli();
-    long millis = Math.max(1, until - said.beganMillis());
-    long perSecond = Math.round(said.done() * 1000.0 / millis);
-    boolean known = said.total() > 0;
-    boolean left = known && perSecond > 0 && said.endedMillis() == 0;
+    long until =
+        agentReport.endedMillis() > 0 ? agentReport.endedMillis() : view.now().toEpochMilli();
+    long millis = Math.max(1, until - agentReport.beganMillis());
+    long perSecond = Math.round(agentReport.done() * 1000.0 / millis);
+    boolean known = agentReport.total() > 0;
+    boolean hasEstimate = known && perSecond > 0 && agentReport.endedMillis() == 0;
     return Optional.of(
         new ProgressStatus(
-            said.done(),
-            known ? said.total() : null,
-            known ? (int) Math.min(100, said.done() * 100.0 / said.total()) : null,
+            agentReport.done(),
+            known ? agentReport.total() : null,
+            known ? (int) Math.min(100, agentReport.done() * 100.0 / agentReport.total()) : null,
             perSecond,
-            left ? Math.max(0, said.total() - said.done()) / perSecond : null));
+            hasEstimate
+                ? Math.max(0, agentReport.total() - agentReport.done()) / perSecond
+                : null));
   }
 
-  private UnitStatus.WaitingFor waiting(CallView.Lacking lacking) {
+  private UnitStatus.WaitingFor waiting(CallView.Blocker blocker) {
     UnitStatus.WaitingFor before = last == null ? null : last.waitingFor();
     String since =
-        before != null && before.predicate().equals(lacking.predicate())
+        before != null && before.predicate().equals(blocker.predicate())
             ? before.since()
             : Conditions.time(view.now());
     return new UnitStatus.WaitingFor(
-        lacking.predicate(), since, lacking.unblock().isEmpty() ? null : lacking.unblock());
+        blocker.predicate(), since, blocker.unblock().isEmpty() ? null : blocker.unblock());
   }
 
   /** Like a Job, a call has no conditions until it has finished. */
   private List<Condition> conditions(Phase phase, @Nullable Long generation) {
-    if (!phase.isLast()) {
+    if (!phase.isTerminal()) {
       return List.of();
     }
-    Wanted end =
+    DesiredCondition end =
         phase == Phase.SUCCEEDED
-            ? Wanted.is(COMPLETE, "Succeeded", decision.message())
-            : Wanted.is(FAILED, failureReason(phase), decision.message());
+            ? DesiredCondition.is(COMPLETE, "Succeeded", decision.message())
+            : DesiredCondition.is(FAILED, failureReason(phase), decision.message());
     return Conditions.merge(
         last == null ? null : last.conditions(), List.of(end), generation, view.now());
   }

@@ -2,7 +2,7 @@ package io.upm.runtime.call;
 
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
-import io.upm.runtime.agent.Following.Heard;
+import io.upm.runtime.agent.OperationWatch.State;
 import io.upm.spi.Problem;
 import java.time.Instant;
 import java.util.List;
@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 record CallView(
     GrpcCall call,
     List<Problem> problems,
-    Optional<Lacking> lacking,
+    Optional<Blocker> blocker,
     boolean connected,
-    Optional<Word> heard,
+    Optional<WatchSnapshot> watch,
     Instant now) {
 
   /**
@@ -30,14 +30,14 @@ record CallView(
    *
    * @param unblock what the user can do; empty if nothing
    */
-  record Lacking(String predicate, String unblock) {}
+  record Blocker(String predicate, String unblock) {}
 
   /**
    * The state of a watch.
    *
    * @param since when the watch was started
    */
-  record Word(Heard heard, Instant since) {}
+  record WatchSnapshot(State watch, Instant since) {}
 
   CallView {
     problems = List.copyOf(problems);

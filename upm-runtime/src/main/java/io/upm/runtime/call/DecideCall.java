@@ -3,11 +3,11 @@ package io.upm.runtime.call;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.GrpcCallStatus.Phase;
-import io.upm.runtime.agent.Following;
-import io.upm.runtime.agent.Following.End;
-import io.upm.runtime.agent.Following.Report;
+import io.upm.runtime.agent.OperationWatch;
+import io.upm.runtime.agent.OperationWatch.Report;
+import io.upm.runtime.agent.OperationWatch.StopReason;
 import io.upm.runtime.call.CallDecision.Step;
-import io.upm.runtime.call.CallView.Lacking;
+import io.upm.runtime.call.CallView.Blocker;
 import io.upm.spi.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  */
 final class DecideCall {
   /** The delay before a busy agent or a broken connection is retried. */
-  static final Duration PAUSE = Duration.ofSeconds(5);
+  static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
   private final CallView view;
   private final GrpcCallSpec spec;
@@ -46,59 +46,61 @@ final class DecideCall {
   private CallDecision decide() {
     GrpcCallStatus status = view.status();
     if (status != null && status.ended()) {
-      return ended(status);
+      return whenEnded(status);
     }
-    Optional<Following.Heard> heard = view.heard().map(CallView.Word::heard);
-    Optional<Report> report = heard.flatMap(Following.Heard::report);
-    if (report.filter(said -> said.phase() != Following.Phase.RUNNING).isPresent()) {
-      return over(report.get());
+    Optional<OperationWatch.State> watchState = view.watch().map(CallView.WatchSnapshot::watch);
+    Optional<Report> report = watchState.flatMap(OperationWatch.State::report);
+    if (report
+        .filter(agentReport -> agentReport.phase() != OperationWatch.Phase.RUNNING)
+        .isPresent()) {
+      return onResult(report.get());
     }
-    End end = heard.map(Following.Heard::end).orElse(End.NONE);
+    StopReason end = watchState.map(OperationWatch.State::end).orElse(StopReason.NONE);
     boolean begun = report.isPresent() || (status != null && status.phase() == Phase.RUNNING);
-    if (begun && end == End.UNKNOWN) {
+    if (begun && end == StopReason.UNKNOWN) {
       return finish(
           Phase.FAILED,
           "the agent no longer knows operation %s, so its progress is unknown"
               .formatted(view.operation()),
           report);
     }
-    return begun ? running(report, end) : pending(heard, end);
+    return begun ? running(report, end) : pending(watchState, end);
   }
 
-  private CallDecision ended(GrpcCallStatus status) {
+  private CallDecision whenEnded(GrpcCallStatus status) {
     String completed = status.completionTime();
-    Optional<Duration> left =
+    Optional<Duration> remaining =
         completed == null
             ? Optional.empty()
             : spec.timeToLive()
-                .map(life -> Duration.between(view.now(), Instant.parse(completed).plus(life)));
-    boolean over = left.filter(one -> !one.isPositive()).isPresent();
+                .map(ttl -> Duration.between(view.now(), Instant.parse(completed).plus(ttl)));
+    boolean expired = remaining.filter(one -> !one.isPositive()).isPresent();
     return new CallDecision(
-        over ? Step.DELETE : Step.FORGET,
+        expired ? Step.DELETE : Step.FORGET,
         java.util.Objects.requireNonNull(status.phase()),
         "",
         view.attempt(),
         Optional.empty(),
         Optional.empty(),
-        over ? Optional.empty() : left);
+        expired ? Optional.empty() : remaining);
   }
 
-  private CallDecision over(Report report) {
+  private CallDecision onResult(Report report) {
     return switch (report.phase()) {
       case SUCCEEDED -> finish(Phase.SUCCEEDED, report.message(), Optional.of(report));
       case CANCELLED ->
           spec.cancelled()
               ? finish(Phase.CANCELLED, report.message(), Optional.of(report))
-              : finish(Phase.FAILED, overdue(), Optional.of(report));
+              : finish(Phase.FAILED, deadlineMessage(), Optional.of(report));
       case FAILED, RUNNING -> failed(report);
     };
   }
 
   private CallDecision failed(Report report) {
     int attempt = view.attempt();
-    boolean again =
+    boolean retry =
         report.retryable() && attempt < spec.attempts() && !spec.cancelled() && !isOverdue();
-    if (!again) {
+    if (!retry) {
       return finish(Phase.FAILED, report.message(), Optional.of(report));
     }
     return new CallDecision(
@@ -108,45 +110,46 @@ final class DecideCall {
         attempt + 1,
         Optional.empty(),
         Optional.empty(),
-        Optional.of(PAUSE));
+        Optional.of(RETRY_DELAY));
   }
 
-  private CallDecision running(Optional<Report> report, End end) {
-    boolean unwanted = spec.cancelled() || isOverdue();
-    boolean followed = view.heard().isPresent() && end == End.NONE;
+  private CallDecision running(Optional<Report> report, StopReason end) {
+    boolean shouldCancel = spec.cancelled() || isOverdue();
+    boolean watching = view.watch().isPresent() && end == StopReason.NONE;
     Step step =
-        !followed && view.connected() && isDue()
+        !watching && view.connected() && isRetryDue()
             ? Step.FOLLOW
-            : followed && unwanted ? Step.CANCEL : Step.NONE;
-    Optional<Lacking> lacking =
-        view.connected() || followed
+            : watching && shouldCancel ? Step.CANCEL : Step.NONE;
+    Optional<Blocker> blocker =
+        view.connected() || watching
             ? Optional.empty()
             : Optional.of(
-                new Lacking("the agent of Unit %s is connected".formatted(spec.targetUnit()), ""));
+                new Blocker("the agent of Unit %s is connected".formatted(spec.targetUnit()), ""));
     return new CallDecision(
         step,
         Phase.RUNNING,
-        unwanted ? notCancelled() : report.map(Report::message).orElse(""),
+        shouldCancel ? cancellationMessage() : report.map(Report::message).orElse(""),
         view.attempt(),
         report,
-        lacking,
-        soonest(step == Step.NONE && !followed ? Optional.of(PAUSE) : Optional.empty()));
+        blocker,
+        limitToDeadline(
+            step == Step.NONE && !watching ? Optional.of(RETRY_DELAY) : Optional.empty()));
   }
 
   /** Prefers the agent's message if the action cannot be cancelled. */
-  private String notCancelled() {
-    return view.heard()
-        .map(word -> word.heard().problem())
+  private String cancellationMessage() {
+    return view.watch()
+        .map(snapshot -> snapshot.watch().problem())
         .filter(problem -> !problem.isEmpty())
         .orElse("cancelling");
   }
 
-  private CallDecision pending(Optional<Following.Heard> heard, End end) {
+  private CallDecision pending(Optional<OperationWatch.State> watchState, StopReason end) {
     if (spec.cancelled()) {
       return finish(Phase.CANCELLED, "cancelled before it started", Optional.empty());
     }
-    if (end == End.REFUSED) {
-      return finish(Phase.FAILED, heard.orElseThrow().problem(), Optional.empty());
+    if (end == StopReason.REFUSED) {
+      return finish(Phase.FAILED, watchState.orElseThrow().problem(), Optional.empty());
     }
     if (!view.problems().isEmpty()) {
       return finish(
@@ -154,34 +157,38 @@ final class DecideCall {
           view.problems().stream().map(Problem::sentence).collect(Collectors.joining("; ")),
           Optional.empty());
     }
-    Optional<Lacking> lacking =
-        view.lacking()
+    Optional<Blocker> blocker =
+        view.blocker()
             .or(() ->
-                heard
-                    .map(Following.Heard::problem)
+                watchState
+                    .map(OperationWatch.State::problem)
                     .filter(problem -> !problem.isEmpty())
-                    .map(problem -> new Lacking("the agent can start it: " + problem, "")));
+                    .map(problem -> new Blocker("the agent can start it: " + problem, "")));
     if (isOverdue()) {
       return finish(
           Phase.FAILED,
-          overdue() + lacking.map(one -> " while waiting until " + one.predicate()).orElse(""),
+          deadlineMessage()
+              + blocker.map(one -> " while waiting until " + one.predicate()).orElse(""),
           Optional.empty());
     }
-    boolean free = view.heard().isEmpty() || (end != End.NONE && isDue());
-    boolean begins = view.lacking().isEmpty() && free;
+    boolean canWatch = view.watch().isEmpty() || (end != StopReason.NONE && isRetryDue());
+    boolean begins = view.blocker().isEmpty() && canWatch;
     return new CallDecision(
         begins ? Step.BEGIN : Step.NONE,
         Phase.PENDING,
-        lacking.map(one -> "waiting until " + one.predicate()).orElse("starting"),
+        blocker.map(one -> "waiting until " + one.predicate()).orElse("starting"),
         view.attempt(),
         Optional.empty(),
-        lacking,
-        soonest(begins && end == End.NONE ? Optional.empty() : Optional.of(PAUSE)));
+        blocker,
+        limitToDeadline(
+            begins && end == StopReason.NONE ? Optional.empty() : Optional.of(RETRY_DELAY)));
   }
 
   /** Returns whether the last watch was started long enough ago to start another. */
-  private boolean isDue() {
-    return view.heard().map(word -> !view.now().isBefore(word.since().plus(PAUSE))).orElse(true);
+  private boolean isRetryDue() {
+    return view.watch()
+        .map(snapshot -> !view.now().isBefore(snapshot.since().plus(RETRY_DELAY)))
+        .orElse(true);
   }
 
   /**
@@ -196,7 +203,9 @@ final class DecideCall {
         view.attempt(),
         report,
         Optional.empty(),
-        spec.timeToLive().filter(life -> life.compareTo(PAUSE) < 0).or(() -> Optional.of(PAUSE)));
+        spec.timeToLive()
+            .filter(ttl -> ttl.compareTo(RETRY_DELAY) < 0)
+            .or(() -> Optional.of(RETRY_DELAY)));
   }
 
   private Optional<Instant> deadline() {
@@ -208,18 +217,18 @@ final class DecideCall {
     return deadline().filter(deadline -> !view.now().isBefore(deadline)).isPresent();
   }
 
-  private String overdue() {
+  private String deadlineMessage() {
     return "its deadline of %d s has expired".formatted(spec.deadline().orElseThrow().toSeconds());
   }
 
-  private Optional<Duration> soonest(Optional<Duration> wanted) {
-    Optional<Duration> left =
+  private Optional<Duration> limitToDeadline(Optional<Duration> delay) {
+    Optional<Duration> remaining =
         deadline()
             .map(deadline -> Duration.between(view.now(), deadline))
             .filter(Duration::isPositive);
-    if (left.isEmpty()) {
-      return wanted;
+    if (remaining.isEmpty()) {
+      return delay;
     }
-    return wanted.filter(one -> one.compareTo(left.get()) < 0).or(() -> left);
+    return delay.filter(one -> one.compareTo(remaining.get()) < 0).or(() -> remaining);
   }
 }

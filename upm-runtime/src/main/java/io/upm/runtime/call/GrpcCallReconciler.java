@@ -18,15 +18,15 @@ import io.upm.api.GrpcCallStatus;
 import io.upm.api.Unit;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.Agents;
-import io.upm.runtime.agent.Following;
-import io.upm.runtime.agent.OperationOrder;
+import io.upm.runtime.agent.OperationRequest;
+import io.upm.runtime.agent.OperationWatch;
 import io.upm.runtime.agent.UnitKey;
-import io.upm.runtime.call.CallView.Lacking;
+import io.upm.runtime.call.CallView.Blocker;
 import io.upm.runtime.engine.Engine;
-import io.upm.runtime.kube.FormerOperator;
-import io.upm.runtime.kube.Gone;
-import io.upm.runtime.kube.Guard;
-import io.upm.runtime.kube.Nudges;
+import io.upm.runtime.kube.DeletedResources;
+import io.upm.runtime.kube.ErrorBarrier;
+import io.upm.runtime.kube.LegacyOperator;
+import io.upm.runtime.kube.ReconcileTrigger;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.kube.StatusWriter;
@@ -65,10 +65,10 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   private final Agents agents;
   private final UnitIndex units;
   private final TopologyObjects topologies;
-  private final Followings followings;
+  private final OperationWatches watches;
   private final SecretKeys secrets;
   private final StatusWriter<GrpcCallStatus, GrpcCall> statuses;
-  private final Nudges<GrpcCall> nudges = new Nudges<>("grpccall-nudges");
+  private final ReconcileTrigger<GrpcCall> trigger = new ReconcileTrigger<>("grpccall-nudges");
   private volatile @Nullable CallQueue queue;
   private volatile boolean stopping;
 
@@ -87,7 +87,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     this.agents = agents;
     this.units = units;
     this.topologies = topologies;
-    this.followings = new Followings(agents, environment.clock());
+    this.watches = new OperationWatches(agents, environment.clock());
     this.secrets = new SecretKeys(environment.client());
     this.statuses =
         new StatusWriter<>(
@@ -95,21 +95,22 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
                 environment.clock(),
                 GrpcCall::new,
                 GrpcCallStatus::conditions,
-                CallReport.told(),
+                CallReport.eventConditions(),
                 GrpcCallStatus::ended)
-            .exact();
+            .withOptimisticLock();
   }
 
   @Override
   public List<EventSource<?, GrpcCall>> prepareEventSources(EventSourceContext<GrpcCall> context) {
-    queue = new CallQueue(context.getPrimaryCache(), this::cannotBegin);
-    agents.onChange(unit -> open(unit).forEach(nudges::nudge));
-    return List.of(nudges.source());
+    queue = new CallQueue(context.getPrimaryCache(), this::isBlocked);
+    agents.onChange(unit -> unfinishedCalls(unit).forEach(trigger::requestReconcile));
+    return List.of(trigger.source());
   }
 
   @Override
   public UpdateControl<GrpcCall> reconcile(GrpcCall call, Context<GrpcCall> context) {
-    return metrics.reconciliation("GrpcCall", () -> Guard.contain(call, () -> look(call, context)));
+    return metrics.reconciliation(
+        "GrpcCall", () -> ErrorBarrier.wrapErrors(call, () -> reconcileOnce(call, context)));
   }
 
   /** Must be called before the informers stop. */
@@ -120,12 +121,12 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   @Override
   public ErrorStatusUpdateControl<GrpcCall> updateErrorStatus(
       GrpcCall call, Context<GrpcCall> context, Exception failure) {
-    return Gone.orRetry(call, failure);
+    return DeletedResources.errorControl(call, failure);
   }
 
-  private UpdateControl<GrpcCall> look(GrpcCall call, Context<GrpcCall> context) {
+  private UpdateControl<GrpcCall> reconcileOnce(GrpcCall call, Context<GrpcCall> context) {
     if (context.isPrimaryResourceDeleted()) {
-      nudges.afterDeletion(call, context);
+      trigger.retriggerIfRecreated(call, context);
     }
     if (context.isPrimaryResourceDeleted()
         || call.getMetadata().getDeletionTimestamp() != null
@@ -133,8 +134,8 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
       forget(call);
       return UpdateControl.noUpdate();
     }
-    if (FormerOperator.hasBegun(call)
-        || units.find(CallQueue.unitOf(call)).filter(FormerOperator::runs).isPresent()) {
+    if (LegacyOperator.hasStarted(call)
+        || units.find(CallQueue.unitOf(call)).filter(LegacyOperator::manages).isPresent()) {
       return UpdateControl.noUpdate();
     }
     CallView view = observe(call);
@@ -149,12 +150,12 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     GrpcCallStatus status = CallReport.status(view, decision);
     return decision.attempt() == view.attempt()
         ? statuses.write(call, status, decision.recheck())
-        : statuses.writeAtOnce(call, status, decision.recheck());
+        : statuses.writeImmediately(call, status, decision.recheck());
   }
 
   private void forget(GrpcCall call) {
-    followings.forget(operation(call));
-    open(CallQueue.unitOf(call)).forEach(nudges::nudge);
+    watches.forget(operation(call));
+    unfinishedCalls(CallQueue.unitOf(call)).forEach(trigger::requestReconcile);
   }
 
   private CallView observe(GrpcCall call) {
@@ -166,9 +167,9 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     return new CallView(
         call,
         pending ? problems(call.getSpec(), unit, engine) : List.of(),
-        pending ? lacking(call, unit, engine, connected) : Optional.empty(),
+        pending ? findBlocker(call, unit, engine, connected) : Optional.empty(),
         connected,
-        followings.heard(operation(call)),
+        watches.snapshot(operation(call)),
         clock.instant());
   }
 
@@ -184,37 +185,37 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     return engine.map(is -> ActionRules.check(is, spec)).orElse(List.of());
   }
 
-  private Optional<Lacking> lacking(
+  private Optional<Blocker> findBlocker(
       GrpcCall call, Optional<Unit> unit, Optional<Engine> engine, boolean connected) {
     GrpcCallSpec spec = call.getSpec();
     if (unit.isEmpty()) {
-      return lacks("there is a Unit %s".formatted(spec.targetUnit()), "kubectl get units");
+      return blockedBy("there is a Unit %s".formatted(spec.targetUnit()), "kubectl get units");
     }
     if (engine.isEmpty()) {
-      return lacks("there is a plugin for \"%s\"".formatted(spec.type()), "upm plugin list");
+      return blockedBy("there is a plugin for \"%s\"".formatted(spec.type()), "upm plugin list");
     }
     CallQueue known = queue;
-    Optional<GrpcCall> ahead = known == null ? Optional.empty() : known.before(call);
+    Optional<GrpcCall> ahead = known == null ? Optional.empty() : known.blockingCall(call);
     if (ahead.isPresent()) {
-      return lacks(
+      return blockedBy(
           "GrpcCall %s has ended: a Unit runs one call at a time"
               .formatted(ahead.get().getMetadata().getName()),
           "");
     }
     if (!connected) {
-      return lacks(
+      return blockedBy(
           "the agent of Unit %s is connected".formatted(spec.targetUnit()),
           "kubectl get unit %s".formatted(spec.targetUnit()));
     }
     if (lacksCurrentData(call)) {
-      return lacks(
+      return blockedBy(
           "Unit %s is the primary, or a healthy replica that is not fenced and doesn't lag"
               .formatted(spec.targetUnit()),
           "to give up: kubectl patch grpccall %s -n %s --type merge --patch '{\"spec\":{\"cancel\":true}}'"
               .formatted(call.getMetadata().getName(), call.getMetadata().getNamespace()));
     }
     return missingSecret(call)
-        .flatMap(name -> lacks("there is a Secret %s".formatted(name), "create it"));
+        .flatMap(name -> blockedBy("there is a Secret %s".formatted(name), "create it"));
   }
 
   private boolean lacksCurrentData(GrpcCall call) {
@@ -229,24 +230,24 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     String namespace = call.getMetadata().getNamespace();
     return call.getSpec()
         .secretName()
-        .filter(name -> secrets.of(namespace, name, SecretKeys.LONG).isEmpty());
+        .filter(name -> secrets.of(namespace, name, SecretKeys.LONG_TTL).isEmpty());
   }
 
   /**
    * Returns whether the agent has deferred the call, for example until the engine runs, or the call
    * lacks current data or its Secret.
    */
-  private boolean cannotBegin(GrpcCall call) {
-    boolean putOff =
-        followings
-            .heard(operation(call))
-            .filter(word -> word.heard().end() == Following.End.NOT_NOW)
+  private boolean isBlocked(GrpcCall call) {
+    boolean deferred =
+        watches
+            .snapshot(operation(call))
+            .filter(snapshot -> snapshot.watch().end() == OperationWatch.StopReason.DEFERRED)
             .isPresent();
-    return putOff || lacksCurrentData(call) || missingSecret(call).isPresent();
+    return deferred || lacksCurrentData(call) || missingSecret(call).isPresent();
   }
 
-  private static Optional<Lacking> lacks(String predicate, String unblock) {
-    return Optional.of(new Lacking(predicate, unblock));
+  private static Optional<Blocker> blockedBy(String predicate, String unblock) {
+    return Optional.of(new Blocker(predicate, unblock));
   }
 
   private Optional<Secret> secret(GrpcCall call, String name) {
@@ -257,15 +258,15 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   private void act(CallView view, CallDecision decision) {
     GrpcCall call = view.call();
     if (view.attempt() > 1) {
-      followings.forget(CallView.operation(call, view.attempt() - 1));
+      watches.forget(CallView.operation(call, view.attempt() - 1));
     }
     switch (decision.step()) {
-      case BEGIN -> follow(view, false);
-      case FOLLOW -> follow(view, true);
-      case CANCEL -> followings.cancel(view.operation());
+      case BEGIN -> startWatch(view, false);
+      case FOLLOW -> startWatch(view, true);
+      case CANCEL -> watches.cancel(view.operation());
       case FORGET -> {
-        followings.forget(view.operation());
-        open(CallQueue.unitOf(call)).forEach(nudges::nudge);
+        watches.forget(view.operation());
+        unfinishedCalls(CallQueue.unitOf(call)).forEach(trigger::requestReconcile);
       }
       case DELETE -> {
         LOG.info("deleting {}: its time to live has expired", call.getMetadata().getName());
@@ -277,7 +278,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     }
   }
 
-  private void follow(CallView view, boolean begun) {
+  private void startWatch(CallView view, boolean begun) {
     GrpcCall call = view.call();
     Map<String, ByteString> secrets =
         begun
@@ -288,16 +289,16 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
                     Collectors.toMap(
                         Map.Entry::getKey,
                         one -> ByteString.copyFrom(Base64.getDecoder().decode(one.getValue()))));
-    followings.follow(
+    watches.start(
         CallQueue.unitOf(call),
-        new OperationOrder(
+        new OperationRequest(
             view.operation(),
             call.getSpec().action(),
             parameters(call).toString(),
             secrets,
             call.getSpec().stopsEngine(),
             begun),
-        () -> nudges.nudge(call));
+        () -> trigger.requestReconcile(call));
   }
 
   private JsonNode parameters(GrpcCall call) {
@@ -310,7 +311,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   }
 
   /** Returns a Unit's unfinished calls. */
-  private List<GrpcCall> open(UnitKey unit) {
+  private List<GrpcCall> unfinishedCalls(UnitKey unit) {
     CallQueue known = queue;
     return known == null ? List.of() : known.of(unit);
   }

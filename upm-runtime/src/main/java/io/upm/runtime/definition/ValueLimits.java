@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Finds breaking changes in the bounds, patterns and formats of single values. */
 final class ValueLimits {
   /** A schema keyword that bounds a value, with the implicit bound that applies if it is absent. */
-  private record Bound(String word, Optional<BigDecimal> without, boolean lower) {}
+  private record Bound(String keyword, Optional<BigDecimal> implicit, boolean lower) {}
 
   private static final List<Bound> BOUNDS =
       List.of(
@@ -24,7 +24,7 @@ final class ValueLimits {
 
   private final JsonNode before;
   private final JsonNode after;
-  private final List<String> found = new ArrayList<>();
+  private final List<String> changes = new ArrayList<>();
 
   private ValueLimits(JsonNode before, JsonNode after) {
     this.before = before;
@@ -32,69 +32,69 @@ final class ValueLimits {
   }
 
   /** Returns the breaking changes, each as a phrase that follows the field's name. */
-  static List<String> narrower(JsonNode before, JsonNode after) {
+  static List<String> breakingChanges(JsonNode before, JsonNode after) {
     var limits = new ValueLimits(before, after);
-    BOUNDS.forEach(limits::bound);
-    limits.multiple();
-    limits.pattern();
-    limits.format();
-    return limits.found;
+    BOUNDS.forEach(limits::compareBound);
+    limits.compareMultipleOf();
+    limits.comparePattern();
+    limits.compareFormat();
+    return limits.changes;
   }
 
-  private void bound(Bound bound) {
-    Optional<BigDecimal> now = number(after, bound.word()).or(bound::without);
+  private void compareBound(Bound bound) {
+    Optional<BigDecimal> now = number(after, bound.keyword()).or(bound::implicit);
     if (now.isEmpty()) {
       return;
     }
-    Optional<BigDecimal> old = number(before, bound.word()).or(bound::without);
+    Optional<BigDecimal> old = number(before, bound.keyword()).or(bound::implicit);
     int tighter = old.map(value -> now.get().compareTo(value) * (bound.lower() ? 1 : -1)).orElse(1);
     String exclusive = bound.lower() ? "exclusiveMinimum" : "exclusiveMaximum";
     boolean excludes =
-        bound.word().endsWith("imum")
+        bound.keyword().endsWith("imum")
             && after.path(exclusive).asBoolean()
             && !before.path(exclusive).asBoolean();
     if (tighter > 0 || (tighter == 0 && excludes)) {
-      found.add(
+      changes.add(
           "changed %s from %s to %s%s"
               .formatted(
-                  bound.word(),
+                  bound.keyword(),
                   old.map(BigDecimal::toPlainString).orElse("none"),
                   now.get().toPlainString(),
                   excludes ? ", exclusive" : ""));
     }
   }
 
-  private void multiple() {
+  private void compareMultipleOf() {
     Optional<BigDecimal> now = number(after, "multipleOf");
     Optional<BigDecimal> old = number(before, "multipleOf");
-    boolean wide =
+    boolean compatible =
         now.isEmpty() || old.filter(value -> value.remainder(now.get()).signum() == 0).isPresent();
-    if (!wide) {
-      found.add("must now be a multiple of %s".formatted(now.get().toPlainString()));
+    if (!compatible) {
+      changes.add("must now be a multiple of %s".formatted(now.get().toPlainString()));
     }
   }
 
   /** Two patterns can't be compared, so every new or changed pattern counts as breaking. */
-  private void pattern() {
+  private void comparePattern() {
     if (after.has("pattern") && !after.path("pattern").equals(before.path("pattern"))) {
-      found.add("must now match %s".formatted(after.path("pattern").asText()));
+      changes.add("must now match %s".formatted(after.path("pattern").asText()));
     }
   }
 
-  private void format() {
+  private void compareFormat() {
     String now = after.path("format").asText();
     String old = before.path("format").asText();
     boolean wider =
         (old.equals("int32") && now.equals("int64"))
             || (old.equals("float") && now.equals("double"));
     if (!now.isEmpty() && !now.equals(old) && !wider) {
-      found.add("must now have the format %s".formatted(now));
+      changes.add("must now have the format %s".formatted(now));
     }
   }
 
-  private static Optional<BigDecimal> number(JsonNode schema, String word) {
-    return schema.path(word).isNumber()
-        ? Optional.of(schema.path(word).decimalValue())
+  private static Optional<BigDecimal> number(JsonNode schema, String keyword) {
+    return schema.path(keyword).isNumber()
+        ? Optional.of(schema.path(keyword).decimalValue())
         : Optional.empty();
   }
 }

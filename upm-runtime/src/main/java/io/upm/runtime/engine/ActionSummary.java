@@ -1,6 +1,6 @@
 package io.upm.runtime.engine;
 
-import io.upm.host.plugin.RecordField;
+import io.upm.host.codec.RecordField;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.AgentAction;
 import java.util.Comparator;

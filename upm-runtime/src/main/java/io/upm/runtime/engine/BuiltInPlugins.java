@@ -1,7 +1,7 @@
 package io.upm.runtime.engine;
 
-import io.upm.host.plugin.PluginArchive;
-import io.upm.host.plugin.PluginArchiveException;
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginArchiveException;
 import io.upm.host.plugin.PluginPhase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,12 +18,12 @@ import java.util.TreeMap;
  * @param byId the readable ones, by plugin id
  * @param refused the problems of the others
  */
-record BuiltInPlugins(Map<String, List<Candidate>> byId, List<PluginState> refused) {
+record BuiltInPlugins(Map<String, List<CandidateBuild>> byId, List<PluginState> refused) {
   static final BuiltInPlugins NONE = new BuiltInPlugins(Map.of(), List.of());
 
   /** Reads a directory. A missing directory counts as empty. */
   static BuiltInPlugins read(Path directory) throws IOException {
-    var candidates = new TreeMap<String, List<Candidate>>();
+    var candidates = new TreeMap<String, List<CandidateBuild>>();
     var refused = new ArrayList<PluginState>();
     for (Path zip : zips(directory)) {
       String file = String.valueOf(zip.getFileName());
@@ -31,7 +31,7 @@ record BuiltInPlugins(Map<String, List<Candidate>> byId, List<PluginState> refus
         var archive = PluginArchive.read(zip);
         candidates
             .computeIfAbsent(archive.key().id(), id -> new ArrayList<>())
-            .add(new Candidate(file, archive));
+            .add(new CandidateBuild(file, archive));
       } catch (PluginArchiveException e) {
         refused.add(
             new PluginState(
@@ -41,7 +41,7 @@ record BuiltInPlugins(Map<String, List<Candidate>> byId, List<PluginState> refus
     return new BuiltInPlugins(candidates, refused);
   }
 
-  List<Candidate> of(String id) {
+  List<CandidateBuild> of(String id) {
     return byId.getOrDefault(id, List.of());
   }
 

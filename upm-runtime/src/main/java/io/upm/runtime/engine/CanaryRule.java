@@ -12,21 +12,23 @@ import java.util.zip.CRC32;
  * @param labels labels that selected sets must have; empty to select by percentage
  */
 public record CanaryRule(int percent, Map<String, String> labels) {
-  private static final int ALL = 100;
+  private static final int BUCKETS = 100;
 
   public CanaryRule {
     labels = Map.copyOf(labels);
   }
 
   /** Returns whether the set with these labels is selected. */
-  public boolean takes(SetRef set, Map<String, String> own) {
-    return labels.isEmpty() ? share(set) < percent : own.entrySet().containsAll(labels.entrySet());
+  public boolean selects(SetRef set, Map<String, String> setLabels) {
+    return labels.isEmpty()
+        ? bucket(set) < percent
+        : setLabels.entrySet().containsAll(labels.entrySet());
   }
 
   /** Hashes the set's name uniformly to a number from 0 to 99. */
-  private static int share(SetRef set) {
+  private static int bucket(SetRef set) {
     var sum = new CRC32();
     sum.update(set.fullName().getBytes(StandardCharsets.UTF_8));
-    return (int) (sum.getValue() % ALL);
+    return (int) (sum.getValue() % BUCKETS);
   }
 }

@@ -1,7 +1,7 @@
 package io.upm.runtime.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.host.plugin.PluginKey;
+import io.upm.host.archive.PluginKey;
 import io.upm.spi.Problem;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
 import io.upm.spi.config.ConfigInput;
@@ -158,7 +158,7 @@ public interface Engine {
    * Returns the image name without a default registry, as Pods that an older runtime created still
    * have it.
    */
-  default String formerImage(EngineVersion version) {
+  default String legacyImage(EngineVersion version) {
     return image(version);
   }
 }

@@ -33,7 +33,7 @@ public record EngineManual(
     List<Setting> parameters) {
 
   /** A patch number that stands for the last release of a series. */
-  private static final int LAST = 9999;
+  private static final int MAX_PATCH = 9999;
 
   /**
    * A release series.
@@ -42,18 +42,18 @@ public record EngineManual(
    * @param until the first version after it
    */
   public record Series(String name, String since, String until) {
-    private boolean holds(EngineVersion version) {
+    private boolean contains(EngineVersion version) {
       return version.atLeast(since) && version.before(until);
     }
 
     /** Returns a version that stands for its last release. */
-    private EngineVersion last() {
+    private EngineVersion lastRelease() {
       var numbers = new ArrayList<>(EngineVersion.parse(until).numbers());
       while (numbers.size() > 1 && numbers.getLast() == 0) {
         numbers.removeLast();
       }
       numbers.set(numbers.size() - 1, Math.max(0, numbers.getLast() - 1));
-      numbers.add(LAST);
+      numbers.add(MAX_PATCH);
       return new EngineVersion(numbers, "");
     }
   }
@@ -82,7 +82,7 @@ public record EngineManual(
       series = List.copyOf(series);
     }
 
-    private boolean isOf(Series one, EngineVersion version) {
+    private boolean existsIn(Series one, EngineVersion version) {
       return series.contains(one.name())
           && (since.isEmpty() || version.atLeast(since))
           && (until.isEmpty() || version.before(until));
@@ -117,7 +117,8 @@ public record EngineManual(
         .findFirst()
         .or(() ->
             EngineVersion.tryParse(text)
-                .flatMap(version -> series.stream().filter(one -> one.holds(version)).findFirst()))
+                .flatMap(
+                    version -> series.stream().filter(one -> one.contains(version)).findFirst()))
         .or(() ->
             series.reversed().stream()
                 .filter(one -> (one.since() + ".").startsWith(text + "."))
@@ -134,9 +135,9 @@ public record EngineManual(
     seriesOf(text)
         .ifPresent(one -> {
           EngineVersion version =
-              EngineVersion.tryParse(text).filter(one::holds).orElseGet(one::last);
+              EngineVersion.tryParse(text).filter(one::contains).orElseGet(one::lastRelease);
           parameters.stream()
-              .filter(setting -> setting.isOf(one, version))
+              .filter(setting -> setting.existsIn(one, version))
               .forEach(setting -> settings.putIfAbsent(setting.name(), setting));
         });
     return settings;
@@ -154,7 +155,7 @@ public record EngineManual(
   private static List<Setting> settings(Engine engine, List<Series> all) {
     var series = new LinkedHashMap<Parameter, Set<String>>();
     for (Series one : all) {
-      Stream.of(one.last(), EngineVersion.parse(one.since()))
+      Stream.of(one.lastRelease(), EngineVersion.parse(one.since()))
           .flatMap(version -> engine.parameters(version).all().stream())
           .forEach(parameter ->
               series.computeIfAbsent(parameter, any -> new LinkedHashSet<>()).add(one.name()));

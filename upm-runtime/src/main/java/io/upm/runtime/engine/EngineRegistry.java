@@ -29,12 +29,12 @@ public interface EngineRegistry {
   }
 
   /** Like {@link #find(String, String, SetRef)}, but falls back to the active version. */
-  default Optional<Engine> findOrServing(String type, String pluginVersion, SetRef set) {
+  default Optional<Engine> findOrActive(String type, String pluginVersion, SetRef set) {
     return find(type, pluginVersion, set).or(() -> find(type));
   }
 
   /** Like {@link #find(String, String)}, but falls back to the active version. */
-  default Optional<Engine> findOrServing(String type, String pluginVersion) {
+  default Optional<Engine> findOrActive(String type, String pluginVersion) {
     return find(type, pluginVersion).or(() -> find(type));
   }
 

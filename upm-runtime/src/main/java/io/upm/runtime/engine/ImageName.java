@@ -10,7 +10,7 @@ final class ImageName {
    * Prefixes Docker Hub to a name without a registry. Docker and containerd assume Docker Hub, but
    * CRI-O rejects such a name as ambiguous if it knows several registries.
    */
-  static String inFull(String image) {
+  static String fullyQualified(String image) {
     int slash = image.indexOf('/');
     if (slash < 0) {
       return image.isEmpty() ? image : HUB + "library/" + image;

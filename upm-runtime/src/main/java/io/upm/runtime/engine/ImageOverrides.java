@@ -49,12 +49,12 @@ public record ImageOverrides(Map<String, Map<String, String>> images) {
   }
 
   /** Returns a copy with additional overrides for one engine, which take precedence. */
-  public ImageOverrides with(String engine, Map<String, String> first) {
-    if (first.isEmpty()) {
+  public ImageOverrides with(String engine, Map<String, String> overrides) {
+    if (overrides.isEmpty()) {
       return this;
     }
     var ofEngine = new HashMap<>(images.getOrDefault(engine, Map.of()));
-    ofEngine.putAll(first);
+    ofEngine.putAll(overrides);
     var all = new HashMap<>(images);
     all.put(engine, Map.copyOf(ofEngine));
     return new ImageOverrides(all);

@@ -1,10 +1,10 @@
 package io.upm.runtime.engine;
 
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginKey;
 import io.upm.host.plugin.Containment;
 import io.upm.host.plugin.LoadedPlugin;
-import io.upm.host.plugin.PluginArchive;
 import io.upm.host.plugin.PluginHost;
-import io.upm.host.plugin.PluginKey;
 import io.upm.host.plugin.PluginLoadException;
 import io.upm.host.plugin.PluginPhase;
 import io.upm.spi.EnginePlugin;
@@ -39,7 +39,7 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PluginDirectory.class);
 
   /** Long enough for several garbage collections. */
-  private static final Duration RECLAIM = Duration.ofSeconds(60);
+  private static final Duration RECLAIM_TIMEOUT = Duration.ofSeconds(60);
 
   /** The immutable state that readers see. */
   private record Snapshot(Map<String, PluginEngine> engines, List<PluginState> states) {}
@@ -48,10 +48,10 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
   private final ImageOverrides images;
   private final PluginHost host;
   private final RetiredPlugins retired;
-  private final Breakers breakers = new Breakers();
+  private final CircuitBreakers breakers = new CircuitBreakers();
   private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
   private final ReentrantLock scanning = new ReentrantLock();
-  private final Map<String, Installation> installed = new TreeMap<>();
+  private final Map<String, PluginInstallation> installed = new TreeMap<>();
   private BuiltInPlugins builtIn = BuiltInPlugins.NONE;
   private volatile Function<SetRef, Optional<Map<String, String>>> labels = set -> Optional.empty();
   private volatile Snapshot snapshot = new Snapshot(Map.of(), List.of());
@@ -66,7 +66,7 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     this.directory = directory;
     this.images = images;
     this.host = new PluginHost(work, EnginePlugin.SPI_VERSION, Optional.of(Containment.SHARED));
-    this.retired = new RetiredPlugins(host, RECLAIM);
+    this.retired = new RetiredPlugins(host, RECLAIM_TIMEOUT);
     rescan();
   }
 
@@ -79,7 +79,7 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     Set<String> changed;
     try {
       builtIn = BuiltInPlugins.read(directory);
-      changed = apply();
+      changed = refreshSnapshot();
       if (snapshot.engines().isEmpty()) {
         LOG.warn(
             "no plugin in {}: no engine is available until \"upm plugin install\" adds one",
@@ -90,11 +90,11 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     } finally {
       scanning.unlock();
     }
-    tell(changed);
+    notifyListeners(changed);
   }
 
   /** Activates the builds of a Plugin object. Does nothing if they are active already. */
-  public void install(String id, Installation installation) {
+  public void install(String id, PluginInstallation installation) {
     replace(id, Optional.of(installation));
   }
 
@@ -103,42 +103,44 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     replace(id, Optional.empty());
   }
 
-  private void replace(String id, Optional<Installation> next) {
+  private void replace(String id, Optional<PluginInstallation> next) {
     scanning.lock();
     Set<String> changed = Set.of();
     try {
       if (!sameBuilds(Optional.ofNullable(installed.get(id)), next)) {
         next.ifPresentOrElse(one -> installed.put(id, one), () -> installed.remove(id));
-        changed = apply();
+        changed = refreshSnapshot();
       }
     } finally {
       scanning.unlock();
     }
-    tell(changed);
+    notifyListeners(changed);
   }
 
-  private static boolean sameBuilds(Optional<Installation> one, Optional<Installation> other) {
-    return one.map(Installation::serving).equals(other.map(Installation::serving))
-        && one.map(Installation::keys).equals(other.map(Installation::keys))
-        && one.map(Installation::images).equals(other.map(Installation::images))
-        && one.flatMap(Installation::canary).equals(other.flatMap(Installation::canary));
+  private static boolean sameBuilds(
+      Optional<PluginInstallation> one, Optional<PluginInstallation> other) {
+    return one.map(PluginInstallation::serving).equals(other.map(PluginInstallation::serving))
+        && one.map(PluginInstallation::keys).equals(other.map(PluginInstallation::keys))
+        && one.map(PluginInstallation::images).equals(other.map(PluginInstallation::images))
+        && one.flatMap(PluginInstallation::canary)
+            .equals(other.flatMap(PluginInstallation::canary));
   }
 
-  private void tell(Set<String> changed) {
+  private void notifyListeners(Set<String> changed) {
     changed.forEach(engine -> listeners.forEach(listener -> listener.accept(engine)));
   }
 
   /** Recomputes the active builds, and returns the engines that have changed. */
-  private Set<String> apply() {
+  private Set<String> refreshSnapshot() {
     Snapshot before = snapshot;
-    Snapshot after = decide(before);
+    Snapshot after = buildSnapshot(before);
     snapshot = after;
     after.states().stream()
         .filter(state -> !state.problem().isEmpty())
         .filter(state -> !before.states().contains(state))
         .forEach(state -> LOG.warn("plugin {} is not active: {}", state.file(), state.problem()));
     Retirement.between(before.engines().values(), after.engines().values()).forEach(retired::add);
-    return changes(before, after);
+    return changedEngines(before, after);
   }
 
   @Override
@@ -148,21 +150,24 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
 
   @Override
   public Optional<Engine> find(String type, String pluginVersion, SetRef set) {
-    Optional<Engine> tried =
-        pluginVersion.isEmpty() && tries(type, set)
+    Optional<Engine> canaryBuild =
+        pluginVersion.isEmpty() && isCanaryFor(type, set)
             ? Optional.ofNullable(snapshot.engines().get(type))
-                .flatMap(PluginEngine::tried)
+                .flatMap(PluginEngine::canaryEngine)
                 .map(e -> e)
             : Optional.empty();
-    return tried.or(() -> find(type, pluginVersion));
+    return canaryBuild.or(() -> find(type, pluginVersion));
   }
 
   /** Returns whether a set gets the canary version of its plugin. */
-  public boolean tries(String type, SetRef set) {
+  public boolean isCanaryFor(String type, SetRef set) {
     return Optional.ofNullable(snapshot.engines().get(type))
         .flatMap(PluginEngine::canary)
-        .filter(
-            canary -> labels.apply(set).filter(own -> canary.rule().takes(set, own)).isPresent())
+        .filter(canary ->
+            labels
+                .apply(set)
+                .filter(setLabels -> canary.rule().selects(set, setLabels))
+                .isPresent())
         .isPresent();
   }
 
@@ -170,7 +175,7 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
    * Sets the function that looks up a UnitSet's labels for canary selection. It returns empty for a
    * set that does not exist or pins a plugin version.
    */
-  public void labelsOfSets(Function<SetRef, Optional<Map<String, String>>> source) {
+  public void setLabelLookup(Function<SetRef, Optional<Map<String, String>>> source) {
     labels = source;
   }
 
@@ -190,8 +195,8 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
   }
 
   /** Calls the listener when a plugin's misbehavior may have changed. */
-  public void onTrouble(Consumer<PluginKey> listener) {
-    host.onTrouble(listener);
+  public void onMisbehavior(Consumer<PluginKey> listener) {
+    host.onMisbehavior(listener);
   }
 
   /** Calls the listener when a build's circuit breaker trips. */
@@ -200,7 +205,7 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
   }
 
   /** Returns a build's circuit breaker. */
-  public Breaker breaker(PluginKey key) {
+  public CircuitBreaker breaker(PluginKey key) {
     return breakers.of(key);
   }
 
@@ -208,7 +213,7 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
   public Optional<PluginKey> builtIn(String id) {
     scanning.lock();
     try {
-      return builtIn.of(id).stream().map(Candidate::key).min(ServingRule.NEWEST_FIRST);
+      return builtIn.of(id).stream().map(CandidateBuild::key).min(ActivationOrder.NEWEST_FIRST);
     } finally {
       scanning.unlock();
     }
@@ -241,48 +246,48 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     host.close();
   }
 
-  private Snapshot decide(Snapshot before) {
+  private Snapshot buildSnapshot(Snapshot before) {
     var states = new ArrayList<>(builtIn.refused());
     var engines = new TreeMap<String, PluginEngine>();
     var ids = new TreeSet<>(builtIn.byId().keySet());
     ids.addAll(installed.keySet());
     for (String id : ids) {
-      decideOne(id, engines, before, states);
+      activatePlugin(id, engines, before, states);
     }
     states.sort(Comparator.comparing(PluginState::file));
     return new Snapshot(Map.copyOf(engines), List.copyOf(states));
   }
 
-  private void decideOne(
+  private void activatePlugin(
       String id, Map<String, PluginEngine> engines, Snapshot before, List<PluginState> states) {
-    Optional<Installation> named = Optional.ofNullable(installed.get(id));
-    Map<PluginKey, Candidate> left = candidates(id, named);
-    ServingRule.Order order =
-        ServingRule.order(
-            builtIn.of(id).stream().map(Candidate::key).toList(),
-            named.map(one -> new ServingRule.Named(one.serving(), one.keys())));
-    for (PluginKey key : order.serve()) {
-      Candidate candidate = left.get(key);
+    Optional<PluginInstallation> installation = Optional.ofNullable(installed.get(id));
+    Map<PluginKey, CandidateBuild> remaining = candidates(id, installation);
+    ActivationOrder.Order order =
+        ActivationOrder.order(
+            builtIn.of(id).stream().map(CandidateBuild::key).toList(),
+            installation.map(one -> new ActivationOrder.Installed(one.serving(), one.keys())));
+    for (PluginKey key : order.candidates()) {
+      CandidateBuild candidate = remaining.get(key);
       if (candidate == null) {
         continue;
       }
       List<PluginArchive> ask =
-          order.ask().stream()
-              .flatMap(one -> Optional.ofNullable(left.get(one)).stream())
-              .map(Candidate::archive)
+          order.selectable().stream()
+              .flatMap(one -> Optional.ofNullable(remaining.get(one)).stream())
+              .map(CandidateBuild::archive)
               .toList();
-      left.remove(key);
-      String problem = serve(new Serving(candidate, ask, named), engines, before);
+      remaining.remove(key);
+      String problem = activate(new Activation(candidate, ask, installation), engines, before);
       if (problem.isEmpty()) {
         states.add(candidate.state(PluginPhase.ACTIVE, ""));
-        idle(id, left, key + " is active instead", states);
+        reportInactive(id, remaining, key + " is active instead", states);
         return;
       }
       states.add(candidate.state(PluginPhase.VERIFIED, problem));
     }
-    idle(
+    reportInactive(
         id,
-        left,
+        remaining,
         "Plugin %s selects another version, which is not available".formatted(id),
         states);
   }
@@ -290,11 +295,14 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
   /**
    * Reports the inactive bundled archives. Installed builds are reported in their Plugin's status.
    */
-  private void idle(
-      String id, Map<PluginKey, Candidate> left, String why, List<PluginState> states) {
+  private void reportInactive(
+      String id,
+      Map<PluginKey, CandidateBuild> remaining,
+      String reason,
+      List<PluginState> states) {
     builtIn.of(id).stream()
-        .filter(one -> left.containsKey(one.key()))
-        .map(one -> one.state(PluginPhase.VERIFIED, why))
+        .filter(one -> remaining.containsKey(one.key()))
+        .map(one -> one.state(PluginPhase.VERIFIED, reason))
         .forEach(states::add);
   }
 
@@ -302,39 +310,43 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
    * Returns all available builds of a plugin. If a build is both bundled and installed, the
    * installed one is used.
    */
-  private Map<PluginKey, Candidate> candidates(String id, Optional<Installation> named) {
-    var candidates = new LinkedHashMap<PluginKey, Candidate>();
+  private Map<PluginKey, CandidateBuild> candidates(
+      String id, Optional<PluginInstallation> installation) {
+    var candidates = new LinkedHashMap<PluginKey, CandidateBuild>();
     builtIn.of(id).forEach(one -> candidates.put(one.key(), one));
-    named.stream()
+    installation.stream()
         .flatMap(one -> one.archives().stream())
         .forEach(archive ->
             candidates.put(
                 archive.key(),
-                new Candidate(String.valueOf(archive.path().getFileName()), archive)));
+                new CandidateBuild(String.valueOf(archive.path().getFileName()), archive)));
     return candidates;
   }
 
   /** A build to activate, with the other settings of its Plugin object. */
-  private record Serving(
-      Candidate candidate, List<PluginArchive> ask, Optional<Installation> named) {
+  private record Activation(
+      CandidateBuild candidate,
+      List<PluginArchive> selectable,
+      Optional<PluginInstallation> named) {
     private Map<String, String> images() {
-      return named.map(Installation::images).orElse(Map.of());
+      return named.map(PluginInstallation::images).orElse(Map.of());
     }
 
     /** Returns the canary only if its archive is available. */
     private Optional<Canary> canary() {
       return named
-          .flatMap(Installation::canary)
-          .filter(canary -> keys(ask).contains(canary.key()))
+          .flatMap(PluginInstallation::canary)
+          .filter(canary -> keys(selectable).contains(canary.key()))
           .filter(canary -> !canary.key().equals(candidate.key()));
     }
   }
 
   /** Loads one plugin and adds its engine. Returns the problem, or an empty string on success. */
-  private String serve(Serving wanted, Map<String, PluginEngine> engines, Snapshot before) {
+  private String activate(
+      Activation activation, Map<String, PluginEngine> engines, Snapshot before) {
     LoadedPlugin loaded;
     try {
-      loaded = host.load(wanted.candidate().archive());
+      loaded = host.load(activation.candidate().archive());
     } catch (PluginLoadException e) {
       return String.valueOf(e.getMessage());
     }
@@ -345,23 +357,23 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
       return "engine %s is already provided by plugin %s".formatted(name, other.plugin());
     }
     PluginEngine known = before.engines().get(name);
-    ImageOverrides overrides = images.with(name, wanted.images());
-    Optional<Canary> canary = wanted.canary();
+    ImageOverrides overrides = images.with(name, activation.images());
+    Optional<Canary> canary = activation.canary();
     boolean same =
         known != null
             && known.loaded() == loaded
             && known.images().equals(overrides)
             && known.canary().equals(canary)
-            && keys(known.siblings().archives()).equals(keys(wanted.ask()));
+            && keys(known.siblings().archives()).equals(keys(activation.selectable()));
     if (!same) {
-      giveAnotherChance(known, loaded.key(), canary);
+      resetBreakers(known, loaded.key(), canary);
       engines.put(
           name,
           new PluginEngine(
-              wanted.candidate().archive(),
+              activation.candidate().archive(),
               loaded,
               overrides,
-              new PluginVersions(host, overrides, breakers, wanted.ask()),
+              new PluginVersions(host, overrides, breakers, activation.selectable()),
               breakers.of(loaded.key()),
               canary));
     } else {
@@ -371,14 +383,14 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
   }
 
   /** Resets the circuit breaker of a build that becomes active or a canary. */
-  private void giveAnotherChance(
+  private void resetBreakers(
       @Nullable PluginEngine known, PluginKey serving, Optional<Canary> canary) {
     if (known == null || !known.plugin().equals(serving)) {
       breakers.of(serving).reset();
     }
-    Optional<PluginKey> tried = canary.map(Canary::key);
-    if (known == null || !known.canary().map(Canary::key).equals(tried)) {
-      tried.map(breakers::of).ifPresent(Breaker::reset);
+    Optional<PluginKey> canaryBuild = canary.map(Canary::key);
+    if (known == null || !known.canary().map(Canary::key).equals(canaryBuild)) {
+      canaryBuild.map(breakers::of).ifPresent(CircuitBreaker::reset);
     }
   }
 
@@ -386,7 +398,7 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     return archives.stream().map(PluginArchive::key).toList();
   }
 
-  private static Set<String> changes(Snapshot before, Snapshot after) {
+  private static Set<String> changedEngines(Snapshot before, Snapshot after) {
     var names = new TreeSet<>(before.engines().keySet());
     names.addAll(after.engines().keySet());
     return names.stream()

@@ -1,11 +1,11 @@
 package io.upm.runtime.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginKey;
+import io.upm.host.codec.RecordField;
 import io.upm.host.plugin.LoadedPlugin;
-import io.upm.host.plugin.PluginArchive;
 import io.upm.host.plugin.PluginFault;
-import io.upm.host.plugin.PluginKey;
-import io.upm.host.plugin.RecordField;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
@@ -37,13 +37,13 @@ import java.util.stream.Stream;
 
 /** An engine, backed by its loaded plugin. */
 public final class PluginEngine implements Engine {
-  private static final int MOST_CATALOGS = 32;
+  private static final int MAX_CACHED_CATALOGS = 32;
 
   private final PluginArchive archive;
   private final LoadedPlugin loaded;
   private final ImageOverrides images;
   private final PluginVersions siblings;
-  private final Breaker breaker;
+  private final CircuitBreaker breaker;
   private final Optional<Canary> canary;
   private final LongAdder faults = new LongAdder();
 
@@ -55,7 +55,7 @@ public final class PluginEngine implements Engine {
       LoadedPlugin loaded,
       ImageOverrides images,
       PluginVersions siblings,
-      Breaker breaker,
+      CircuitBreaker breaker,
       Optional<Canary> canary) {
     this.archive = archive;
     this.loaded = loaded;
@@ -101,7 +101,7 @@ public final class PluginEngine implements Engine {
     ParameterCatalog catalog = catalogs.get(version);
     if (catalog == null) {
       catalog = loaded.call("parameters", plugin -> plugin.parameters(version));
-      if (catalogs.size() >= MOST_CATALOGS) {
+      if (catalogs.size() >= MAX_CACHED_CATALOGS) {
         catalogs.clear();
       }
       catalogs.put(version, catalog);
@@ -111,74 +111,74 @@ public final class PluginEngine implements Engine {
 
   @Override
   public Set<Integer> copies(String mode, int ordinal, int units) {
-    return ask("copies", plugin -> Set.copyOf(plugin.copies(mode, ordinal, units)));
+    return callPlugin("copies", plugin -> Set.copyOf(plugin.copies(mode, ordinal, units)));
   }
 
   @Override
   public boolean sharesUser(Set<String> purposes) {
-    return ask("sharesUser", plugin -> plugin.sharesUser(purposes));
+    return callPlugin("sharesUser", plugin -> plugin.sharesUser(purposes));
   }
 
   @Override
   public boolean announcesOnePort(String mode) {
-    return ask("announcesOnePort", plugin -> plugin.announcesOnePort(mode));
+    return callPlugin("announcesOnePort", plugin -> plugin.announcesOnePort(mode));
   }
 
   @Override
   public Optional<String> edition(EngineVersion version) {
-    return ask("edition", plugin -> Objects.requireNonNull(plugin.edition(version)));
+    return callPlugin("edition", plugin -> Objects.requireNonNull(plugin.edition(version)));
   }
 
   @Override
   public Optional<ProxyDescriptor> proxy() {
-    return ask("proxy", plugin -> Objects.requireNonNull(plugin.proxy()));
+    return callPlugin("proxy", plugin -> Objects.requireNonNull(plugin.proxy()));
   }
 
   @Override
   public Optional<SetGroup> group(String set, String mode, Map<String, String> env) {
-    return ask("group", plugin -> Objects.requireNonNull(plugin.group(set, mode, env)));
+    return callPlugin("group", plugin -> Objects.requireNonNull(plugin.group(set, mode, env)));
   }
 
   @Override
   public boolean membersVote(String mode) {
-    return ask("membersVote", plugin -> plugin.membersVote(mode));
+    return callPlugin("membersVote", plugin -> plugin.membersVote(mode));
   }
 
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
-    return ask(
+    return callPlugin(
         "parameters", plugin -> Objects.requireNonNull(plugin.insteadOfParameter(name, version)));
   }
 
   @Override
   public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
-    return ask(
+    return callPlugin(
         "versionObstacle", plugin -> Objects.requireNonNull(plugin.versionObstacle(from, to)));
   }
 
   @Override
   public List<Problem> checkConfig(ConfigInput input) {
-    return ask("check", plugin -> List.copyOf(plugin.config().check(input)));
+    return callPlugin("check", plugin -> List.copyOf(plugin.config().check(input)));
   }
 
   @Override
   public List<String> configWarnings(ConfigInput input, long size) {
-    return ask("check", it -> List.copyOf(it.config().warnings(input, size)));
+    return callPlugin("check", it -> List.copyOf(it.config().warnings(input, size)));
   }
 
   @Override
   public boolean keepsData(ConfigInput input) {
-    return ask("keepsData", plugin -> plugin.config().keepsData(input));
+    return callPlugin("keepsData", plugin -> plugin.config().keepsData(input));
   }
 
   @Override
   public List<Problem> checkAction(String action, JsonNode parameters) {
-    return ask("actions", plugin -> checkAction(plugin, action, parameters));
+    return callPlugin("actions", plugin -> checkAction(plugin, action, parameters));
   }
 
   private List<Problem> checkAction(EnginePlugin plugin, String action, JsonNode parameters) {
     var descriptors = descriptors(plugin);
-    return named(descriptors, action)
+    return findAction(descriptors, action)
         .map(one -> loaded.codec().read(one.parameters(), parameters, "spec.parameters").problems())
         .orElseGet(() ->
             List.of(
@@ -195,38 +195,41 @@ public final class PluginEngine implements Engine {
   }
 
   private static List<? extends ActionDescriptor<?>> descriptors(EnginePlugin plugin) {
-    return plugin.actions(new NoAgent()).stream().map(AgentAction::descriptor).toList();
+    return plugin.actions(new DetachedAgentContext()).stream()
+        .map(AgentAction::descriptor)
+        .toList();
   }
 
-  private static Optional<? extends ActionDescriptor<?>> named(
+  private static Optional<? extends ActionDescriptor<?>> findAction(
       List<? extends ActionDescriptor<?>> descriptors, String action) {
     return descriptors.stream().filter(one -> one.name().equals(action)).findFirst();
   }
 
   @Override
   public JsonNode exactParameters(String action, JsonNode parameters) {
-    return ask(
+    return callPlugin(
         "actions",
         plugin ->
-            named(descriptors(plugin), action)
+            findAction(descriptors(plugin), action)
                 .map(one -> loaded.codec().exact(one.parameters(), parameters))
                 .orElse(parameters));
   }
 
   @Override
   public List<ActionSummary> actions() {
-    return ask(
+    return callPlugin(
         "actions",
-        plugin -> plugin.actions(new NoAgent()).stream().map(ActionSummary::of).toList());
+        plugin ->
+            plugin.actions(new DetachedAgentContext()).stream().map(ActionSummary::of).toList());
   }
 
   @Override
   public Map<String, BackupRemoval> backups() {
-    return ask("actions", PluginEngine::backups);
+    return callPlugin("actions", PluginEngine::backups);
   }
 
   private static Map<String, BackupRemoval> backups(EnginePlugin plugin) {
-    List<AgentAction<?>> actions = plugin.actions(new NoAgent());
+    List<AgentAction<?>> actions = plugin.actions(new DetachedAgentContext());
     var removals = new TreeMap<String, BackupRemoval>();
     for (AgentAction<?> action : actions) {
       action
@@ -242,11 +245,11 @@ public final class PluginEngine implements Engine {
 
   @Override
   public Map<String, Set<String>> restorers() {
-    return ask("actions", PluginEngine::restorers);
+    return callPlugin("actions", PluginEngine::restorers);
   }
 
   private static Map<String, Set<String>> restorers(EnginePlugin plugin) {
-    return plugin.actions(new NoAgent()).stream()
+    return plugin.actions(new DetachedAgentContext()).stream()
         .filter(AgentAction::restores)
         .collect(
             Collectors.toMap(
@@ -262,12 +265,12 @@ public final class PluginEngine implements Engine {
 
   @Override
   public Map<String, DataCheck> checks() {
-    return ask("actions", PluginEngine::checks);
+    return callPlugin("actions", PluginEngine::checks);
   }
 
   private static Map<String, DataCheck> checks(EnginePlugin plugin) {
     var checks = new TreeMap<String, DataCheck>();
-    for (AgentAction<?> action : plugin.actions(new NoAgent())) {
+    for (AgentAction<?> action : plugin.actions(new DetachedAgentContext())) {
       var check = new DataCheck(action.descriptor().name(), parameterNames(action));
       action.check().ifPresent(one -> one.backups().forEach(backup -> checks.put(backup, check)));
     }
@@ -282,12 +285,12 @@ public final class PluginEngine implements Engine {
 
   @Override
   public Map<Subject, Provision> provisions() {
-    return ask("actions", PluginEngine::provisions);
+    return callPlugin("actions", PluginEngine::provisions);
   }
 
   private static Map<Subject, Provision> provisions(EnginePlugin plugin) {
     var provisions = new EnumMap<Subject, Provision>(Subject.class);
-    for (AgentAction<?> action : plugin.actions(new NoAgent())) {
+    for (AgentAction<?> action : plugin.actions(new DetachedAgentContext())) {
       action
           .provision()
           .ifPresent(one ->
@@ -296,14 +299,14 @@ public final class PluginEngine implements Engine {
                   new Provision(
                       action.descriptor().name(),
                       one.drop(),
-                      anywhere(action),
+                      defaultHost(action),
                       one.everywhere(),
                       parameterNames(action))));
     }
     return provisions;
   }
 
-  private static String anywhere(AgentAction<?> apply) {
+  private static String defaultHost(AgentAction<?> apply) {
     return RecordField.of(apply.descriptor().parameters()).stream()
         .filter(field -> field.name().equals(ProvisionDescriptor.HOST))
         .flatMap(field -> field.defaultValue().stream())
@@ -314,16 +317,18 @@ public final class PluginEngine implements Engine {
 
   @Override
   public String image(EngineVersion version) {
-    return images.find(descriptor(), version).orElseGet(() -> ImageName.inFull(ownImage(version)));
+    return images
+        .find(descriptor(), version)
+        .orElseGet(() -> ImageName.fullyQualified(pluginImage(version)));
   }
 
   @Override
-  public String formerImage(EngineVersion version) {
-    return images.find(descriptor(), version).orElseGet(() -> ownImage(version));
+  public String legacyImage(EngineVersion version) {
+    return images.find(descriptor(), version).orElseGet(() -> pluginImage(version));
   }
 
   /** Returns the image name exactly as the plugin declares it. */
-  private String ownImage(EngineVersion version) {
+  private String pluginImage(EngineVersion version) {
     return descriptor()
         .seriesOf(version)
         .map(series -> series.imageOf(version))
@@ -343,7 +348,7 @@ public final class PluginEngine implements Engine {
   }
 
   /** Returns the engine of the canary build, if there is one. */
-  public Optional<PluginEngine> tried() {
+  public Optional<PluginEngine> canaryEngine() {
     return canary.flatMap(one -> siblings.find(descriptor().engine(), one.key().version()));
   }
 
@@ -366,29 +371,29 @@ public final class PluginEngine implements Engine {
   }
 
   /** Records a call that failed outside of {@link #counted}. */
-  public void failed(String operation, PluginFault fault) {
+  public void recordFault(String operation, PluginFault fault) {
     faults.increment();
-    breaker.failed(operation, String.valueOf(fault.getMessage()));
+    breaker.recordFailure(operation, String.valueOf(fault.getMessage()));
   }
 
-  private <T> T ask(String operation, Function<EnginePlugin, T> question) {
-    return counted(operation, () -> loaded.call(operation, question::apply));
+  private <T> T callPlugin(String operation, Function<EnginePlugin, T> call) {
+    return counted(operation, () -> loaded.call(operation, call::apply));
   }
 
   /** Runs a call and records its outcome in the plugin's metric and circuit breaker. */
   public <T> T counted(String operation, Supplier<T> call) {
     try {
       T result = call.get();
-      breaker.returned(operation);
+      breaker.recordSuccess(operation);
       return result;
     } catch (PluginFault fault) {
-      failed(operation, fault);
+      recordFault(operation, fault);
       throw fault;
     } catch (PluginException e) {
       if (e.kind() == PluginException.Kind.INTERNAL) {
-        breaker.failed(operation, String.valueOf(e.getMessage()));
+        breaker.recordFailure(operation, String.valueOf(e.getMessage()));
       } else {
-        breaker.returned(operation);
+        breaker.recordSuccess(operation);
       }
       throw e;
     }

@@ -1,6 +1,6 @@
 package io.upm.runtime.engine;
 
-import io.upm.host.plugin.PluginKey;
+import io.upm.host.archive.PluginKey;
 import io.upm.host.plugin.PluginPhase;
 import java.util.Optional;
 
@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param problem why it is not active, in one sentence; empty if it is
  */
 public record PluginState(String file, Optional<PluginKey> key, PluginPhase phase, String problem) {
-  public boolean serves() {
+  public boolean isActive() {
     return phase == PluginPhase.ACTIVE && problem.isEmpty();
   }
 }

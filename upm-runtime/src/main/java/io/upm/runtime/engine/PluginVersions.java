@@ -1,7 +1,7 @@
 package io.upm.runtime.engine;
 
+import io.upm.host.archive.PluginArchive;
 import io.upm.host.plugin.LoadedPlugin;
-import io.upm.host.plugin.PluginArchive;
 import io.upm.host.plugin.PluginHost;
 import io.upm.host.plugin.PluginLoadException;
 import io.upm.host.plugin.PluginPhase;
@@ -18,15 +18,18 @@ final class PluginVersions {
 
   private final PluginHost host;
   private final ImageOverrides images;
-  private final Breakers breakers;
+  private final CircuitBreakers breakers;
   private final List<PluginArchive> archives;
-  private final Map<String, Optional<PluginEngine>> asked = new ConcurrentHashMap<>();
+  private final Map<String, Optional<PluginEngine>> requested = new ConcurrentHashMap<>();
 
   /**
    * @param archives the versions' archives, newest first
    */
   PluginVersions(
-      PluginHost host, ImageOverrides images, Breakers breakers, List<PluginArchive> archives) {
+      PluginHost host,
+      ImageOverrides images,
+      CircuitBreakers breakers,
+      List<PluginArchive> archives) {
     this.host = host;
     this.images = images;
     this.breakers = breakers;
@@ -44,7 +47,7 @@ final class PluginVersions {
 
   /** Returns the plugins that were loaded on demand. */
   List<LoadedPlugin> loaded() {
-    return asked.values().stream().flatMap(Optional::stream).map(PluginEngine::loaded).toList();
+    return requested.values().stream().flatMap(Optional::stream).map(PluginEngine::loaded).toList();
   }
 
   /** Returns the engine of a version, or empty if that version is missing or cannot be loaded. */
@@ -53,13 +56,14 @@ final class PluginVersions {
         .filter(archive -> archive.key().version().equals(version))
         .findFirst()
         .flatMap(archive ->
-            asked.compute(
+            requested.compute(
                 version,
-                (key, known) -> known != null && serves(known) ? known : load(engine, archive)));
+                (key, known) ->
+                    known != null && isCacheValid(known) ? known : load(engine, archive)));
   }
 
   /** A failed load is not retried, but a build that has been retired is loaded again. */
-  private static boolean serves(Optional<PluginEngine> known) {
+  private static boolean isCacheValid(Optional<PluginEngine> known) {
     return known.isEmpty() || known.get().loaded().phase() == PluginPhase.ACTIVE;
   }
 

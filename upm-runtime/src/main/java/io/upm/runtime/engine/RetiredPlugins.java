@@ -1,8 +1,8 @@
 package io.upm.runtime.engine;
 
+import io.upm.host.archive.PluginKey;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.PluginHost;
-import io.upm.host.plugin.PluginKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +20,10 @@ final class RetiredPlugins implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RetiredPlugins.class);
 
   /** Interval between checks of a plugin that still has calls in flight. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration DRAIN_POLL_INTERVAL = Duration.ofMinutes(1);
 
   private final PluginHost host;
-  private final Duration patience;
+  private final Duration reclaimTimeout;
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("retired-plugin-", 0).factory());
 
@@ -35,9 +35,9 @@ final class RetiredPlugins implements AutoCloseable {
    *
    * @param reclaimTimeout how long a plugin's class loader may take to be garbage collected
    */
-  RetiredPlugins(PluginHost host, Duration patience) {
+  RetiredPlugins(PluginHost host, Duration reclaimTimeout) {
     this.host = host;
-    this.patience = patience;
+    this.reclaimTimeout = reclaimTimeout;
   }
 
   /** Calls the listener when a plugin enters a new phase. */
@@ -55,7 +55,7 @@ final class RetiredPlugins implements AutoCloseable {
 
   void add(LoadedPlugin plugin) {
     last.put(plugin.key(), plugin);
-    threads.execute(() -> seeOff(plugin));
+    threads.execute(() -> drainAndUnload(plugin));
   }
 
   @Override
@@ -63,26 +63,26 @@ final class RetiredPlugins implements AutoCloseable {
     threads.shutdownNow();
   }
 
-  private void seeOff(LoadedPlugin plugin) {
+  private void drainAndUnload(LoadedPlugin plugin) {
     try {
       if (!plugin.drain(Duration.ZERO)) {
-        tell(plugin);
+        notifyListeners(plugin);
       }
-      while (!plugin.drain(PATIENCE)) {
-        tell(plugin);
+      while (!plugin.drain(DRAIN_POLL_INTERVAL)) {
+        notifyListeners(plugin);
         LOG.warn("retired plugin {} is still busy with {}", plugin.key(), plugin.running());
       }
       plugin.unload();
       host.prune();
-      tell(plugin);
-      if (plugin.reclaimed(patience)) {
+      notifyListeners(plugin);
+      if (plugin.reclaimed(reclaimTimeout)) {
         LOG.info("plugin {} was garbage collected", plugin.key());
       } else {
         LOG.warn(
             "Plugin {} is unloaded, but is still in memory. Its Plugin status says how to find the cause.",
             plugin.key());
       }
-      tell(plugin);
+      notifyListeners(plugin);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (IllegalStateException e) {
@@ -90,7 +90,7 @@ final class RetiredPlugins implements AutoCloseable {
     }
   }
 
-  private void tell(LoadedPlugin plugin) {
+  private void notifyListeners(LoadedPlugin plugin) {
     listeners.forEach(listener -> listener.accept(plugin.key()));
   }
 }

@@ -1,8 +1,8 @@
 package io.upm.runtime.engine;
 
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginKey;
 import io.upm.host.plugin.LoadedPlugin;
-import io.upm.host.plugin.PluginArchive;
-import io.upm.host.plugin.PluginKey;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -18,27 +18,27 @@ final class Retirement {
 
   static Set<LoadedPlugin> between(
       Collection<PluginEngine> before, Collection<PluginEngine> after) {
-    Set<PluginKey> askable =
+    Set<PluginKey> selectable =
         after.stream()
             .flatMap(engine -> engine.siblings().archives().stream())
             .map(PluginArchive::key)
             .collect(Collectors.toSet());
-    askable.removeAll(tried(before));
-    askable.addAll(tried(after));
+    selectable.removeAll(canaries(before));
+    selectable.addAll(canaries(after));
     Set<LoadedPlugin> serving =
         after.stream().map(PluginEngine::loaded).collect(Collectors.toSet());
-    var going = new HashSet<LoadedPlugin>();
+    var retiring = new HashSet<LoadedPlugin>();
     for (PluginEngine engine : before) {
-      going.add(engine.loaded());
+      retiring.add(engine.loaded());
       engine.siblings().loaded().stream()
-          .filter(other -> !askable.contains(other.key()))
-          .forEach(going::add);
+          .filter(other -> !selectable.contains(other.key()))
+          .forEach(retiring::add);
     }
-    going.removeAll(serving);
-    return going;
+    retiring.removeAll(serving);
+    return retiring;
   }
 
-  private static Set<PluginKey> tried(Collection<PluginEngine> engines) {
+  private static Set<PluginKey> canaries(Collection<PluginEngine> engines) {
     return engines.stream()
         .flatMap(engine -> engine.canary().stream())
         .map(Canary::key)

@@ -35,7 +35,7 @@ public final class ServedEngines {
   }
 
   /** Writes the ConfigMap if it is out of date. A failure is logged. */
-  public void tell() {
+  public void publish() {
     Map<String, String> data =
         engines.all().stream()
             .collect(
@@ -69,20 +69,20 @@ public final class ServedEngines {
    * published them, or the caller may not read them.
    */
   public static Optional<SortedMap<String, String>> of(KubernetesClient client) {
-    List<ConfigMap> told;
+    List<ConfigMap> configMaps;
     try {
-      told = client.configMaps().inAnyNamespace().withLabels(LABELS).list().getItems();
+      configMaps = client.configMaps().inAnyNamespace().withLabels(LABELS).list().getItems();
     } catch (KubernetesClientException e) {
       if (e.getCode() == FORBIDDEN) {
         return Optional.empty();
       }
       throw e;
     }
-    if (told.isEmpty()) {
+    if (configMaps.isEmpty()) {
       return Optional.empty();
     }
     var engines = new TreeMap<String, String>();
-    told.forEach(one -> engines.putAll(content(one)));
+    configMaps.forEach(one -> engines.putAll(content(one)));
     return Optional.of(engines);
   }
 

@@ -25,10 +25,10 @@ public final class Applier {
    * No object ever has this resource version. An apply with it therefore creates a missing object,
    * and fails with a conflict if one of that name exists.
    */
-  private static final String OF_NOTHING = "1";
+  private static final String IMPOSSIBLE_VERSION = "1";
 
   private static final int CONFLICT = 409;
-  private static final int REMEMBERED = 4096;
+  private static final int CACHE_SIZE = 4096;
 
   private final KubernetesClient client;
   private final String fieldManager;
@@ -37,13 +37,13 @@ public final class Applier {
    * Caches ownership checks, because reconciliations are frequent and field ownership rarely
    * changes.
    */
-  private final AtomicReferenceArray<@Nullable Covered> checked =
-      new AtomicReferenceArray<>(REMEMBERED);
+  private final AtomicReferenceArray<@Nullable Covered> ownershipCache =
+      new AtomicReferenceArray<>(CACHE_SIZE);
 
   /** Records that this manager owns all fields of the desired object with this hash. */
   private record Covered(String uid, String hash, OwnedFields owned) {
     int slot() {
-      return Math.floorMod(uid.hashCode(), REMEMBERED);
+      return Math.floorMod(uid.hashCode(), CACHE_SIZE);
     }
   }
 
@@ -61,12 +61,12 @@ public final class Applier {
    * @return whether anything was written
    * @throws ForeignObjectException if the object belongs to another controller
    */
-  public <T extends HasMetadata> boolean apply(T desired, @Nullable T known) {
-    if (known == null && create(desired)) {
+  public <T extends HasMetadata> boolean apply(T desired, @Nullable T cached) {
+    if (cached == null && create(desired)) {
       return true;
     }
     return applyTo(
-        desired, Optional.ofNullable(known == null ? client.resource(desired).get() : known));
+        desired, Optional.ofNullable(cached == null ? client.resource(desired).get() : cached));
   }
 
   /**
@@ -76,8 +76,8 @@ public final class Applier {
    */
   public boolean create(HasMetadata desired) {
     Map<String, String> annotations = desired.getMetadata().getAnnotations();
-    stamp(desired, Canonical.hash(desired));
-    desired.getMetadata().setResourceVersion(OF_NOTHING);
+    setHashAnnotation(desired, CanonicalJson.hash(desired));
+    desired.getMetadata().setResourceVersion(IMPOSSIBLE_VERSION);
     try {
       client.resource(desired).patch(context());
       return true;
@@ -101,11 +101,11 @@ public final class Applier {
     if (live.isPresent() && !sameController(desired, live.get())) {
       throw new ForeignObjectException(live.get());
     }
-    String hash = Canonical.hash(desired);
+    String hash = CanonicalJson.hash(desired);
     if (live.isPresent() && isCurrent(desired, live.get(), hash)) {
       return false;
     }
-    stamp(desired, hash);
+    setHashAnnotation(desired, hash);
     client.resource(desired).patch(context());
     return true;
   }
@@ -127,9 +127,10 @@ public final class Applier {
    * Whether the desired object equals the one that was last applied, ignoring later changes by
    * others.
    */
-  public static boolean isAsBefore(HasMetadata desired, HasMetadata live) {
+  public static boolean matchesLastApplied(HasMetadata desired, HasMetadata live) {
     Map<String, String> annotations = live.getMetadata().getAnnotations();
-    return annotations != null && Canonical.hash(desired).equals(annotations.get(ANNOTATION_HASH));
+    return annotations != null
+        && CanonicalJson.hash(desired).equals(annotations.get(ANNOTATION_HASH));
   }
 
   private PatchContext context() {
@@ -142,7 +143,7 @@ public final class Applier {
 
   /** Whether applying would write nothing. */
   public boolean isCurrent(HasMetadata desired, HasMetadata live) {
-    return isCurrent(desired, live, Canonical.hash(desired));
+    return isCurrent(desired, live, CanonicalJson.hash(desired));
   }
 
   private boolean isCurrent(HasMetadata desired, HasMetadata live, String hash) {
@@ -155,17 +156,17 @@ public final class Applier {
       return false;
     }
     var covered = new Covered(live.getMetadata().getUid(), hash, owned.get());
-    if (covered.equals(checked.get(covered.slot()))) {
+    if (covered.equals(ownershipCache.get(covered.slot()))) {
       return true;
     }
-    boolean current = owned.get().cover(Canonical.tree(desired));
+    boolean current = owned.get().covers(CanonicalJson.tree(desired));
     if (current) {
-      checked.set(covered.slot(), covered);
+      ownershipCache.set(covered.slot(), covered);
     }
     return current;
   }
 
-  private static void stamp(HasMetadata desired, String hash) {
+  private static void setHashAnnotation(HasMetadata desired, String hash) {
     Map<String, String> annotations = desired.getMetadata().getAnnotations();
     var stamped = annotations == null ? new TreeMap<String, String>() : new TreeMap<>(annotations);
     stamped.put(ANNOTATION_HASH, hash);
@@ -174,7 +175,8 @@ public final class Applier {
 
   /** A desired object without a controller matches any live object. */
   private static boolean sameController(HasMetadata desired, HasMetadata live) {
-    Optional<String> wanted = Owners.controllerOf(desired).map(OwnerReference::getUid);
-    return wanted.isEmpty() || wanted.equals(Owners.controllerOf(live).map(OwnerReference::getUid));
+    Optional<String> desiredOwner = Owners.controllerOf(desired).map(OwnerReference::getUid);
+    return desiredOwner.isEmpty()
+        || desiredOwner.equals(Owners.controllerOf(live).map(OwnerReference::getUid));
   }
 }

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 /** Detects the cluster's DNS domain, which is the suffix of all Service names. */
 public final class ClusterDomain {
   /** The domain of nearly all clusters. */
-  public static final String USUAL = "cluster.local";
+  public static final String DEFAULT = "cluster.local";
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterDomain.class);
   private static final String SERVICES = "svc.";
@@ -19,12 +19,12 @@ public final class ClusterDomain {
   private ClusterDomain() {}
 
   /** Reads the domain from this container's resolv.conf. Returns the default outside a cluster. */
-  public static String here() {
+  public static String detect() {
     try {
       return of(Files.readAllLines(Path.of("/etc/resolv.conf")));
     } catch (IOException e) {
       LOG.debug("can't read /etc/resolv.conf, so the default cluster domain is used", e);
-      return USUAL;
+      return DEFAULT;
     }
   }
 
@@ -37,6 +37,6 @@ public final class ClusterDomain {
         .filter(domain -> domain.startsWith(SERVICES) && domain.length() > SERVICES.length())
         .map(domain -> domain.substring(SERVICES.length()).replaceAll("\\.$", ""))
         .findFirst()
-        .orElse(USUAL);
+        .orElse(DEFAULT);
   }
 }

@@ -42,7 +42,7 @@ public final class Events {
    * The reasons that every new object passes through. They are only a problem if it was healthy
    * before.
    */
-  private static final Set<String> ON_THE_WAY =
+  private static final Set<String> STARTUP_REASONS =
       Set.of(
           "NoPod",
           "AgentNotConnected",
@@ -83,18 +83,21 @@ public final class Events {
    * @param eventTypes the condition types that cause Events
    */
   public static List<Note> transitions(
-      @Nullable List<Condition> before, List<Condition> after, Set<String> told) {
+      @Nullable List<Condition> before, List<Condition> after, Set<String> eventTypes) {
     var notes = new ArrayList<Note>();
-    boolean arrives = Conditions.isTrue(after, READY) && !wasGood(before, READY);
+    boolean becomesReady = Conditions.isTrue(after, READY) && !wasGood(before, READY);
     for (Condition next : after) {
-      if (!told.contains(next.getType())) {
+      if (!eventTypes.contains(next.getType())) {
         continue;
       }
       boolean bad = Conditions.FALSE.equals(next.getStatus()) != NEGATIVE.contains(next.getType());
-      if (bad && ON_THE_WAY.contains(next.getReason()) && !wasGood(before, next.getType())) {
+      if (bad && STARTUP_REASONS.contains(next.getReason()) && !wasGood(before, next.getType())) {
         continue;
       }
-      if (arrives && !bad && !next.getType().equals(READY) && wasOnTheWay(before, next.getType())) {
+      if (becomesReady
+          && !bad
+          && !next.getType().equals(READY)
+          && wasStarting(before, next.getType())) {
         continue;
       }
       boolean changed =
@@ -117,19 +120,19 @@ public final class Events {
   }
 
   /** Such a condition needs no Event of its own when the object becomes ready. */
-  private static boolean wasOnTheWay(@Nullable List<Condition> before, String type) {
+  private static boolean wasStarting(@Nullable List<Condition> before, String type) {
     return Conditions.find(before, type)
-        .filter(last -> ON_THE_WAY.contains(last.getReason()))
+        .filter(last -> STARTUP_REASONS.contains(last.getReason()))
         .isPresent();
   }
 
   /** Publishes Events about an object. A failure is only logged. */
-  public void publish(HasMetadata about, List<Note> notes, Instant now) {
+  public void publish(HasMetadata regarding, List<Note> notes, Instant now) {
     for (Note note : notes) {
       try {
-        client.resource(event(about, note, now)).create();
+        client.resource(event(regarding, note, now)).create();
       } catch (KubernetesClientException e) {
-        LOG.debug("can't publish event {} for {}", note.reason(), about.getMetadata(), e);
+        LOG.debug("can't publish event {} for {}", note.reason(), regarding.getMetadata(), e);
       }
     }
   }
@@ -145,25 +148,25 @@ public final class Events {
   }
 
   /** Kubernetes expects Events about cluster-scoped objects in the default namespace. */
-  private static String home(HasMetadata about) {
-    String namespace = about.getMetadata().getNamespace();
+  private static String eventNamespace(HasMetadata regarding) {
+    String namespace = regarding.getMetadata().getNamespace();
     return namespace == null ? "default" : namespace;
   }
 
   private io.fabric8.kubernetes.api.model.events.v1.Event event(
-      HasMetadata about, Note note, Instant now) {
+      HasMetadata regarding, Note note, Instant now) {
     return new EventBuilder()
         .withNewMetadata()
-        .withGenerateName(about.getMetadata().getName() + "-")
-        .withNamespace(home(about))
+        .withGenerateName(regarding.getMetadata().getName() + "-")
+        .withNamespace(eventNamespace(regarding))
         .endMetadata()
         .withRegarding(
             new ObjectReferenceBuilder()
-                .withApiVersion(about.getApiVersion())
-                .withKind(about.getKind())
-                .withNamespace(about.getMetadata().getNamespace())
-                .withName(about.getMetadata().getName())
-                .withUid(about.getMetadata().getUid())
+                .withApiVersion(regarding.getApiVersion())
+                .withKind(regarding.getKind())
+                .withNamespace(regarding.getMetadata().getNamespace())
+                .withName(regarding.getMetadata().getName())
+                .withUid(regarding.getMetadata().getUid())
                 .build())
         .withAction("Reconcile")
         .withEventTime(new MicroTime(MICROSECONDS.format(now)))

@@ -19,15 +19,15 @@ import java.util.function.Supplier;
  * reconciliation.
  */
 public final class LeanCloner implements Cloner {
-  private final KubernetesSerialization others;
+  private final KubernetesSerialization fallback;
 
   /**
    * Creates a cloner.
    *
    * @param fallback clones objects of all other kinds
    */
-  public LeanCloner(KubernetesSerialization others) {
-    this.others = others;
+  public LeanCloner(KubernetesSerialization fallback) {
+    this.fallback = fallback;
   }
 
   @Override
@@ -40,12 +40,12 @@ public final class LeanCloner implements Cloner {
       case Plugin plugin -> (R) copy(plugin, Plugin::new);
       case Database database -> (R) copy(database, Database::new);
       case DatabaseUser user -> (R) copy(user, DatabaseUser::new);
-      default -> others.clone(original);
+      default -> fallback.clone(original);
     };
   }
 
-  private static <S, T, R extends CustomResource<S, T>> R copy(R original, Supplier<R> maker) {
-    R copy = maker.get();
+  private static <S, T, R extends CustomResource<S, T>> R copy(R original, Supplier<R> factory) {
+    R copy = factory.get();
     copy.setMetadata(new ObjectMetaBuilder(original.getMetadata()).build());
     copy.setSpec(original.getSpec());
     copy.setStatus(original.getStatus());

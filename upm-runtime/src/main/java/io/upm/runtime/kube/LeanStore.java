@@ -61,27 +61,27 @@ public final class LeanStore<T extends HasMetadata> extends BasicItemStore<T> {
         .setManagedFields(
             fields.stream().filter(entry -> !STATUS.equals(entry.getSubresource())).toList());
     trimmer.accept(item);
-    return super.put(key, once(item));
+    return super.put(key, deduplicate(item));
   }
 
   /**
    * Shares one instance between informers. Both the Unit and the UnitSet controller watch Units.
    */
   @SuppressWarnings("unchecked") // of the same class
-  private static <T extends HasMetadata> T once(T item) {
+  private static <T extends HasMetadata> T deduplicate(T item) {
     @Nullable String uid = item.getMetadata().getUid();
     if (uid == null) {
       return item;
     }
     int slot = Math.floorMod(uid.hashCode(), SLOTS);
     WeakReference<HasMetadata> last = LAST.get(slot);
-    HasMetadata known = last == null ? null : last.get();
-    if (known != null
-        && known.getClass() == item.getClass()
-        && uid.equals(known.getMetadata().getUid())
+    HasMetadata cached = last == null ? null : last.get();
+    if (cached != null
+        && cached.getClass() == item.getClass()
+        && uid.equals(cached.getMetadata().getUid())
         && Objects.equals(
-            item.getMetadata().getResourceVersion(), known.getMetadata().getResourceVersion())) {
-      return (T) known;
+            item.getMetadata().getResourceVersion(), cached.getMetadata().getResourceVersion())) {
+      return (T) cached;
     }
     LAST.set(slot, new WeakReference<>(item));
     return item;

@@ -40,20 +40,20 @@ record OwnedFields(Map<String, ?> fields) {
   }
 
   /** Whether the manager owns every field of the desired object. */
-  boolean cover(JsonNode desired) {
-    return cover(fields, desired);
+  boolean covers(JsonNode desired) {
+    return covers(fields, desired);
   }
 
-  private static boolean cover(Map<String, ?> owned, JsonNode desired) {
+  private static boolean covers(Map<String, ?> owned, JsonNode desired) {
     for (Map.Entry<String, JsonNode> field : desired.properties()) {
       if (UNOWNED.contains(field.getKey())) {
         continue;
       }
-      Map<String, ?> below = below(owned, field.getKey());
+      Map<String, ?> nested = ownedUnder(owned, field.getKey());
       boolean covered =
           field.getKey().equals("metadata")
-              ? metadata(below, field.getValue())
-              : value(below, field.getValue());
+              ? coversMetadata(nested, field.getValue())
+              : coversValue(nested, field.getValue());
       if (!covered) {
         return false;
       }
@@ -65,7 +65,7 @@ record OwnedFields(Map<String, ?> fields) {
   Set<String> keys(String... path) {
     Map<String, ?> map = fields;
     for (String name : path) {
-      map = map == null ? null : below(map, name);
+      map = map == null ? null : ownedUnder(map, name);
     }
     var keys = new TreeSet<String>();
     for (String name : map == null ? Set.<String>of() : map.keySet()) {
@@ -78,21 +78,22 @@ record OwnedFields(Map<String, ?> fields) {
 
   /** Returns the owned fields under a field, or null if the field isn't owned. */
   @SuppressWarnings("unchecked") // fieldsV1 is nothing but maps
-  private static @Nullable Map<String, ?> below(Map<String, ?> owned, String field) {
+  private static @Nullable Map<String, ?> ownedUnder(Map<String, ?> owned, String field) {
     return (Map<String, ?>) owned.get("f:" + field);
   }
 
-  private static boolean metadata(@Nullable Map<String, ?> owned, JsonNode desired) {
+  private static boolean coversMetadata(@Nullable Map<String, ?> owned, JsonNode desired) {
     for (Map.Entry<String, JsonNode> field : desired.properties()) {
       if (!UNOWNED_METADATA.contains(field.getKey())
-          && !value(owned == null ? null : below(owned, field.getKey()), field.getValue())) {
+          && !coversValue(
+              owned == null ? null : ownedUnder(owned, field.getKey()), field.getValue())) {
         return false;
       }
     }
     return true;
   }
 
-  private static boolean value(@Nullable Map<String, ?> owned, JsonNode desired) {
+  private static boolean coversValue(@Nullable Map<String, ?> owned, JsonNode desired) {
     if (owned == null) {
       return desired.isNull();
     }
@@ -100,11 +101,11 @@ record OwnedFields(Map<String, ?> fields) {
       return true;
     }
     if (desired.isObject()) {
-      return cover(owned, desired);
+      return covers(owned, desired);
     }
     if (desired.isArray()) {
       for (JsonNode element : desired) {
-        if (!element(owned, element)) {
+        if (!coversElement(owned, element)) {
           return false;
         }
       }
@@ -113,14 +114,14 @@ record OwnedFields(Map<String, ?> fields) {
   }
 
   @SuppressWarnings("unchecked") // fieldsV1 is nothing but maps
-  private static boolean element(Map<String, ?> owned, JsonNode desired) {
+  private static boolean coversElement(Map<String, ?> owned, JsonNode desired) {
     for (Map.Entry<String, ?> entry : owned.entrySet()) {
       String path = entry.getKey();
       if (path.startsWith("v:") && parse(path.substring(2)).equals(desired)) {
         return true;
       }
       if (path.startsWith("k:") && sameKey(parse(path.substring(2)), desired)) {
-        return value((Map<String, ?>) entry.getValue(), desired);
+        return coversValue((Map<String, ?>) entry.getValue(), desired);
       }
     }
     return false;

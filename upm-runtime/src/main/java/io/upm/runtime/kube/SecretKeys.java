@@ -18,12 +18,12 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class SecretKeys {
   /** For an object that may be missing a key. This is shorter than its retry interval. */
-  public static final Duration BRIEF = Duration.ofSeconds(4);
+  public static final Duration SHORT_TTL = Duration.ofSeconds(4);
 
   /** For an object that had all its keys. */
-  public static final Duration LONG = Duration.ofMinutes(1);
+  public static final Duration LONG_TTL = Duration.ofMinutes(1);
 
-  private static final int MANY = 1024;
+  private static final int EVICTION_THRESHOLD = 1024;
 
   private record Name(String namespace, String name) {}
 
@@ -41,14 +41,14 @@ public final class SecretKeys {
     }
   }
 
-  private record Seen(Keys keys, long nanoTime) {
-    boolean isYounger(Duration age) {
+  private record CachedKeys(Keys keys, long nanoTime) {
+    boolean isNewerThan(Duration age) {
       return System.nanoTime() - nanoTime < age.toNanos();
     }
   }
 
   private final KubernetesClient client;
-  private final Map<Name, Seen> seen = new ConcurrentHashMap<>();
+  private final Map<Name, CachedKeys> cache = new ConcurrentHashMap<>();
 
   public SecretKeys(KubernetesClient client) {
     this.client = client;
@@ -59,18 +59,19 @@ public final class SecretKeys {
    *
    * @param maxAge how old a cached result may be
    */
-  public Optional<Keys> of(String namespace, String name, Duration good) {
+  public Optional<Keys> of(String namespace, String name, Duration maxAge) {
     var secret = new Name(namespace, name);
-    Seen last = seen.get(secret);
-    if (last != null && last.isYounger(good)) {
+    CachedKeys last = cache.get(secret);
+    if (last != null && last.isNewerThan(maxAge)) {
       return Optional.of(last.keys());
     }
-    if (seen.size() >= MANY) {
-      seen.values().removeIf(one -> !one.isYounger(LONG));
+    if (cache.size() >= EVICTION_THRESHOLD) {
+      cache.values().removeIf(one -> !one.isNewerThan(LONG_TTL));
     }
     Optional<Keys> keys = read(secret);
     keys.ifPresentOrElse(
-        found -> seen.put(secret, new Seen(found, System.nanoTime())), () -> seen.remove(secret));
+        found -> cache.put(secret, new CachedKeys(found, System.nanoTime())),
+        () -> cache.remove(secret));
     return keys;
   }
 

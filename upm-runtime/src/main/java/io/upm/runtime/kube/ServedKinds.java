@@ -14,7 +14,7 @@ public final class ServedKinds {
    * @param version the API version in UPM's group
    * @param plural the kind's plural name
    */
-  public static boolean has(KubernetesClient client, String version, String plural) {
+  public static boolean isServed(KubernetesClient client, String version, String plural) {
     APIResourceList kinds = client.getApiResources(Names.GROUP + "/" + version);
     return kinds != null
         && kinds.getResources().stream().anyMatch(kind -> plural.equals(kind.getName()));

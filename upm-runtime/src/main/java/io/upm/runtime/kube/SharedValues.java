@@ -23,7 +23,7 @@ public final class SharedValues extends SimpleModule {
   private static final long serialVersionUID = 1L;
 
   /** Longer strings are rarely equal, and cost the most to compare. */
-  private static final int LONGEST = 128;
+  private static final int MAX_LENGTH = 128;
 
   public SharedValues() {
     super("shared-values");
@@ -72,7 +72,7 @@ public final class SharedValues extends SimpleModule {
     }
 
     private @Nullable String shared(@Nullable String text) {
-      return text == null || text.length() > LONGEST ? text : pool.share(text);
+      return text == null || text.length() > MAX_LENGTH ? text : pool.share(text);
     }
   }
 

@@ -26,32 +26,32 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
   private static final String READY = ConditionTypes.READY;
 
   /** The minimum time between two writes for an object that isn't ready. */
-  private static final Duration ON_THE_WAY = Duration.ofSeconds(3);
+  private static final Duration MIN_PROGRESS_INTERVAL = Duration.ofSeconds(3);
 
   /** Added for every other object that isn't ready, so a starting fleet is updated less often. */
-  private static final Duration EACH_OTHER = Duration.ofMillis(500);
+  private static final Duration INTERVAL_PER_UNREADY = Duration.ofMillis(500);
 
-  private static final Duration AT_MOST = Duration.ofSeconds(30);
+  private static final Duration MAX_PROGRESS_INTERVAL = Duration.ofSeconds(30);
 
   /** An older write has reached all caches, and no longer counts towards the interval. */
   private static final Duration RECENT = Duration.ofMinutes(1);
 
   private final Events events;
   private final InstantSource clock;
-  private final Supplier<R> maker;
+  private final Supplier<R> factory;
   private final Function<S, List<Condition>> conditions;
-  private final Set<String> told;
+  private final Set<String> eventTypes;
   private final Predicate<S> settled;
-  private final Manner manner;
-  private final Crowd crowd = new Crowd();
+  private final Mode mode;
+  private final StatusThrottle throttle = new StatusThrottle();
   private final Map<String, Written> written = new ConcurrentHashMap<>();
 
-  private enum Manner {
-    USUAL,
-    EXACT,
+  private enum Mode {
+    DEFAULT,
+    OPTIMISTIC_LOCK,
     /** Progress updates are throttled, but an object's first status isn't. */
-    CROWDED,
-    CROWDED_FROM_THE_START
+    THROTTLED,
+    THROTTLED_INCLUDING_FIRST
   }
 
   /** The last status write of an object: its time, the status's hash, and whether it was ready. */
@@ -67,15 +67,15 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
   public StatusWriter(
       Events events,
       InstantSource clock,
-      Supplier<R> maker,
+      Supplier<R> factory,
       Function<S, List<Condition>> conditions,
-      Set<String> told) {
+      Set<String> eventTypes) {
     this(
         events,
         clock,
-        maker,
+        factory,
         conditions,
-        told,
+        eventTypes,
         status -> Conditions.isTrue(conditions.apply(status), READY));
   }
 
@@ -87,28 +87,28 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
   public StatusWriter(
       Events events,
       InstantSource clock,
-      Supplier<R> maker,
+      Supplier<R> factory,
       Function<S, List<Condition>> conditions,
-      Set<String> told,
+      Set<String> eventTypes,
       Predicate<S> settled) {
-    this(events, clock, maker, conditions, told, settled, Manner.USUAL);
+    this(events, clock, factory, conditions, eventTypes, settled, Mode.DEFAULT);
   }
 
   private StatusWriter(
       Events events,
       InstantSource clock,
-      Supplier<R> maker,
+      Supplier<R> factory,
       Function<S, List<Condition>> conditions,
-      Set<String> told,
+      Set<String> eventTypes,
       Predicate<S> settled,
-      Manner manner) {
+      Mode mode) {
     this.events = events;
     this.clock = clock;
-    this.maker = maker;
+    this.factory = factory;
     this.conditions = conditions;
-    this.told = told;
+    this.eventTypes = eventTypes;
     this.settled = settled;
-    this.manner = manner;
+    this.mode = mode;
   }
 
   /**
@@ -116,8 +116,9 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
    * controller's decisions depend on the status. A status patch has no UID for the API server to
    * check, so the status of a deleted object could otherwise land on a new one of the same name.
    */
-  public StatusWriter<S, R> exact() {
-    return new StatusWriter<>(events, clock, maker, conditions, told, settled, Manner.EXACT);
+  public StatusWriter<S, R> withOptimisticLock() {
+    return new StatusWriter<>(
+        events, clock, factory, conditions, eventTypes, settled, Mode.OPTIMISTIC_LOCK);
   }
 
   /**
@@ -125,15 +126,15 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
    *
    * @param includingFirst whether an object's first status may be delayed too
    */
-  public StatusWriter<S, R> inCrowds(boolean first) {
+  public StatusWriter<S, R> throttled(boolean includingFirst) {
     return new StatusWriter<>(
         events,
         clock,
-        maker,
+        factory,
         conditions,
-        told,
+        eventTypes,
         settled,
-        first ? Manner.CROWDED_FROM_THE_START : Manner.CROWDED);
+        includingFirst ? Mode.THROTTLED_INCLUDING_FIRST : Mode.THROTTLED);
   }
 
   /**
@@ -148,33 +149,33 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
   /**
    * Like {@link #write}, but never delays a progress update. Use it if someone is waiting for it.
    */
-  public UpdateControl<R> writeAtOnce(R live, S status, Optional<Duration> recheck) {
+  public UpdateControl<R> writeImmediately(R live, S status, Optional<Duration> recheck) {
     return write(live, status, recheck, false);
   }
 
-  private UpdateControl<R> write(R live, S status, Optional<Duration> recheck, boolean mayWait) {
+  private UpdateControl<R> write(R live, S status, Optional<Duration> recheck, boolean mayDelay) {
     S last = live.getStatus();
-    if (status.equals(last) && !isBehind(live, status)) {
-      return again(UpdateControl.noUpdate(), recheck);
+    if (status.equals(last) && !differsFromLastWrite(live, status)) {
+      return withRecheck(UpdateControl.noUpdate(), recheck);
     }
     Instant now = clock.instant();
     List<Events.Note> notes =
         Events.transitions(
-            last == null ? null : conditions.apply(last), conditions.apply(status), told);
-    Optional<Duration> pause =
-        mayWait
-            ? inCrowd(live, status, now)
+            last == null ? null : conditions.apply(last), conditions.apply(status), eventTypes);
+    Optional<Duration> delay =
+        mayDelay
+            ? throttleDelay(live, status, now)
                 .filter(_ -> notes.isEmpty())
-                .or(() -> last == null ? Optional.empty() : pause(live, last, status, now))
+                .or(() -> last == null ? Optional.empty() : progressDelay(live, last, status, now))
             : Optional.empty();
-    if (pause.isPresent()) {
-      Duration sooner = recheck.filter(one -> one.compareTo(pause.get()) < 0).orElseGet(pause::get);
-      return again(UpdateControl.noUpdate(), Optional.of(sooner));
+    if (delay.isPresent()) {
+      Duration sooner = recheck.filter(one -> one.compareTo(delay.get()) < 0).orElseGet(delay::get);
+      return withRecheck(UpdateControl.noUpdate(), Optional.of(sooner));
     }
     written.values().removeIf(one -> one.at().plus(RECENT).isBefore(now));
     written.put(live.getMetadata().getUid(), new Written(now, status.hashCode(), isReady(status)));
     events.publish(live, notes, now);
-    return again(UpdateControl.patchStatus(fresh(live, status)), recheck);
+    return withRecheck(UpdateControl.patchStatus(statusPatch(live, status)), recheck);
   }
 
   /** Like {@link #write}, for a reconciliation that failed and will be retried. */
@@ -189,37 +190,39 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
    * Whether the last write was a different status. JOSDK doesn't cache its own writes, so the live
    * object may be stale, and a status that seems unchanged would then never be written.
    */
-  private boolean isBehind(R live, S status) {
+  private boolean differsFromLastWrite(R live, S status) {
     Written last = written.get(live.getMetadata().getUid());
     return last != null && last.hash() != status.hashCode();
   }
 
-  private Optional<Duration> inCrowd(R live, S next, Instant now) {
+  private Optional<Duration> throttleDelay(R live, S next, Instant now) {
     S last = live.getStatus();
-    if (manner != Manner.CROWDED && manner != Manner.CROWDED_FROM_THE_START) {
+    if (mode != Mode.THROTTLED && mode != Mode.THROTTLED_INCLUDING_FIRST) {
       return Optional.empty();
     }
     String uid = live.getMetadata().getUid();
     Written before = written.get(uid);
     if (isReady(next) || (last != null && isReady(last)) || (before != null && before.ready())) {
-      crowd.arrived(uid);
+      throttle.remove(uid);
       return Optional.empty();
     }
-    return crowd
-        .pause(uid, conditions.apply(next), now)
-        .filter(_ -> last != null || manner == Manner.CROWDED_FROM_THE_START);
+    return throttle
+        .delay(uid, conditions.apply(next), now)
+        .filter(_ -> last != null || mode == Mode.THROTTLED_INCLUDING_FIRST);
   }
 
   /** Returns how long to delay a write that only reports progress. */
-  private Optional<Duration> pause(R live, S last, S next, Instant now) {
+  private Optional<Duration> progressDelay(R live, S last, S next, Instant now) {
     if (isReady(last) || isReady(next)) {
       return Optional.empty();
     }
-    long onTheWay = written.values().stream().filter(one -> !one.ready()).count();
-    Duration wanted = ON_THE_WAY.plus(EACH_OTHER.multipliedBy(Math.max(0, onTheWay - 1)));
-    Duration pause = wanted.compareTo(AT_MOST) < 0 ? wanted : AT_MOST;
+    long unready = written.values().stream().filter(one -> !one.ready()).count();
+    Duration interval =
+        MIN_PROGRESS_INTERVAL.plus(INTERVAL_PER_UNREADY.multipliedBy(Math.max(0, unready - 1)));
+    Duration delay =
+        interval.compareTo(MAX_PROGRESS_INTERVAL) < 0 ? interval : MAX_PROGRESS_INTERVAL;
     return Optional.ofNullable(written.get(live.getMetadata().getUid()))
-        .map(one -> Duration.between(now, one.at().plus(pause)))
+        .map(one -> Duration.between(now, one.at().plus(delay)))
         .filter(Duration::isPositive);
   }
 
@@ -227,20 +230,20 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
     return settled.test(status);
   }
 
-  private UpdateControl<R> again(UpdateControl<R> control, Optional<Duration> recheck) {
+  private UpdateControl<R> withRecheck(UpdateControl<R> control, Optional<Duration> recheck) {
     recheck.ifPresent(control::rescheduleAfter);
     return control;
   }
 
-  private R fresh(R live, S status) {
+  private R statusPatch(R live, S status) {
     // Use a new object, because the patch must contain only what this controller owns.
-    R fresh = maker.get();
-    fresh.getMetadata().setName(live.getMetadata().getName());
-    fresh.getMetadata().setNamespace(live.getMetadata().getNamespace());
-    if (manner == Manner.EXACT) {
-      fresh.getMetadata().setResourceVersion(live.getMetadata().getResourceVersion());
+    R patch = factory.get();
+    patch.getMetadata().setName(live.getMetadata().getName());
+    patch.getMetadata().setNamespace(live.getMetadata().getNamespace());
+    if (mode == Mode.OPTIMISTIC_LOCK) {
+      patch.getMetadata().setResourceVersion(live.getMetadata().getResourceVersion());
     }
-    fresh.setStatus(status);
-    return fresh;
+    patch.setStatus(status);
+    return patch;
   }
 }

@@ -23,7 +23,7 @@ final class ApiLeaseStore implements LeaseStore {
 
   @Override
   public @Nullable Lease read() {
-    return client.leases().inNamespace(namespace).withName(Election.LEASE).get();
+    return client.leases().inNamespace(namespace).withName(LeaseElection.LEASE).get();
   }
 
   @Override

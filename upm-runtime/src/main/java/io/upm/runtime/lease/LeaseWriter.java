@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaseWriter {
   /** A standby of release 0.1.0 waits this long, whatever the Lease says. */
-  private static final Duration LONGEST_EXTENSION = Duration.ofSeconds(15);
+  private static final Duration MAX_EXTENDED_DURATION = Duration.ofSeconds(15);
 
   /** A renewal has to last until the next one is answered, which takes two round trips. */
   private static final int ROUND_TRIPS_PER_LEASE = 4;
@@ -31,7 +31,7 @@ final class LeaseWriter {
   private static final Duration CLOCK_CHECK = Duration.ofMillis(50);
 
   private final LeaseStore store;
-  private final Term term;
+  private final LeaderTerm term;
   private final Executor requests;
   private Duration nextDuration;
 
@@ -43,7 +43,7 @@ final class LeaseWriter {
    */
   record Written(Lease lease, long sent, Duration duration) {}
 
-  LeaseWriter(LeaseStore store, Term term, Executor requests) {
+  LeaseWriter(LeaseStore store, LeaderTerm term, Executor requests) {
     this.store = store;
     this.term = term;
     this.requests = requests;
@@ -51,8 +51,8 @@ final class LeaseWriter {
   }
 
   /** The longest lease that is asked for, and the longest wait for a write. */
-  static Duration longestLease(Duration configured) {
-    return configured.compareTo(LONGEST_EXTENSION) > 0 ? configured : LONGEST_EXTENSION;
+  static Duration maxLeaseDuration(Duration configured) {
+    return configured.compareTo(MAX_EXTENDED_DURATION) > 0 ? configured : MAX_EXTENDED_DURATION;
   }
 
   /** It shrinks by a second at a time, as one quick answer says little about the next. */
@@ -62,7 +62,7 @@ final class LeaseWriter {
         Math.clamp(
             Math.max(needed, previous.toSeconds() - 1),
             configured.toSeconds(),
-            longestLease(configured).toSeconds()));
+            maxLeaseDuration(configured).toSeconds()));
   }
 
   /**
@@ -88,8 +88,9 @@ final class LeaseWriter {
     private final Function<Duration, Lease> content;
     private final CompletionService<Written> answers = new ExecutorCompletionService<>(requests);
     private final List<Future<Written>> open = new ArrayList<>();
-    private final long interval = term.lease().dividedBy(Election.RENEWALS).toNanos();
-    private long deadline = term.now() + longestLease(term.lease()).toNanos();
+    private final long interval =
+        term.lease().dividedBy(LeaseElection.RENEWALS_PER_LEASE).toNanos();
+    private long deadline = term.now() + maxLeaseDuration(term.lease()).toNanos();
     private long lastSent;
     private @Nullable RuntimeException conflict;
 
@@ -125,7 +126,7 @@ final class LeaseWriter {
       long sent = term.now();
       Duration duration = nextDuration;
       Lease lease = content.apply(duration);
-      term.requested(sent, duration);
+      term.onRenewalSent(sent, duration);
       lastSent = sent;
       open.add(answers.submit(() -> new Written(store.write(lease), sent, duration)));
     }
@@ -135,7 +136,7 @@ final class LeaseWriter {
       if (open.isEmpty()) {
         throw failure;
       }
-      if (conflict == null && Election.isConflict(failure)) {
+      if (conflict == null && LeaseElection.isConflict(failure)) {
         conflict = failure;
         deadline = term.now() + interval / 2;
       }

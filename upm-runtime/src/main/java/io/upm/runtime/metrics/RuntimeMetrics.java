@@ -27,8 +27,8 @@ public final class RuntimeMetrics {
   private final MultiGauge agents;
   private final MultiGauge plugins;
   private final MultiGauge versions;
-  private final MultiGauge successes;
-  private final MultiGauge dues;
+  private final MultiGauge lastSuccessTimes;
+  private final MultiGauge dueTimes;
   private final Map<String, Map<String, Long>> phases = new ConcurrentHashMap<>();
 
   public RuntimeMetrics(MeterRegistry registry) {
@@ -50,11 +50,11 @@ public final class RuntimeMetrics {
         MultiGauge.builder("upm_plugin_versions")
             .description("Versions of installed plugins by phase")
             .register(registry);
-    this.successes =
+    this.lastSuccessTimes =
         MultiGauge.builder("upm_backup_last_success_timestamp_seconds")
             .description("Time of a schedule's last successful backup")
             .register(registry);
-    this.dues =
+    this.dueTimes =
         MultiGauge.builder("upm_backup_due_timestamp_seconds")
             .description("When the first backup after the last successful one is due")
             .register(registry);
@@ -71,8 +71,8 @@ public final class RuntimeMetrics {
 
   /** Replaces the metrics of all schedules. */
   public void backups(List<BackupAge> ages) {
-    successes.register(rows(ages, BackupAge::lastSuccess), true);
-    dues.register(rows(ages, BackupAge::due), true);
+    lastSuccessTimes.register(rows(ages, BackupAge::lastSuccess), true);
+    dueTimes.register(rows(ages, BackupAge::due), true);
   }
 
   /**
@@ -95,7 +95,7 @@ public final class RuntimeMetrics {
 
   /** Measures one reconciliation. */
   public <T> T reconciliation(String kind, Supplier<T> work) {
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     String outcome = "error";
     try {
       T result = work.get();
@@ -108,7 +108,7 @@ public final class RuntimeMetrics {
           .tag("outcome", outcome)
           .publishPercentileHistogram(false)
           .register(registry)
-          .record(Duration.ofNanos(System.nanoTime() - began));
+          .record(Duration.ofNanos(System.nanoTime() - startNanos));
     }
   }
 
@@ -173,11 +173,11 @@ public final class RuntimeMetrics {
   /** Replaces the numbers of an installed plugin's versions by phase. */
   public void pluginVersions(String id, Map<String, Long> byPhase) {
     phases.put(id, Map.copyOf(byPhase));
-    versions();
+    publishPluginVersions();
   }
 
   /** Counts the automatic rollback of a failing plugin version. */
-  public void rolledBack(String id) {
+  public void countRollback(String id) {
     Counter.builder("upm_plugin_rollbacks")
         .description("Plugin versions that failed and were rolled back")
         .tag("id", id)
@@ -186,12 +186,12 @@ public final class RuntimeMetrics {
   }
 
   /** Removes the metrics of an uninstalled plugin. */
-  public void noPlugin(String id) {
+  public void removePlugin(String id) {
     phases.remove(id);
-    versions();
+    publishPluginVersions();
   }
 
-  private void versions() {
+  private void publishPluginVersions() {
     versions.register(
         phases.entrySet().stream()
             .flatMap(plugin ->

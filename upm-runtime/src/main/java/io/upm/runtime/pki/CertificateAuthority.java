@@ -22,5 +22,5 @@ public interface CertificateAuthority {
   boolean isCurrent(String certificatePem, String namespace, String unit);
 
   /** Returns the CA's certificate as PEM. Agents and the webhook's caller trust it. */
-  String authorityPem();
+  String caCertificatePem();
 }

@@ -11,7 +11,7 @@ import java.time.Instant;
  * @param renewAfter when renewal is due, which is after two thirds of the validity period
  */
 public record IssuedCertificate(
-    String certificate, String privateKey, String authority, Instant renewAfter) {
+    String certificate, String privateKey, String caCertificate, Instant renewAfter) {
   @Override
   public String toString() {
     return "IssuedCertificate[renewAfter=" + renewAfter + "]";

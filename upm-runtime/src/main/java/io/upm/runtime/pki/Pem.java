@@ -37,7 +37,7 @@ final class Pem {
    * @throws IllegalArgumentException if the text is not a certificate
    */
   static X509Certificate certificate(String pem) {
-    if (first(pem) instanceof X509CertificateHolder holder) {
+    if (firstObject(pem) instanceof X509CertificateHolder holder) {
       try {
         return new JcaX509CertificateConverter().getCertificate(holder);
       } catch (CertificateException e) {
@@ -54,7 +54,7 @@ final class Pem {
    *     contains nothing of the text
    */
   static PrivateKey key(String pem) {
-    if (first(pem) instanceof PrivateKeyInfo info) {
+    if (firstObject(pem) instanceof PrivateKeyInfo info) {
       try {
         return new JcaPEMKeyConverter().getPrivateKey(info);
       } catch (IOException e) {
@@ -64,7 +64,7 @@ final class Pem {
     throw new IllegalArgumentException("not a PKCS #8 private key in PEM");
   }
 
-  private static Object first(String pem) {
+  private static Object firstObject(String pem) {
     try (var parser = new PEMParser(new StringReader(pem))) {
       Object found = parser.readObject();
       return found == null ? "" : found;

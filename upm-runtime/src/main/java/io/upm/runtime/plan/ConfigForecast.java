@@ -18,48 +18,51 @@ import java.util.stream.Collectors;
  */
 final class ConfigForecast {
   /** The directory into which every agent renders configuration files. */
-  private static final Path RUN = Path.of("/run/upm");
+  private static final Path RUN_DIRECTORY = Path.of("/run/upm");
 
-  private final Engine former;
+  private final Engine previous;
   private final Engine engine;
-  private final PlanWorld.Renderer renderer;
+  private final PlanInput.Renderer renderer;
 
   /**
    * @param previous the engine as the currently active plugin provides it
    */
-  ConfigForecast(Engine former, Engine engine, PlanWorld.Renderer renderer) {
-    this.former = former;
+  ConfigForecast(Engine previous, Engine engine, PlanInput.Renderer renderer) {
+    this.previous = previous;
     this.engine = engine;
     this.renderer = renderer;
   }
 
   /** Returns the changed lines by file. */
   Map<String, List<String>> changes(String before, String after) {
-    Map<String, ConfigFile> old = files(former, before);
-    Map<String, ConfigFile> fresh = files(engine, after);
+    Map<String, ConfigFile> oldFiles = renderFiles(previous, before);
+    Map<String, ConfigFile> newFiles = renderFiles(engine, after);
     var changes = new LinkedHashMap<String, List<String>>();
     var redaction = new Redaction(List.of());
-    fresh.forEach((path, file) -> {
-      ConfigFile former = old.get(path);
-      String was = former == null ? "" : former.content();
-      if (!was.equals(file.content())) {
+    newFiles.forEach((path, file) -> {
+      ConfigFile previous = oldFiles.get(path);
+      String oldContent = previous == null ? "" : previous.content();
+      if (!oldContent.equals(file.content())) {
         changes.put(
             path,
             file.secret()
                 ? List.of("+ (hidden)")
-                : LineChanges.between(was, file.content()).stream().map(redaction::text).toList());
+                : LineChanges.between(oldContent, file.content()).stream()
+                    .map(redaction::text)
+                    .toList());
       }
     });
-    old.keySet().stream()
-        .filter(path -> !fresh.containsKey(path))
+    oldFiles.keySet().stream()
+        .filter(path -> !newFiles.containsKey(path))
         .forEach(path -> changes.put(path, List.of("- (the whole file)")));
     return changes;
   }
 
-  private Map<String, ConfigFile> files(Engine engine, String text) {
+  private Map<String, ConfigFile> renderFiles(Engine engine, String text) {
     InstanceDocument document = InstanceDocuments.read(text);
     Instance instance =
-        InstanceDocuments.toInstance(document, engine.descriptor().dataVolume().name(), RUN);
+        InstanceDocuments.toInstance(
+            document, engine.descriptor().dataVolume().name(), RUN_DIRECTORY);
     var input =
         new ConfigInput(
             instance, engine.parameters(instance.version()).normalize(document.parameters()));

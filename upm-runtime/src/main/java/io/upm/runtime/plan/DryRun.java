@@ -45,46 +45,49 @@ public final class DryRun {
    * @throws io.fabric8.kubernetes.client.KubernetesClientException if the API server rejects the
    *     manifest
    */
-  public Result ask(HasMetadata manifest) {
-    GenericKubernetesResource wanted =
+  public Result run(HasMetadata manifest) {
+    GenericKubernetesResource desired =
         Serialization.unmarshal(Serialization.asJson(manifest), GenericKubernetesResource.class);
-    Resource<GenericKubernetesResource> there = client.resource(wanted);
-    GenericKubernetesResource live = there.get();
+    Resource<GenericKubernetesResource> resource = client.resource(desired);
+    GenericKubernetesResource live = resource.get();
     if (live == null) {
-      return new Result(Optional.empty(), tree(applied(there, wanted, DEFAULT_MANAGER)));
+      return new Result(
+          Optional.empty(), tree(serverSideApply(resource, desired, DEFAULT_MANAGER)));
     }
     Map<String, String> annotations = live.getMetadata().getAnnotations();
-    String last = annotations == null ? null : annotations.get(LAST_APPLIED);
+    String lastApplied = annotations == null ? null : annotations.get(LAST_APPLIED);
     GenericKubernetesResource after =
-        last == null
-            ? applied(there, wanted, manager(live))
-            : there.patch(
+        lastApplied == null
+            ? serverSideApply(resource, desired, fieldManager(live))
+            : resource.patch(
                 new PatchContext.Builder()
                     .withPatchType(PatchType.JSON_MERGE)
                     .withFieldManager(DEFAULT_MANAGER)
                     .withDryRun(List.of("All"))
                     .build(),
-                mergePatch(parse(last), tree(wanted)).toString());
+                mergePatch(parse(lastApplied), tree(desired)).toString());
     return new Result(Optional.of(tree(live)), tree(after));
   }
 
-  private static GenericKubernetesResource applied(
-      Resource<GenericKubernetesResource> there, GenericKubernetesResource wanted, String manager) {
-    return there.patch(
+  private static GenericKubernetesResource serverSideApply(
+      Resource<GenericKubernetesResource> resource,
+      GenericKubernetesResource desired,
+      String manager) {
+    return resource.patch(
         new PatchContext.Builder()
             .withPatchType(PatchType.SERVER_SIDE_APPLY)
             .withFieldManager(manager)
             .withForce(true)
             .withDryRun(List.of("All"))
             .build(),
-        Serialization.asJson(wanted));
+        Serialization.asJson(desired));
   }
 
   /**
    * Returns the manager that applied the object. Fields that were removed from the manifest are
    * only deleted under the same manager.
    */
-  private static String manager(GenericKubernetesResource live) {
+  private static String fieldManager(GenericKubernetesResource live) {
     return live.getMetadata().getManagedFields().stream()
         .filter(entry -> "Apply".equals(entry.getOperation()))
         .filter(entry -> entry.getSubresource() == null || entry.getSubresource().isEmpty())
@@ -97,9 +100,9 @@ public final class DryRun {
    * Builds the patch that {@code kubectl apply} sends: the manifest, with null for each field that
    * was removed since the last apply.
    */
-  static ObjectNode mergePatch(JsonNode last, JsonNode wanted) {
-    ObjectNode patch = wanted.deepCopy();
-    for (Map.Entry<String, JsonNode> field : last.properties()) {
+  static ObjectNode mergePatch(JsonNode lastApplied, JsonNode desired) {
+    ObjectNode patch = desired.deepCopy();
+    for (Map.Entry<String, JsonNode> field : lastApplied.properties()) {
       JsonNode now = patch.path(field.getKey());
       if (now.isMissingNode()) {
         patch.putNull(field.getKey());

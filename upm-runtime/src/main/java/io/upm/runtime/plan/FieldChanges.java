@@ -15,7 +15,8 @@ import java.util.Set;
 /** Compares two versions of an object in the fields that users write. It does no I/O. */
 public final class FieldChanges {
   private static final String HIDDEN = "(hidden)";
-  private static final Set<String> LEFT_OUT = Set.of("apiVersion", "kind", "status", "metadata");
+  private static final Set<String> IGNORED_FIELDS =
+      Set.of("apiVersion", "kind", "status", "metadata");
 
   private final List<FieldChange> changes = new ArrayList<>();
   private final boolean secret;
@@ -30,11 +31,11 @@ public final class FieldChanges {
     for (String map : List.of("labels", "annotations")) {
       found.compare(
           "metadata." + map,
-          own(before.path("metadata").path(map)),
-          own(after.path("metadata").path(map)));
+          withoutLastApplied(before.path("metadata").path(map)),
+          withoutLastApplied(after.path("metadata").path(map)));
     }
     for (String field : names(before, after)) {
-      if (!LEFT_OUT.contains(field)) {
+      if (!IGNORED_FIELDS.contains(field)) {
         found.compare(field, before.path(field), after.path(field));
       }
     }
@@ -42,7 +43,7 @@ public final class FieldChanges {
   }
 
   /** Removes the annotation that kubectl writes for itself. */
-  private static JsonNode own(JsonNode map) {
+  private static JsonNode withoutLastApplied(JsonNode map) {
     if (map instanceof ObjectNode fields) {
       ObjectNode copy = fields.deepCopy();
       copy.remove("kubectl.kubernetes.io/last-applied-configuration");
@@ -52,14 +53,14 @@ public final class FieldChanges {
   }
 
   private void compare(String path, JsonNode before, JsonNode after) {
-    if (before.equals(after) || (isNothing(before) && isNothing(after))) {
+    if (before.equals(after) || (isEmpty(before) && isEmpty(after))) {
       return;
     }
-    if (isFields(before) && isFields(after) && !(isNothing(before) && isNothing(after))) {
+    if (isObjectOrEmpty(before) && isObjectOrEmpty(after) && !(isEmpty(before) && isEmpty(after))) {
       for (String name : names(before, after)) {
         compare(path + "." + name, before.path(name), after.path(name));
       }
-    } else if (isNamed(before) && isNamed(after)) {
+    } else if (isNamedList(before) && isNamedList(after)) {
       Map<String, JsonNode> one = byName(before);
       Map<String, JsonNode> other = byName(after);
       var names = new LinkedHashSet<>(one.keySet());
@@ -85,25 +86,25 @@ public final class FieldChanges {
   }
 
   private static String text(JsonNode value, boolean hidden) {
-    if (isNothing(value)) {
+    if (isEmpty(value)) {
       return "";
     }
     return hidden ? HIDDEN : value.isTextual() ? value.textValue() : value.toString();
   }
 
-  private static boolean isNothing(JsonNode node) {
+  private static boolean isEmpty(JsonNode node) {
     return node.isMissingNode() || node.isNull() || (node.isContainerNode() && node.isEmpty());
   }
 
   /**
    * An empty value counts as an object, so that the other side's fields are compared one by one.
    */
-  private static boolean isFields(JsonNode node) {
-    return node.isObject() || isNothing(node);
+  private static boolean isObjectOrEmpty(JsonNode node) {
+    return node.isObject() || isEmpty(node);
   }
 
-  private static boolean isNamed(JsonNode node) {
-    if (isNothing(node)) {
+  private static boolean isNamedList(JsonNode node) {
+    if (isEmpty(node)) {
       return true;
     }
     if (!(node instanceof ArrayNode items)) {

@@ -14,7 +14,7 @@ final class LineChanges {
   static List<String> between(String before, String after) {
     List<String> one = before.lines().toList();
     List<String> other = after.lines().toList();
-    int[][] common = common(one, other);
+    int[][] commonLengths = commonLengths(one, other);
     var changes = new ArrayList<String>();
     int i = 0;
     int j = 0;
@@ -22,7 +22,8 @@ final class LineChanges {
       if (i < one.size() && j < other.size() && one.get(i).equals(other.get(j))) {
         i++;
         j++;
-      } else if (i < one.size() && (j == other.size() || common[i + 1][j] >= common[i][j + 1])) {
+      } else if (i < one.size()
+          && (j == other.size() || commonLengths[i + 1][j] >= commonLengths[i][j + 1])) {
         changes.add("- " + one.get(i++));
       } else {
         changes.add("+ " + other.get(j++));
@@ -32,16 +33,16 @@ final class LineChanges {
   }
 
   /** Returns the length of the longest common subsequence for each pair of suffixes. */
-  private static int[][] common(List<String> one, List<String> other) {
-    int[][] common = new int[one.size() + 1][other.size() + 1];
+  private static int[][] commonLengths(List<String> one, List<String> other) {
+    int[][] commonLengths = new int[one.size() + 1][other.size() + 1];
     for (int i = one.size() - 1; i >= 0; i--) {
       for (int j = other.size() - 1; j >= 0; j--) {
-        common[i][j] =
+        commonLengths[i][j] =
             one.get(i).equals(other.get(j))
-                ? common[i + 1][j + 1] + 1
-                : Math.max(common[i + 1][j], common[i][j + 1]);
+                ? commonLengths[i + 1][j + 1] + 1
+                : Math.max(commonLengths[i + 1][j], commonLengths[i][j + 1]);
       }
     }
-    return common;
+    return commonLengths;
   }
 }

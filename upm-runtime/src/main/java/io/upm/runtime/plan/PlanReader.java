@@ -87,34 +87,34 @@ public final class PlanReader {
   }
 
   /** Reads the current state of everything that the desired set depends on. */
-  public PlanWorld read(UnitSet wanted) {
-    String namespace = wanted.getMetadata().getNamespace();
-    String name = wanted.getMetadata().getName();
+  public PlanInput read(UnitSet desired) {
+    String namespace = desired.getMetadata().getNamespace();
+    String name = desired.getMetadata().getName();
     Snapshot snapshot = new ClusterReader(client).read(namespace, name);
-    String type = wanted.getSpec().type();
+    String type = desired.getSpec().type();
     List<Unit> units =
         snapshot.units().stream()
             .filter(unit -> snapshot.set().filter(set -> Owners.controls(set, unit)).isPresent())
             .toList();
     var view =
         new ObservedSet(
-            wanted,
+            desired,
             new ObservedSet.Engines(
                 plugins.all().stream()
                     .map(engine -> engine.descriptor().engine())
                     .sorted()
                     .toList(),
-                plugins.findOrServing(type, wanted.getSpec().pluginVersion())),
+                plugins.findOrActive(type, desired.getSpec().pluginVersion())),
             units,
             snapshot.services().stream()
                 .filter(service ->
                     snapshot.set().filter(set -> Owners.controls(set, service)).isPresent())
                 .toList(),
             AddOnDecision.View.NONE,
-            new SetReferences(client, planned).read(wanted),
+            new SetReferences(client, planned).read(desired),
             new ObservedSet.Topology(topology(snapshot, name), false),
             Instant.now());
-    return new PlanWorld(
+    return new PlanInput(
         view,
         snapshot.set(),
         Optional.empty(),

@@ -23,28 +23,28 @@ import java.util.TreeSet;
  */
 public final class PluginForecast {
   private final UnitSet set;
-  private final Optional<Engine> present;
+  private final Optional<Engine> current;
   private final Engine next;
 
   /**
    * @param current the engine of the active build; empty if no build is active
    */
-  public PluginForecast(UnitSet set, Optional<Engine> present, Engine next) {
+  public PluginForecast(UnitSet set, Optional<Engine> current, Engine next) {
     this.set = set;
-    this.present = present;
+    this.current = current;
     this.next = next;
   }
 
   /**
    * @param input the cluster state, with the engine of the new build
    */
-  public ObjectPlan of(PlanWorld world) {
-    var forecast = new SetForecast(world);
+  public ObjectPlan plan(PlanInput input) {
+    var forecast = new SetForecast(input);
     List<FieldChange> parameters = parameters();
     List<String> problems = forecast.problems();
     List<UnitPlan> units = forecast.units();
     List<FileChange> files = forecast.files();
-    boolean nothing =
+    boolean unchanged =
         parameters.isEmpty()
             && problems.isEmpty()
             && files.isEmpty()
@@ -53,10 +53,10 @@ public final class PluginForecast {
         set.getKind(),
         set.getMetadata().getNamespace(),
         set.getMetadata().getName(),
-        nothing ? Verb.NOTHING : Verb.CHANGE,
+        unchanged ? Verb.NOTHING : Verb.CHANGE,
         parameters,
         problems,
-        nothing ? List.of() : forecast.notes(),
+        unchanged ? List.of() : forecast.notes(),
         units,
         files);
   }
@@ -64,24 +64,24 @@ public final class PluginForecast {
   /** Returns changed defaults, and added and removed parameters. */
   List<FieldChange> parameters() {
     Optional<EngineVersion> version = version();
-    if (version.isEmpty() || present.isEmpty()) {
+    if (version.isEmpty() || current.isEmpty()) {
       return List.of();
     }
-    ParameterCatalog before = present.get().parameters(version.get());
+    ParameterCatalog before = current.get().parameters(version.get());
     ParameterCatalog after = next.parameters(version.get());
     var names = new TreeSet<String>();
     before.all().forEach(parameter -> names.add(parameter.name()));
     after.all().forEach(parameter -> names.add(parameter.name()));
     var changes = new ArrayList<FieldChange>();
     for (String name : names) {
-      compare(name, before.find(name), after.find(name), given(before, name))
+      compare(name, before.find(name), after.find(name), configuredValue(before, name))
           .ifPresent(changes::add);
     }
     return changes;
   }
 
   /** Returns the set's value for a parameter, under any accepted spelling of its name. */
-  private Optional<String> given(ParameterCatalog catalog, String name) {
+  private Optional<String> configuredValue(ParameterCatalog catalog, String name) {
     return set.getSpec().parameters().entrySet().stream()
         .filter(one -> catalog.find(one.getKey()).filter(is -> is.name().equals(name)).isPresent())
         .findFirst()
@@ -89,22 +89,25 @@ public final class PluginForecast {
   }
 
   private static Optional<FieldChange> compare(
-      String name, Optional<Parameter> before, Optional<Parameter> after, Optional<String> given) {
+      String name,
+      Optional<Parameter> before,
+      Optional<Parameter> after,
+      Optional<String> configured) {
     if (before.isPresent() && after.isEmpty()) {
-      String use = given.map("set to "::concat).orElse("known");
+      String use = configured.map("set to "::concat).orElse("known");
       return Optional.of(new FieldChange("parameter " + name, use, "dropped"));
     }
     if (before.isEmpty()) {
       return Optional.of(new FieldChange("parameter " + name, "", "new"));
     }
-    if (given.isPresent()) {
+    if (configured.isPresent()) {
       return Optional.empty();
     }
-    String old = before.get().defaultValue();
-    String fresh = after.orElseThrow().defaultValue();
-    return old.equals(fresh)
+    String oldDefault = before.get().defaultValue();
+    String newDefault = after.orElseThrow().defaultValue();
+    return oldDefault.equals(newDefault)
         ? Optional.empty()
-        : Optional.of(new FieldChange("default of " + name, old, fresh));
+        : Optional.of(new FieldChange("default of " + name, oldDefault, newDefault));
   }
 
   /**
@@ -116,7 +119,7 @@ public final class PluginForecast {
       EngineVersion version = EngineVersion.parse(set.getSpec().version());
       boolean served =
           next.descriptor().serves(version)
-              && present.filter(engine -> engine.descriptor().serves(version)).isPresent();
+              && current.filter(engine -> engine.descriptor().serves(version)).isPresent();
       return served ? Optional.of(version) : Optional.empty();
     } catch (IllegalArgumentException | PluginFault e) {
       return Optional.empty();

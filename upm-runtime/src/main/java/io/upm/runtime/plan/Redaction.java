@@ -25,13 +25,13 @@ public final class Redaction {
   static final String MASK = "<redacted>";
 
   /** Shorter values would match ordinary words. */
-  private static final int SHORTEST = 6;
+  private static final int MIN_SECRET_LENGTH = 6;
 
-  private static final String SECRETIVE =
+  private static final String SECRET_WORDS =
       "passw|pwd|passphrase|secret|token|credential|api[-_]?key|access[-_]?key|private[-_]?key";
 
-  private static final Pattern NAME =
-      Pattern.compile(".*(?:" + SECRETIVE + ").*", Pattern.CASE_INSENSITIVE);
+  private static final Pattern SECRET_FIELD_NAME =
+      Pattern.compile(".*(?:" + SECRET_WORDS + ").*", Pattern.CASE_INSENSITIVE);
 
   /** Matches names of fields that only refer to a secret. */
   private static final Pattern REFERENCE =
@@ -52,7 +52,8 @@ public final class Redaction {
           "-----BEGIN [A-Z ]*PRIVATE KEY-----.*?-----END [A-Z ]*PRIVATE KEY-----", Pattern.DOTALL);
 
   /** Matches credentials in a URL. */
-  private static final Pattern ADDRESS = Pattern.compile("(\\w+://[^\\s:/@]+:)([^\\s/@]+)(@)");
+  private static final Pattern URL_CREDENTIALS =
+      Pattern.compile("(\\w+://[^\\s:/@]+:)([^\\s/@]+)(@)");
 
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -66,7 +67,7 @@ public final class Redaction {
     var known = new TreeSet<String>();
     for (String secret : secrets) {
       for (String value : List.of(secret, secret.strip())) {
-        if (value.length() >= SHORTEST && !value.contains("-----BEGIN CERTIFICATE")) {
+        if (value.length() >= MIN_SECRET_LENGTH && !value.contains("-----BEGIN CERTIFICATE")) {
           known.add(value);
           known.add(base64(value));
           known.add(TextNode.valueOf(value).toString().replaceAll("^\"|\"$", ""));
@@ -82,7 +83,7 @@ public final class Redaction {
     String redacted = PRIVATE_KEY.matcher(text).replaceAll(MASK);
     redacted = IDENTIFIED.matcher(redacted).replaceAll("$1" + MASK);
     redacted = ASSIGNMENT.matcher(redacted).replaceAll("$1" + MASK);
-    redacted = ADDRESS.matcher(redacted).replaceAll("$1" + MASK + "$3");
+    redacted = URL_CREDENTIALS.matcher(redacted).replaceAll("$1" + MASK + "$3");
     for (String value : values) {
       redacted = redacted.replace(value, MASK);
     }
@@ -107,9 +108,9 @@ public final class Redaction {
         mask(fields.path("stringData"));
         return fields;
       }
-      return tree(fields);
+      return redactTree(fields);
     }
-    return tree(copy);
+    return redactTree(copy);
   }
 
   private static void mask(JsonNode data) {
@@ -118,40 +119,41 @@ public final class Redaction {
     }
   }
 
-  private JsonNode tree(JsonNode node) {
+  private JsonNode redactTree(JsonNode node) {
     return switch (node) {
-      case ObjectNode fields -> fields(fields);
+      case ObjectNode fields -> redactFields(fields);
       case ArrayNode items -> {
         for (int i = 0; i < items.size(); i++) {
-          items.set(i, tree(items.get(i)));
+          items.set(i, redactTree(items.get(i)));
         }
         yield items;
       }
-      case TextNode text -> TextNode.valueOf(leaf(text.textValue()));
+      case TextNode text -> TextNode.valueOf(redactString(text.textValue()));
       default -> node;
     };
   }
 
-  private JsonNode fields(ObjectNode fields) {
+  private JsonNode redactFields(ObjectNode fields) {
     boolean secretVariable =
-        fields.path("value").isTextual() && NAME.matcher(fields.path("name").asText()).matches();
+        fields.path("value").isTextual()
+            && SECRET_FIELD_NAME.matcher(fields.path("name").asText()).matches();
     for (Map.Entry<String, JsonNode> field : fields.properties()) {
       String name = field.getKey();
       boolean secret = (secretVariable && name.equals("value")) || isSecret(name);
       boolean value = field.getValue().isTextual() || field.getValue().isNumber();
-      field.setValue(secret && value ? TextNode.valueOf(MASK) : tree(field.getValue()));
+      field.setValue(secret && value ? TextNode.valueOf(MASK) : redactTree(field.getValue()));
     }
     return fields;
   }
 
   /** A string may itself contain JSON, as in a ConfigMap. */
-  private String leaf(String text) {
+  private String redactString(String text) {
     String start = text.stripLeading();
     if (start.startsWith("{") || start.startsWith("[")) {
       try {
         JsonNode inner = JSON.readTree(text);
         if (inner.isContainerNode()) {
-          return tree(inner).toString();
+          return redactTree(inner).toString();
         }
       } catch (JsonProcessingException e) {
         return text(text);
@@ -166,6 +168,6 @@ public final class Redaction {
 
   /** Whether a name suggests that its value is secret. */
   static boolean isSecret(String name) {
-    return NAME.matcher(name).matches() && !REFERENCE.matcher(name).matches();
+    return SECRET_FIELD_NAME.matcher(name).matches() && !REFERENCE.matcher(name).matches();
   }
 }

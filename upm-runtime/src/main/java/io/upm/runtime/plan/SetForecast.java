@@ -47,15 +47,15 @@ public final class SetForecast {
   /** Matches the separator after a parameter's name in a configuration line. */
   private static final Pattern AFTER_NAME = Pattern.compile("[ =:]+");
 
-  private final PlanWorld world;
+  private final PlanInput input;
   private final Forecast.Outcome outcome;
   private final Map<String, Unit> before;
 
-  public SetForecast(PlanWorld world) {
-    this.world = world;
-    this.outcome = Forecast.of(world.view());
+  public SetForecast(PlanInput input) {
+    this.input = input;
+    this.outcome = Forecast.of(input.view());
     this.before =
-        world.view().units().stream()
+        input.view().units().stream()
             .collect(Collectors.toMap(unit -> unit.getMetadata().getName(), unit -> unit));
   }
 
@@ -67,11 +67,11 @@ public final class SetForecast {
     if (!outcome.problems().isEmpty() || !outcome.standstill().isEmpty()) {
       return List.of();
     }
-    List<String> turns = turns();
+    List<String> order = order();
     var plans = new ArrayList<UnitPlan>();
     Stream.concat(outcome.units().stream(), outcome.removed().stream().map(before::get))
         .sorted(Comparator.comparing(UnitLabels::ordinal))
-        .forEach(unit -> plans.add(plan(unit, turns)));
+        .forEach(unit -> plans.add(plan(unit, order)));
     return plans;
   }
 
@@ -81,8 +81,8 @@ public final class SetForecast {
       notes.add("no change is applied: " + outcome.standstill());
       return notes;
     }
-    UnitSet set = world.view().set();
-    world
+    UnitSet set = input.view().set();
+    input
         .view()
         .engines()
         .engine()
@@ -91,26 +91,26 @@ public final class SetForecast {
     if (!outcome.refusal().isEmpty()) {
       notes.add(outcome.refusal());
     }
-    Set<String> there =
-        world.services().stream()
+    Set<String> existing =
+        input.services().stream()
             .map(service -> service.getMetadata().getName())
             .collect(Collectors.toSet());
     outcome.services().stream()
         .map(SetForecast::name)
-        .filter(name -> !there.contains(name))
+        .filter(name -> !existing.contains(name))
         .forEach(name -> notes.add("Service %s is created".formatted(name)));
     outcome
         .surplus()
         .forEach(service -> notes.add("Service %s is deleted".formatted(name(service))));
     for (Unit unit : outcome.units()) {
-      notes.addAll(claims(unit));
+      notes.addAll(claimNotes(unit));
     }
-    if (units().stream().anyMatch(this::reconfigured)) {
+    if (units().stream().anyMatch(this::isReconfiguredInPlace)) {
       notes.add(
-          files().stream().anyMatch(this::takesRestart)
+          files().stream().anyMatch(this::needsRestart)
               ? "on units that keep running, the new configuration takes effect after: upm"
                   + " restart "
-                  + world.view().set().getMetadata().getName()
+                  + input.view().set().getMetadata().getName()
               : "on units that keep running, the new configuration takes effect immediately");
     }
     return notes;
@@ -121,38 +121,38 @@ public final class SetForecast {
     if (!outcome.problems().isEmpty() || !outcome.standstill().isEmpty()) {
       return List.of();
     }
-    var alike = new LinkedHashMap<Map.Entry<String, List<String>>, List<String>>();
+    var unitsByChange = new LinkedHashMap<Map.Entry<String, List<String>>, List<String>>();
     for (Unit unit : outcome.units()) {
       String name = unit.getMetadata().getName();
-      Optional<String> old =
-          world
+      Optional<String> oldDocument =
+          input
               .childrenOf(name)
               .configMap()
               .map(ConfigMap::getData)
               .map(data -> data.get(Names.KEY_INSTANCE));
-      Optional<String> fresh = document(unit);
-      if (old.isPresent() && fresh.isPresent()) {
-        Engine engine = world.view().engines().engine().orElseThrow();
-        new ConfigForecast(world.former().orElse(engine), engine, world.renderer())
-            .changes(old.get(), fresh.get())
+      Optional<String> newDocument = document(unit);
+      if (oldDocument.isPresent() && newDocument.isPresent()) {
+        Engine engine = input.view().engines().engine().orElseThrow();
+        new ConfigForecast(input.currentEngine().orElse(engine), engine, input.renderer())
+            .changes(oldDocument.get(), newDocument.get())
             .forEach((file, lines) ->
-                alike
+                unitsByChange
                     .computeIfAbsent(Map.entry(file, lines), change -> new ArrayList<>())
                     .add(name));
       }
     }
-    return alike.entrySet().stream()
+    return unitsByChange.entrySet().stream()
         .map(entry ->
             new FileChange(entry.getValue(), entry.getKey().getKey(), entry.getKey().getValue()))
         .toList();
   }
 
   /** Whether any changed line is something other than a dynamic parameter. */
-  private boolean takesRestart(FileChange file) {
+  private boolean needsRestart(FileChange file) {
     Optional<ParameterCatalog> catalog =
-        EngineVersion.tryParse(world.view().set().getSpec().version())
+        EngineVersion.tryParse(input.view().set().getSpec().version())
             .flatMap(version ->
-                world.view().engines().engine().map(engine -> engine.parameters(version)));
+                input.view().engines().engine().map(engine -> engine.parameters(version)));
     return file.lines().stream()
         .map(line -> AFTER_NAME.split(line.substring(1).strip(), 2)[0])
         .filter(word -> !word.isEmpty() && !word.startsWith("#"))
@@ -164,29 +164,29 @@ public final class SetForecast {
   }
 
   /** Whether the unit's configuration files change while its engine keeps running. */
-  private boolean reconfigured(UnitPlan unit) {
+  private boolean isReconfiguredInPlace(UnitPlan unit) {
     return (unit.fate() == Fate.KEPT || unit.fate() == Fate.RESIZED)
         && files().stream().anyMatch(file -> file.units().contains(unit.name()));
   }
 
   /** Returns the created units, then the replaced ones, then the removed ones. */
-  private List<String> turns() {
-    List<String> made =
+  private List<String> order() {
+    List<String> created =
         outcome.units().stream()
             .map(unit -> unit.getMetadata().getName())
             .filter(name -> !before.containsKey(name))
             .toList();
-    return Stream.of(made, outcome.changed(), outcome.removed()).flatMap(List::stream).toList();
+    return Stream.of(created, outcome.changed(), outcome.removed()).flatMap(List::stream).toList();
   }
 
-  private UnitPlan plan(Unit unit, List<String> turns) {
+  private UnitPlan plan(Unit unit, List<String> order) {
     String name = unit.getMetadata().getName();
     Fate fate = fate(unit);
     int turn =
         fate == Fate.KEPT || fate == Fate.HELD_BACK || fate == Fate.RESIZED
             ? 0
-            : turns.indexOf(name) + 1;
-    return new UnitPlan(name, fate, turn, why(unit, fate));
+            : order.indexOf(name) + 1;
+    return new UnitPlan(name, fate, turn, explain(unit, fate));
   }
 
   private Fate fate(Unit unit) {
@@ -200,7 +200,7 @@ public final class SetForecast {
     if (outcome.left().contains(name)) {
       return Fate.HELD_BACK;
     }
-    PodStep step = decide(unit, world.childrenOf(name)).pod();
+    PodStep step = decide(unit, input.childrenOf(name)).pod();
     return switch (step) {
       case PodStep.Create create -> Fate.MADE;
       case PodStep.Delete delete -> Fate.REPLACED;
@@ -210,50 +210,50 @@ public final class SetForecast {
     };
   }
 
-  private String why(Unit unit, Fate fate) {
+  private String explain(Unit unit, Fate fate) {
     String name = unit.getMetadata().getName();
     boolean source = name.equals(source());
     return switch (fate) {
       case HELD_BACK ->
           outcome.left().contains(name)
               ? "waiting until these are ready: " + outcome.waitingFor()
-              : reason(unit);
+              : blockingReason(unit);
       case REPLACED -> source ? "it is the primary, so it goes last" : "";
       case MADE -> before.containsKey(name) ? "the unit has no Pod" : "";
       case RESIZED, KEPT, REMOVED -> "";
     };
   }
 
-  private String reason(Unit unit) {
-    UnitView.Children children = world.childrenOf(unit.getMetadata().getName());
+  private String blockingReason(Unit unit) {
+    UnitView.Children children = input.childrenOf(unit.getMetadata().getName());
     UnitDecision decision = decide(unit, children);
     return decision
         .awaited()
-        .map(UnitDecision.Awaited::sentence)
+        .map(UnitDecision.Awaited::message)
         .orElseGet(() -> decision.pod() instanceof PodStep.Wait wait ? wait.reason() : "");
   }
 
   private String source() {
-    return world.view().topology().state().map(state -> state.source()).orElse("");
+    return input.view().topology().state().map(state -> state.source()).orElse("");
   }
 
   private UnitDecision decide(Unit unit, UnitView.Children children) {
     return DecideUnit.decide(
         new UnitView(
             unit,
-            world.view().engines().engine(),
+            input.view().engines().engine(),
             UnitView.Sources.NONE,
             children,
-            UnitView.Place.NONE,
+            UnitView.UnitPlacement.NONE,
             Optional.empty(),
             NO_AGENT,
             Optional.empty(),
-            world.view().now()));
+            input.view().now()));
   }
 
   /** Returns the instance document that the unit will have once its Pod matches the template. */
   private Optional<String> document(Unit unit) {
-    UnitView.Children now = world.childrenOf(unit.getMetadata().getName());
+    UnitView.Children now = input.childrenOf(unit.getMetadata().getName());
     var later = new UnitView.Children(Optional.<Pod>empty(), now.configMap(), now.claims());
     return decide(unit, later)
         .configMap()
@@ -261,20 +261,20 @@ public final class SetForecast {
         .map(data -> data.get(Names.KEY_INSTANCE));
   }
 
-  private List<String> claims(Unit unit) {
+  private List<String> claimNotes(Unit unit) {
     var notes = new ArrayList<String>();
     String name = unit.getMetadata().getName();
-    for (PersistentVolumeClaim wanted : decide(unit, world.childrenOf(name)).claims()) {
-      PersistentVolumeClaim live = world.claimsOf(name).get(wanted.getMetadata().getName());
-      String size = size(wanted);
+    for (PersistentVolumeClaim desired : decide(unit, input.childrenOf(name)).claims()) {
+      PersistentVolumeClaim live = input.claimsOf(name).get(desired.getMetadata().getName());
+      String size = size(desired);
       if (live == null) {
-        notes.add("PVC %s of %s is created".formatted(wanted.getMetadata().getName(), size));
+        notes.add("PVC %s of %s is created".formatted(desired.getMetadata().getName(), size));
       } else if (!size.equals(size(live))) {
         notes.add(
             "PVC %s %s: %s -> %s"
                 .formatted(
-                    wanted.getMetadata().getName(),
-                    isMore(size, size(live)) ? "grows" : "is recreated",
+                    desired.getMetadata().getName(),
+                    isLarger(size, size(live)) ? "grows" : "is recreated",
                     size(live),
                     size));
       }
@@ -282,9 +282,10 @@ public final class SetForecast {
     return notes;
   }
 
-  private static boolean isMore(String size, String present) {
+  private static boolean isLarger(String size, String current) {
     return Sizes.parse(size)
-        .flatMap(wanted -> Sizes.parse(present).map(had -> wanted.compareTo(had) > 0))
+        .flatMap(
+            desired -> Sizes.parse(current).map(currentSize -> desired.compareTo(currentSize) > 0))
         .orElse(true);
   }
 

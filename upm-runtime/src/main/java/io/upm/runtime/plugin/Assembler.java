@@ -6,7 +6,16 @@ import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.runtime.engine.PluginTrial;
+import io.upm.runtime.engine.PluginLoadCheck;
+import io.upm.runtime.plugin.source.Credentials;
+import io.upm.runtime.plugin.source.DesiredBuild;
+import io.upm.runtime.plugin.source.OciLayout;
+import io.upm.runtime.plugin.source.PluginCache;
+import io.upm.runtime.plugin.source.PluginRejectedException;
+import io.upm.runtime.plugin.source.PluginSource;
+import io.upm.runtime.plugin.source.SourceFetcher;
+import io.upm.runtime.plugin.trust.SignatureVerifier;
+import io.upm.runtime.plugin.trust.TckRule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -88,16 +97,16 @@ public final class Assembler {
    */
   public List<Assembled> assemble(String file, Optional<String> locked, Path out)
       throws Failure, InterruptedException {
-    AssemblyFile wanted = parse(file);
+    AssemblyFile assemblyFile = parse(file);
     Map<String, String> digests = digests(locked);
-    Path place = out.toAbsolutePath().normalize();
-    checkReplaceable(place);
+    Path target = out.toAbsolutePath().normalize();
+    checkReplaceable(target);
     try {
-      Path parent = Files.createDirectories(place.resolveSibling("").normalize());
+      Path parent = Files.createDirectories(target.resolveSibling("").normalize());
       Path draft = Files.createTempDirectory(parent, ".upm-assembly-");
       try {
-        List<Assembled> assembled = fill(wanted, digests, draft);
-        replace(place, draft.resolve("assembly"));
+        List<Assembled> assembled = fetchAll(assemblyFile, digests, draft);
+        replace(target, draft.resolve("assembly"));
         return assembled;
       } finally {
         delete(draft);
@@ -107,31 +116,32 @@ public final class Assembler {
     }
   }
 
-  private List<Assembled> fill(AssemblyFile wanted, Map<String, String> digests, Path draft)
+  private List<Assembled> fetchAll(
+      AssemblyFile assemblyFile, Map<String, String> digests, Path draft)
       throws Failure, IOException, InterruptedException {
     Path assembly = Files.createDirectories(draft.resolve("assembly"));
     Path plugins = Files.createDirectories(assembly.resolve("plugins"));
     var layout = new OciLayout(assembly.resolve("oci"));
     var cache = new PluginCache(draft.resolve("cache"), clock);
-    var signatures = new Signatures(wanted.trust().keys());
-    var staging =
-        new Staging(
+    var signatures = new SignatureVerifier(assemblyFile.trust().keys());
+    var verifier =
+        new PluginVerifier(
             cache,
             new SourceFetcher(
-                wanted.trust(), (wish, where) -> Credentials.find(dockerConfig, where)),
+                assemblyFile.trust(), (desired, where) -> Credentials.find(dockerConfig, where)),
             signatures,
-            new PluginTrial(draft.resolve("trial")),
-            new TckRule(wanted.trust().tckPolicy(), signatures));
+            new PluginLoadCheck(draft.resolve("trial")),
+            new TckRule(assemblyFile.trust().tckPolicy(), signatures));
     var assembled = new ArrayList<Assembled>();
-    for (AssemblyFile.Entry entry : wanted.plugins()) {
-      Staged staged = stage(staging, wanted, entry);
-      String digest = staged.archive().key().digest();
+    for (AssemblyFile.Entry entry : assemblyFile.plugins()) {
+      VerifiedBuild verified = fetchAndVerify(verifier, assemblyFile, entry);
+      String digest = verified.archive().key().digest();
       checkDigest(entry, digest, digests);
       Path zip = plugins.resolve("%s-%s.zip".formatted(entry.id(), entry.version()));
       Path signature = Path.of(zip + ".sig");
-      copy(staged.archive().path(), cache.signature(digest), zip, signature);
+      copy(verified.archive().path(), cache.signature(digest), zip, signature);
       layout.add(entry.id(), entry.version(), zip, signature);
-      assembled.add(assembled(wanted, entry, staged, Files.size(zip)));
+      assembled.add(assembled(assemblyFile, entry, verified, Files.size(zip)));
     }
     layout.close();
     Files.write(assembly.resolve(LOCK), lock(assembled));
@@ -147,14 +157,14 @@ public final class Assembler {
   }
 
   private static Assembled assembled(
-      AssemblyFile wanted, AssemblyFile.Entry entry, Staged staged, long bytes) {
+      AssemblyFile assemblyFile, AssemblyFile.Entry entry, VerifiedBuild verified, long bytes) {
     return new Assembled(
         entry.id(),
         entry.version(),
-        wanted.sourceOf(entry),
-        "sha256:" + staged.archive().key().digest(),
+        assemblyFile.sourceOf(entry),
+        "sha256:" + verified.archive().key().digest(),
         bytes,
-        staged.signedBy().orElse(""));
+        verified.signedBy().orElse(""));
   }
 
   private static AssemblyFile parse(String file) throws Failure {
@@ -166,21 +176,22 @@ public final class Assembler {
   }
 
   /** Uses generation 0 to skip the load check, which would run the plugin's code here. */
-  private static Staged stage(Staging staging, AssemblyFile wanted, AssemblyFile.Entry entry)
+  private static VerifiedBuild fetchAndVerify(
+      PluginVerifier verifier, AssemblyFile assemblyFile, AssemblyFile.Entry entry)
       throws Failure, InterruptedException {
-    var wish =
-        new Wish(
+    var desired =
+        new DesiredBuild(
             entry.id(),
             entry.source(),
             entry.version(),
             Optional.empty(),
             false,
-            wanted.trust().signaturePolicy(),
+            assemblyFile.trust().signaturePolicy(),
             Optional.empty(),
             0);
     try {
-      return staging.run(wish, (bytes, of) -> {});
-    } catch (Refusal e) {
+      return verifier.run(desired, (bytes, of) -> {});
+    } catch (PluginRejectedException e) {
       throw new Failure("%s %s: %s".formatted(entry.id(), entry.version(), e.sentence()));
     } catch (NoSuchFileException e) {
       throw new Failure(
@@ -264,21 +275,21 @@ public final class Assembler {
     }
   }
 
-  private static void replace(Path place, Path assembly) throws IOException {
-    delete(place);
-    Files.move(assembly, place);
+  private static void replace(Path target, Path assembly) throws IOException {
+    delete(target);
+    Files.move(assembly, target);
   }
 
-  private static void delete(Path folder) {
-    if (!Files.exists(folder)) {
+  private static void delete(Path directory) {
+    if (!Files.exists(directory)) {
       return;
     }
-    try (Stream<Path> all = Files.walk(folder)) {
+    try (Stream<Path> all = Files.walk(directory)) {
       for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(path);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("can't delete " + folder, e);
+      throw new UncheckedIOException("can't delete " + directory, e);
     }
   }
 

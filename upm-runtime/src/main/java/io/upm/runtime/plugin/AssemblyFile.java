@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.upm.runtime.plugin.source.PluginSource;
+import io.upm.runtime.plugin.source.PluginTrust;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -78,7 +80,7 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
     for (int index = 0; index < document.plugins().size(); index++) {
       Entry entry = entry("plugins[" + index + "]", document.plugins().get(index));
       if (entries.put(entry.id(), entry) != null) {
-        throw wrong("plugins[" + index + "].id", entry.id(), "a unique id");
+        throw invalidField("plugins[" + index + "].id", entry.id(), "a unique id");
       }
     }
     return new AssemblyFile(List.copyOf(entries.values()), publish(document), trust(document));
@@ -96,19 +98,19 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
 
   private static Entry entry(String field, Row row) {
     String id =
-        given(
+        requireMatch(
             field + ".id",
             row.id(),
             ID,
             "a lower-case letter, followed by lower-case letters, digits and -");
-    String version = given(field + ".version", row.version(), VERSION, "such as 1.1.0");
+    String version = requireMatch(field + ".version", row.version(), VERSION, "such as 1.1.0");
     String digest = row.digest();
     if (digest != null && !DIGEST.matcher(digest).matches()) {
-      throw wrong(field + ".digest", digest, "sha256: and 64 hexadecimal digits");
+      throw invalidField(field + ".digest", digest, "sha256: and 64 hexadecimal digits");
     }
     String source = row.source();
     if (source == null) {
-      throw wrong(
+      throw invalidField(
           field + ".source", "", "a location that starts with oci://, https:// or file:///");
     }
     try {
@@ -118,14 +120,14 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
           PluginSource.of(source, version),
           Optional.ofNullable(digest).map(text -> text.substring("sha256:".length())));
     } catch (IllegalArgumentException e) {
-      throw wrong(field + ".source", source, String.valueOf(e.getMessage()));
+      throw invalidField(field + ".source", source, String.valueOf(e.getMessage()));
     }
   }
 
   private static Optional<String> publish(Document document) {
     String publish = document.publish();
     if (publish != null && !PUBLISH.matcher(publish).matches()) {
-      throw wrong(
+      throw invalidField(
           "publish",
           publish,
           "a directory that starts with oci://, https:// or file:///, without a trailing /");
@@ -145,15 +147,15 @@ record AssemblyFile(List<Entry> plugins, Optional<String> publish, PluginTrust t
     }
   }
 
-  private static String given(
-      String field, @Nullable String value, Pattern allowed, String inWords) {
+  private static String requireMatch(
+      String field, @Nullable String value, Pattern allowed, String description) {
     if (value == null || !allowed.matcher(value).matches()) {
-      throw wrong(field, value == null ? "" : value, inWords);
+      throw invalidField(field, value == null ? "" : value, description);
     }
     return value;
   }
 
-  private static IllegalArgumentException wrong(String field, String value, String allowed) {
+  private static IllegalArgumentException invalidField(String field, String value, String allowed) {
     return new IllegalArgumentException(
         value.isEmpty()
             ? "%s is missing: %s".formatted(field, allowed)

@@ -7,10 +7,10 @@ import io.upm.api.PluginPackageStatus.Rollout;
 import io.upm.api.PluginPackageStatus.RolloutPhase;
 import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.api.RolloutSpec;
-import io.upm.runtime.engine.Breaker;
 import io.upm.runtime.engine.CanaryRule;
+import io.upm.runtime.engine.CircuitBreaker;
 import io.upm.runtime.engine.SetRef;
-import io.upm.runtime.plugin.DecideRollback.Retreat;
+import io.upm.runtime.plugin.DecideRollback.Rollback;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -36,26 +36,26 @@ final class DecideCanary {
   /**
    * Returns the decision for a verified build, or empty if it may be activated for all UnitSets.
    */
-  static Optional<PluginDecision> decide(PluginView view, Staged staged) {
-    if (!isTried(view, staged)) {
+  static Optional<PluginDecision> decide(PluginView view, VerifiedBuild verified) {
+    if (!needsCanary(view, verified)) {
       return Optional.empty();
     }
     Rollout rollout = DecideRollback.rollout(view.plugin());
-    String digest = Wishes.prefixed(staged.archive().key().digest());
-    if (rollout == null || !isOn(view.plugin()) || !rollout.digest().equals(digest)) {
+    String digest = DesiredBuilds.prefixed(verified.archive().key().digest());
+    if (rollout == null || !isInProgress(view.plugin()) || !rollout.digest().equals(digest)) {
       return Optional.of(
           waiting(view, "the canary of version %s is starting".formatted(version(view)))
-              .trying(staged));
+              .withCanary(verified));
     }
-    Optional<String> failure = failure(view, Wishes.bare(digest));
+    Optional<String> failure = failure(view, DesiredBuilds.bare(digest));
     if (failure.isPresent()) {
-      return Optional.of(DecideRollback.tookBack(view, back(view, failure.get())));
+      return Optional.of(DecideRollback.rolledBack(view, rollbackToActive(view, failure.get())));
     }
-    return goesOn(view, since(view, rollout));
+    return waitOrPromote(view, canaryStart(view, rollout));
   }
 
   /** Returns whether a canary of the spec's version is in progress. */
-  static boolean isOn(Plugin plugin) {
+  static boolean isInProgress(Plugin plugin) {
     Rollout rollout = DecideRollback.rollout(plugin);
     PluginPackageSpec spec = plugin.getSpec();
     return rollout != null
@@ -65,72 +65,72 @@ final class DecideCanary {
   }
 
   /** Returns when the canary's pause started. */
-  static Instant since(PluginView view, Rollout rollout) {
-    boolean first = Integer.valueOf(0).equals(rollout.unitSets()) && sets(view) > 0;
+  static Instant canaryStart(PluginView view, Rollout rollout) {
+    boolean first = Integer.valueOf(0).equals(rollout.unitSets()) && countCanarySets(view) > 0;
     return first ? view.now() : Instant.parse(rollout.since());
   }
 
   /** Returns the rest of the pause; zero if it is over or there is no canary. */
-  static Duration left(PluginView view) {
+  static Duration remainingPause(PluginView view) {
     Rollout rollout = DecideRollback.rollout(view.plugin());
-    if (rollout == null || !isOn(view.plugin())) {
+    if (rollout == null || !isInProgress(view.plugin())) {
       return Duration.ZERO;
     }
-    Duration left =
-        Duration.between(view.now(), since(view, rollout).plus(spec(view).pauseOrUsual()));
-    return left.isNegative() ? Duration.ZERO : left;
+    Duration remaining =
+        Duration.between(view.now(), canaryStart(view, rollout).plus(spec(view).pauseOrDefault()));
+    return remaining.isNegative() ? Duration.ZERO : remaining;
   }
 
   /** Returns the rule that selects the canary's UnitSets, or empty if the spec has no canary. */
   static Optional<CanaryRule> rule(PluginPackageSpec spec) {
     return Optional.ofNullable(spec.rollout())
-        .filter(RolloutSpec::inSteps)
+        .filter(RolloutSpec::hasCanary)
         .map(one -> new CanaryRule(one.percent() == null ? 0 : one.percent(), one.selector()));
   }
 
   /** Returns whether a UnitSet uses the canary build. */
-  static boolean tries(Plugin plugin, UnitSetUse use) {
-    return use.follows()
-        && isOn(plugin)
+  static boolean isCanaryFor(Plugin plugin, UnitSetUse use) {
+    return use.followsActiveVersion()
+        && isInProgress(plugin)
         && rule(plugin.getSpec())
-            .filter(rule -> rule.takes(new SetRef(use.namespace(), use.name()), use.labels()))
+            .filter(rule -> rule.selects(new SetRef(use.namespace(), use.name()), use.labels()))
             .isPresent();
   }
 
   /** Counts the UnitSets that use the canary build. */
-  static int sets(PluginView view) {
+  static int countCanarySets(PluginView view) {
     String engine =
-        Wishes.entries(view.plugin()).stream()
-            .filter(one -> Wishes.isServing(view.plugin(), one))
+        DesiredBuilds.entries(view.plugin()).stream()
+            .filter(one -> DesiredBuilds.isActive(view.plugin(), one))
             .map(one -> String.valueOf(one.engine()))
             .findFirst()
             .orElse("");
     return (int)
         view.uses().stream()
-            .filter(use -> use.engine().equals(engine) && tries(view.plugin(), use))
+            .filter(use -> use.engine().equals(engine) && isCanaryFor(view.plugin(), use))
             .count();
   }
 
-  private static boolean isTried(PluginView view, Staged staged) {
+  private static boolean needsCanary(PluginView view, VerifiedBuild verified) {
     PluginPackageSpec spec = view.plugin().getSpec();
-    Optional<VersionStatus> serving = serving(view);
+    Optional<VersionStatus> activeVersion = activeVersion(view);
     return rule(spec).isPresent()
-        && serving.isPresent()
-        && !serving.get().version().equals(staged.archive().key().version())
-        && !RolloutReport.isKnownGood(view.plugin(), staged);
+        && activeVersion.isPresent()
+        && !activeVersion.get().version().equals(verified.archive().key().version())
+        && !RolloutReport.isKnownGood(view.plugin(), verified);
   }
 
-  private static Optional<VersionStatus> serving(PluginView view) {
-    return Wishes.entries(view.plugin()).stream()
-        .filter(one -> Wishes.isServing(view.plugin(), one))
+  private static Optional<VersionStatus> activeVersion(PluginView view) {
+    return DesiredBuilds.entries(view.plugin()).stream()
+        .filter(one -> DesiredBuilds.isActive(view.plugin(), one))
         .findFirst();
   }
 
   private static Optional<String> failure(PluginView view, String digest) {
-    Breaker.Tally tally = view.tally(digest);
-    int budget = spec(view).budgetOrUsual();
+    CircuitBreaker.CallCounts tally = view.callCounts(digest);
+    int budget = spec(view).errorBudgetOrDefault();
     return view.trip(digest)
-        .map(Breaker.Trip::sentence)
+        .map(CircuitBreaker.Trip::sentence)
         .or(() ->
             Optional.of(
                     "%d of its %d calls failed, and the budget is %d percent"
@@ -138,19 +138,19 @@ final class DecideCanary {
                 .filter(sentence -> tally.faults() * ALL > budget * tally.calls()));
   }
 
-  private static Retreat back(PluginView view, String why) {
-    return new Retreat(serving(view), why);
+  private static Rollback rollbackToActive(PluginView view, String reason) {
+    return new Rollback(activeVersion(view), reason);
   }
 
-  private static Optional<PluginDecision> goesOn(PluginView view, Instant since) {
-    Instant end = since.plus(spec(view).pauseOrUsual());
-    int sets = sets(view);
-    boolean over = !view.now().isBefore(end);
-    if (over && sets > 0) {
+  private static Optional<PluginDecision> waitOrPromote(PluginView view, Instant since) {
+    Instant end = since.plus(spec(view).pauseOrDefault());
+    int sets = countCanarySets(view);
+    boolean pauseOver = !view.now().isBefore(end);
+    if (pauseOver && sets > 0) {
       return Optional.empty();
     }
     return Optional.of(
-        over
+        pauseOver
             ? waiting(view, "no UnitSet uses the canary version %s".formatted(version(view)))
                 .awaiting(
                     "a UnitSet uses the canary version",

@@ -4,10 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.Conditions;
 import io.upm.api.PluginPackageSpec;
 import io.upm.api.PluginPackageStatus;
-import io.upm.host.plugin.PluginKey;
-import io.upm.runtime.definition.Narrowing;
-import io.upm.runtime.engine.PluginTrial.Findings;
-import io.upm.runtime.plugin.DecideRollback.Retreat;
+import io.upm.host.archive.PluginKey;
+import io.upm.runtime.definition.CrdCompatibility;
+import io.upm.runtime.engine.PluginLoadCheck.Result;
+import io.upm.runtime.plugin.DecideRollback.Rollback;
+import io.upm.runtime.plugin.source.PluginSource;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineVersion;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ final class DecidePlugin {
   static final String IN_USE = "EngineVersionInUse";
 
   /** The maximum number of items that one message lists. */
-  private static final int NAMED = 3;
+  private static final int MAX_LISTED = 3;
 
   private static final int MIB = 1 << 20;
 
@@ -53,45 +54,47 @@ final class DecidePlugin {
 
   private PluginDecision decide() {
     if (!view.problems().isEmpty()) {
-      return not(
+      return notReady(
           "InvalidSpec",
           view.problems().stream().map(Problem::sentence).collect(Collectors.joining("; ")));
     }
-    Optional<Retreat> retreat = DecideRollback.decide(view);
-    if (retreat.isPresent()) {
-      return DecideRollback.tookBack(view, retreat.get());
+    Optional<Rollback> rollback = DecideRollback.decide(view);
+    if (rollback.isPresent()) {
+      return DecideRollback.rolledBack(view, rollback.get());
     }
     if (view.fulfilled()) {
-      return fulfilled();
+      return whenSpecIsCurrent();
     }
-    if (DecideRollback.tookBack(view.plugin())) {
-      return DecideRollback.tookBack(view.plugin(), DecideRollback.reason(view.plugin()));
+    if (DecideRollback.rolledBack(view.plugin())) {
+      return DecideRollback.rolledBack(view.plugin(), DecideRollback.reason(view.plugin()));
     }
     if (spec.suspended()) {
-      return not(
+      return notReady(
           "Suspended", "spec.suspend is true: version %s is not fetched".formatted(spec.version()));
     }
-    return switch (view.wanted().orElseThrow()) {
-      case Stages.State.Running running -> running(running);
-      case Stages.State.Refused refused -> not(refused.reason().word(), refused.sentence());
-      case Stages.State.Ready ready -> arrived(ready.staged());
+    return switch (view.desired().orElseThrow()) {
+      case PluginDownloads.State.Running running -> whileFetching(running);
+      case PluginDownloads.State.Refused refused ->
+          notReady(refused.reason().word(), refused.sentence());
+      case PluginDownloads.State.Ready ready -> onVerified(ready.verified());
     };
   }
 
   /** The status already names the desired build, which may not be active yet. */
-  private PluginDecision fulfilled() {
+  private PluginDecision whenSpecIsCurrent() {
     PluginPackageStatus status = view.plugin().getStatus();
-    String digest = Wishes.bare(String.valueOf(status.digest()));
-    if (view.serves(digest)) {
+    String digest = DesiredBuilds.bare(String.valueOf(status.digest()));
+    if (view.isActive(digest)) {
       return PluginDecision.of(
           Conditions.TRUE, "Serving", "version %s is active".formatted(spec.version()));
     }
-    return view.serving()
+    return view.active()
         .map(state ->
             switch (state) {
-              case Stages.State.Running running -> running(running);
-              case Stages.State.Refused refused -> not(refused.reason().word(), refused.sentence());
-              case Stages.State.Ready ready -> activating();
+              case PluginDownloads.State.Running running -> whileFetching(running);
+              case PluginDownloads.State.Refused refused ->
+                  notReady(refused.reason().word(), refused.sentence());
+              case PluginDownloads.State.Ready ready -> activating();
             })
         .orElseGet(this::activating);
   }
@@ -104,86 +107,88 @@ final class DecidePlugin {
         .awaiting("version %s is active".formatted(spec.version()), "");
   }
 
-  private PluginDecision running(Stages.State.Running running) {
+  private PluginDecision whileFetching(PluginDownloads.State.Running running) {
     String source = PluginSource.of(spec.source(), spec.version()).text();
-    if (running.trouble().isPresent()) {
-      return not(
-              "FetchFailed", "%s can't be fetched: %s".formatted(source, running.trouble().get()))
+    if (running.lastError().isPresent()) {
+      return notReady(
+              "FetchFailed", "%s can't be fetched: %s".formatted(source, running.lastError().get()))
           .awaiting("%s can be read".formatted(source), "check the source, or correct spec.source");
     }
-    String arrived =
+    String progress =
         running.bytes() == 0
             ? ""
-            : running.of() > 0
-                ? ": %d of %d MiB".formatted(mebi(running.bytes()), mebi(running.of()))
-                : ": %d MiB".formatted(mebi(running.bytes()));
+            : running.total() > 0
+                ? ": %d of %d MiB".formatted(toMib(running.bytes()), toMib(running.total()))
+                : ": %d MiB".formatted(toMib(running.bytes()));
     return PluginDecision.of(
-            Conditions.UNKNOWN, FETCHING, "%s is being fetched%s".formatted(source, arrived))
+            Conditions.UNKNOWN, FETCHING, "%s is being fetched%s".formatted(source, progress))
         .awaiting("%s is downloaded".formatted(source), "");
   }
 
-  private static long mebi(long bytes) {
+  private static long toMib(long bytes) {
     return (bytes + MIB - 1) / MIB;
   }
 
-  private PluginDecision arrived(Staged staged) {
-    Findings findings = staged.findings().orElseThrow();
+  private PluginDecision onVerified(VerifiedBuild verified) {
+    Result declared = verified.findings().orElseThrow();
     Optional<PluginKey> other =
-        Optional.ofNullable(view.engines().get(findings.engine()))
+        Optional.ofNullable(view.engines().get(declared.engine()))
             .filter(key -> !key.id().equals(view.id()));
     if (other.isPresent()) {
-      return not(
+      return notReady(
               "EngineTaken",
               "engine %s is already provided by plugin %s"
-                  .formatted(findings.engine(), other.get()))
+                  .formatted(declared.engine(), other.get()))
           .awaiting(
-              "no other plugin provides engine %s".formatted(findings.engine()),
+              "no other plugin provides engine %s".formatted(declared.engine()),
               "remove plugin %s, or this one".formatted(other.get().id()));
     }
-    List<UnitSetUse> dropped =
+    List<UnitSetUse> unsupported =
         view.uses().stream()
-            .filter(use -> use.engine().equals(findings.engine()) && use.follows())
-            .filter(use -> !serves(findings, use.engineVersion()))
+            .filter(use -> use.engine().equals(declared.engine()) && use.followsActiveVersion())
+            .filter(use -> !supports(declared, use.engineVersion()))
             .toList();
-    if (!dropped.isEmpty()) {
-      return dropped(findings, dropped);
+    if (!unsupported.isEmpty()) {
+      return unsupported(declared, unsupported);
     }
-    List<String> narrower = servedBefore(staged) ? List.of() : narrower(findings);
-    if (!narrower.isEmpty()) {
-      return narrower(narrower);
+    List<String> narrowing = wasActiveBefore(verified) ? List.of() : narrowing(declared);
+    if (!narrowing.isEmpty()) {
+      return narrowing(narrowing);
     }
-    return DecideCanary.decide(view, staged).orElseGet(() -> activating().serving(staged));
+    return DecideCanary.decide(view, verified)
+        .orElseGet(() -> activating().withActivation(verified));
   }
 
-  private boolean servedBefore(Staged staged) {
-    String digest = Wishes.prefixed(staged.archive().key().digest());
-    return Wishes.entries(view.plugin()).stream().anyMatch(one -> one.digest().equals(digest));
+  private boolean wasActiveBefore(VerifiedBuild verified) {
+    String digest = DesiredBuilds.prefixed(verified.archive().key().digest());
+    return DesiredBuilds.entries(view.plugin()).stream()
+        .anyMatch(one -> one.digest().equals(digest));
   }
 
-  private List<String> narrower(Findings findings) {
+  private List<String> narrowing(Result declared) {
     var found = new ArrayList<String>();
     for (JsonNode live : view.definitions()) {
       String kind = live.path("spec").path("names").path("kind").asText();
       Optional<JsonNode> next =
-          findings.definitions().stream()
-              .filter(one -> Narrowing.name(one).equals(Narrowing.name(live)))
+          declared.definitions().stream()
+              .filter(one -> CrdCompatibility.name(one).equals(CrdCompatibility.name(live)))
               .findFirst();
       if (next.isEmpty()) {
         found.add("kind %s is removed".formatted(kind));
       } else {
-        Narrowing.between(live, next.get())
+        CrdCompatibility.breakingChanges(live, next.get())
             .forEach(what -> found.add("%s: %s".formatted(kind, what)));
       }
     }
     return found;
   }
 
-  private PluginDecision narrower(List<String> narrower) {
-    return not(
+  private PluginDecision narrowing(List<String> narrowing) {
+    return notReady(
             "NarrowsKind",
             ("version %s of the plugin narrows its CRDs, so existing objects may become"
                     + " invalid: %s")
-                .formatted(spec.version(), some(narrower, "; ")))
+                .formatted(spec.version(), abbreviate(narrowing, "; ")))
         .awaiting(
             "the spec selects a version of the plugin that accepts everything that is"
                 + " accepted now",
@@ -191,37 +196,39 @@ final class DecidePlugin {
                 + " that narrows no CRD");
   }
 
-  private static String some(List<String> all, String between) {
-    String named = all.stream().limit(NAMED).collect(Collectors.joining(between));
-    return all.size() > NAMED ? "%s and %d more".formatted(named, all.size() - NAMED) : named;
+  private static String abbreviate(List<String> all, String separator) {
+    String named = all.stream().limit(MAX_LISTED).collect(Collectors.joining(separator));
+    return all.size() > MAX_LISTED
+        ? "%s and %d more".formatted(named, all.size() - MAX_LISTED)
+        : named;
   }
 
   /** An invalid engine version is the UnitSet's problem, not the plugin's. */
-  private static boolean serves(Findings findings, String version) {
+  private static boolean supports(Result declared, String version) {
     try {
       EngineVersion parsed = EngineVersion.parse(version);
-      return findings.series().stream().anyMatch(series -> series.serves(parsed));
+      return declared.series().stream().anyMatch(series -> series.serves(parsed));
     } catch (IllegalArgumentException e) {
       return true;
     }
   }
 
-  private PluginDecision dropped(Findings findings, List<UnitSetUse> dropped) {
+  private PluginDecision unsupported(Result declared, List<UnitSetUse> unsupported) {
     List<String> sets =
-        dropped.stream()
+        unsupported.stream()
             .map(use -> "%s (%s)".formatted(use.fullName(), use.engineVersion()))
             .toList();
-    return not(
+    return notReady(
             IN_USE,
             "version %s of the plugin doesn't support the %s version of UnitSets %s"
-                .formatted(spec.version(), findings.engine(), some(sets, ", ")))
+                .formatted(spec.version(), declared.engine(), abbreviate(sets, ", ")))
         .awaiting(
             "the plugin supports the engine version of every UnitSet that follows it",
             "upgrade those databases first, or pin the plugin's current version in"
                 + " their spec.plugin.version");
   }
 
-  private static PluginDecision not(String reason, String message) {
+  private static PluginDecision notReady(String reason, String message) {
     return PluginDecision.of(Conditions.FALSE, reason, message);
   }
 }

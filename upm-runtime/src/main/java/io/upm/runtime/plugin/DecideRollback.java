@@ -6,7 +6,7 @@ import io.upm.api.PluginPackageStatus;
 import io.upm.api.PluginPackageStatus.Rollout;
 import io.upm.api.PluginPackageStatus.RolloutPhase;
 import io.upm.api.PluginPackageStatus.VersionStatus;
-import io.upm.runtime.engine.Breaker;
+import io.upm.runtime.engine.CircuitBreaker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -34,22 +34,25 @@ final class DecideRollback {
    * @param to the previous version; empty for the bundled one
    * @param reason why, as a sentence
    */
-  record Retreat(Optional<VersionStatus> to, String why) {}
+  record Rollback(Optional<VersionStatus> to, String reason) {}
 
-  static Optional<Retreat> decide(PluginView view) {
+  static Optional<Rollback> decide(PluginView view) {
     PluginPackageStatus status = view.plugin().getStatus();
-    boolean mayGoBack =
+    boolean mayRollBack =
         onProbation(view)
             && view.plugin().getSpec().rollsBack()
             && !view.plugin().getSpec().suspended();
-    if (!mayGoBack) {
+    if (!mayRollBack) {
       return Optional.empty();
     }
-    Optional<Breaker.Trip> trip = view.trip(Wishes.bare(String.valueOf(status.digest())));
-    Optional<VersionStatus> former =
-        status.versions().stream().filter(one -> !Wishes.isServing(view.plugin(), one)).findFirst();
-    return trip.filter(failure -> former.isPresent() || view.builtIn().isPresent())
-        .map(failure -> new Retreat(former, failure.sentence()));
+    Optional<CircuitBreaker.Trip> trip =
+        view.trip(DesiredBuilds.bare(String.valueOf(status.digest())));
+    Optional<VersionStatus> previous =
+        status.versions().stream()
+            .filter(one -> !DesiredBuilds.isActive(view.plugin(), one))
+            .findFirst();
+    return trip.filter(failure -> previous.isPresent() || view.builtIn().isPresent())
+        .map(failure -> new Rollback(previous, failure.sentence()));
   }
 
   private static boolean onProbation(PluginView view) {
@@ -62,7 +65,7 @@ final class DecideRollback {
   }
 
   /** Returns whether the spec's version was rolled back and the spec has not changed since. */
-  static boolean tookBack(Plugin plugin) {
+  static boolean rolledBack(Plugin plugin) {
     Rollout rollout = rollout(plugin);
     return rollout != null
         && rollout.phase() == RolloutPhase.ROLLED_BACK
@@ -70,16 +73,16 @@ final class DecideRollback {
   }
 
   /** Returns the decision that performs a rollback. */
-  static PluginDecision tookBack(PluginView view, Retreat retreat) {
-    return tookBack(view.plugin(), retreat.why()).retreating(retreat);
+  static PluginDecision rolledBack(PluginView view, Rollback rollback) {
+    return rolledBack(view.plugin(), rollback.reason()).withRollback(rollback);
   }
 
   /** Returns the decision that reports a completed rollback. */
-  static PluginDecision tookBack(Plugin plugin, String why) {
+  static PluginDecision rolledBack(Plugin plugin, String reason) {
     return PluginDecision.of(
             Conditions.FALSE,
             "RolledBack",
-            "version %s was rolled back: %s".formatted(plugin.getSpec().version(), why))
+            "version %s was rolled back: %s".formatted(plugin.getSpec().version(), reason))
         .awaiting(
             "the spec changes",
             "set a fixed version in spec.version; to retry this one, change anything in spec");

@@ -2,6 +2,7 @@ package io.upm.runtime.plugin;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.upm.runtime.plugin.source.PluginRejectedException;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -14,18 +15,19 @@ final class FetchMeters {
   }
 
   /** Downloads and verifies a build. */
-  interface Work {
-    Staged run() throws IOException, Refusal, InterruptedException;
+  interface Download {
+    VerifiedBuild run() throws IOException, PluginRejectedException, InterruptedException;
   }
 
-  Staged measure(Work work) throws IOException, Refusal, InterruptedException {
+  VerifiedBuild measure(Download download)
+      throws IOException, PluginRejectedException, InterruptedException {
     long began = System.nanoTime();
     String outcome = "failed";
     try {
-      Staged staged = work.run();
+      VerifiedBuild verified = download.run();
       outcome = "done";
-      return staged;
-    } catch (Refusal e) {
+      return verified;
+    } catch (PluginRejectedException e) {
       outcome = "refused";
       throw e;
     } finally {

@@ -4,11 +4,16 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.upm.api.Names;
 import io.upm.runtime.engine.PluginDirectory;
-import io.upm.runtime.engine.PluginTrial;
+import io.upm.runtime.engine.PluginLoadCheck;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.ServedKinds;
 import io.upm.runtime.metrics.RuntimeMetrics;
+import io.upm.runtime.plugin.source.PluginCache;
+import io.upm.runtime.plugin.source.PullSecrets;
+import io.upm.runtime.plugin.source.SourceFetcher;
+import io.upm.runtime.plugin.trust.SignatureVerifier;
+import io.upm.runtime.plugin.trust.TckRule;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
@@ -20,8 +25,8 @@ public final class InstalledPlugins implements AutoCloseable {
   private final RuntimeMetrics metrics;
   private final InstantSource clock;
   private final PluginDirectory plugins;
-  private final Wishes wishes;
-  private final Stages stages;
+  private final DesiredBuilds desiredBuilds;
+  private final PluginDownloads downloads;
   private final PluginFollower follower;
 
   /**
@@ -40,28 +45,29 @@ public final class InstalledPlugins implements AutoCloseable {
     this.clock = clock;
     this.plugins = plugins;
     var cache = new PluginCache(settings.cache(), clock);
-    var signatures = new Signatures(settings.trust().keys());
-    this.wishes = new Wishes(settings.trust().signaturePolicy());
-    this.stages =
-        new Stages(
-            new Staging(
+    var signatures = new SignatureVerifier(settings.trust().keys());
+    this.desiredBuilds = new DesiredBuilds(settings.trust().signaturePolicy());
+    this.downloads =
+        new PluginDownloads(
+            new PluginVerifier(
                 cache,
                 new SourceFetcher(
-                    settings.trust(), new PullSecrets(client, settings.namespace())::ofWish),
+                    settings.trust(), new PullSecrets(client, settings.namespace())::forBuild),
                 signatures,
-                new PluginTrial(settings.work()),
+                new PluginLoadCheck(settings.work()),
                 new TckRule(settings.trust().tckPolicy(), signatures)),
             new FetchMeters(registry),
             clock);
-    this.follower = new PluginFollower(client, plugins, stages, cache, wishes, metrics::noPlugin);
+    this.follower =
+        new PluginFollower(client, plugins, downloads, cache, desiredBuilds, metrics::removePlugin);
   }
 
   /**
    * Returns whether the Plugin CRD is installed. It may be missing, because Helm does not upgrade
    * CRDs.
    */
-  public static boolean isServed(KubernetesClient client) {
-    return ServedKinds.has(client, Names.PLUGIN_VERSION, "plugins");
+  public static boolean isCrdInstalled(KubernetesClient client) {
+    return ServedKinds.isServed(client, Names.PLUGIN_VERSION, "plugins");
   }
 
   /** Activates the builds that were active before, and then watches the Plugin objects. */
@@ -82,7 +88,11 @@ public final class InstalledPlugins implements AutoCloseable {
   /** Creates the reconciler, which runs only in the leader. */
   public PluginReconciler reconciler(Events events, Supplier<List<UnitSetUse>> uses) {
     return new PluginReconciler(
-        new ReconcilerEnvironment(client, events, metrics, clock), plugins, stages, wishes, uses);
+        new ReconcilerEnvironment(client, events, metrics, clock),
+        plugins,
+        downloads,
+        desiredBuilds,
+        uses);
   }
 
   @Override

@@ -4,8 +4,15 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Plugin;
 import io.upm.api.PluginPackageSpec;
 import io.upm.api.PluginPackageSpec.SignaturePolicy;
-import io.upm.host.plugin.PluginArchive;
-import io.upm.runtime.engine.PluginTrial;
+import io.upm.host.archive.PluginArchive;
+import io.upm.runtime.engine.PluginLoadCheck;
+import io.upm.runtime.plugin.source.DesiredBuild;
+import io.upm.runtime.plugin.source.PluginCache;
+import io.upm.runtime.plugin.source.PluginRejectedException;
+import io.upm.runtime.plugin.source.PullSecrets;
+import io.upm.runtime.plugin.source.SourceFetcher;
+import io.upm.runtime.plugin.trust.SignatureVerifier;
+import io.upm.runtime.plugin.trust.TckRule;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -15,17 +22,17 @@ import java.util.Optional;
  * before an upgrade.
  */
 public final class PluginBuilds {
-  private final Staging staging;
+  private final PluginVerifier verifier;
 
   public PluginBuilds(KubernetesClient client, PluginSettings settings) {
-    var signatures = new Signatures(settings.trust().keys());
-    staging =
-        new Staging(
+    var signatures = new SignatureVerifier(settings.trust().keys());
+    verifier =
+        new PluginVerifier(
             new PluginCache(settings.cache(), InstantSource.system()),
             new SourceFetcher(
-                settings.trust(), new PullSecrets(client, settings.namespace())::ofWish),
+                settings.trust(), new PullSecrets(client, settings.namespace())::forBuild),
             signatures,
-            new PluginTrial(settings.work()),
+            new PluginLoadCheck(settings.work()),
             new TckRule(settings.trust().tckPolicy(), signatures));
   }
 
@@ -34,9 +41,9 @@ public final class PluginBuilds {
    *
    * @throws IOException if it cannot be fetched; the message says why
    */
-  public Optional<PluginArchive> serving(Plugin plugin) throws IOException, InterruptedException {
-    Optional<Wish> wish = new Wishes(SignaturePolicy.NONE).serving(plugin);
-    return wish.isPresent() ? Optional.of(read(wish.get())) : Optional.empty();
+  public Optional<PluginArchive> active(Plugin plugin) throws IOException, InterruptedException {
+    Optional<DesiredBuild> desired = new DesiredBuilds(SignaturePolicy.NONE).active(plugin);
+    return desired.isPresent() ? Optional.of(read(desired.get())) : Optional.empty();
   }
 
   /**
@@ -47,10 +54,10 @@ public final class PluginBuilds {
   public PluginArchive version(Plugin plugin, String version)
       throws IOException, InterruptedException {
     PluginPackageSpec spec = plugin.getSpec();
-    var wanting = new Plugin();
-    wanting.setMetadata(plugin.getMetadata());
-    wanting.setStatus(plugin.getStatus());
-    wanting.setSpec(
+    var modified = new Plugin();
+    modified.setMetadata(plugin.getMetadata());
+    modified.setStatus(plugin.getStatus());
+    modified.setSpec(
         new PluginPackageSpec(
             spec.source(),
             version,
@@ -59,13 +66,13 @@ public final class PluginBuilds {
             spec.pullSecret(),
             spec.images(),
             null));
-    return read(new Wishes(SignaturePolicy.NONE).wanted(wanting));
+    return read(new DesiredBuilds(SignaturePolicy.NONE).fromSpec(modified));
   }
 
-  private PluginArchive read(Wish wish) throws IOException, InterruptedException {
+  private PluginArchive read(DesiredBuild desired) throws IOException, InterruptedException {
     try {
-      return staging.run(wish, (bytes, of) -> {}).archive();
-    } catch (Refusal e) {
+      return verifier.run(desired, (bytes, of) -> {}).archive();
+    } catch (PluginRejectedException e) {
       throw new IOException(String.valueOf(e.getMessage()), e);
     }
   }

@@ -1,6 +1,6 @@
 package io.upm.runtime.plugin;
 
-import io.upm.runtime.plugin.DecideRollback.Retreat;
+import io.upm.runtime.plugin.DecideRollback.Rollback;
 import java.util.Optional;
 
 /**
@@ -16,9 +16,9 @@ import java.util.Optional;
  * @param awaited the awaited state; empty if there is none
  */
 record PluginDecision(
-    Optional<Staged> serve,
-    Optional<Staged> tried,
-    Optional<Retreat> retreat,
+    Optional<VerifiedBuild> activate,
+    Optional<VerifiedBuild> canary,
+    Optional<Rollback> rollback,
     String ready,
     String reason,
     String message,
@@ -37,26 +37,26 @@ record PluginDecision(
         Optional.empty());
   }
 
-  PluginDecision serving(Staged staged) {
+  PluginDecision withActivation(VerifiedBuild verified) {
     return new PluginDecision(
-        Optional.of(staged), tried, retreat, ready, reason, message, awaited, unblock);
+        Optional.of(verified), canary, rollback, ready, reason, message, awaited, unblock);
   }
 
-  PluginDecision trying(Staged staged) {
+  PluginDecision withCanary(VerifiedBuild verified) {
     return new PluginDecision(
-        serve, Optional.of(staged), retreat, ready, reason, message, awaited, unblock);
+        activate, Optional.of(verified), rollback, ready, reason, message, awaited, unblock);
   }
 
-  PluginDecision retreating(Retreat to) {
+  PluginDecision withRollback(Rollback to) {
     return new PluginDecision(
-        serve, tried, Optional.of(to), ready, reason, message, awaited, unblock);
+        activate, canary, Optional.of(to), ready, reason, message, awaited, unblock);
   }
 
   PluginDecision awaiting(String predicate, String help) {
     return new PluginDecision(
-        serve,
-        tried,
-        retreat,
+        activate,
+        canary,
+        rollback,
         ready,
         reason,
         message,

@@ -6,11 +6,13 @@ import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.upm.api.Plugin;
 import io.upm.api.PluginPackageStatus;
-import io.upm.host.plugin.PluginArchive;
-import io.upm.host.plugin.PluginKey;
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginKey;
 import io.upm.runtime.engine.Canary;
-import io.upm.runtime.engine.Installation;
 import io.upm.runtime.engine.PluginDirectory;
+import io.upm.runtime.engine.PluginInstallation;
+import io.upm.runtime.plugin.source.DesiredBuild;
+import io.upm.runtime.plugin.source.PluginCache;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,19 +41,19 @@ final class PluginFollower implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PluginFollower.class);
 
   /** How long startup waits for builds that are not in the cache. */
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(20);
 
   /**
    * How long to wait for a build that another replica has activated. A webhook times out after 5 s.
    */
-  private static final Duration CATCHING_UP = Duration.ofSeconds(3);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(3);
 
   private final KubernetesClient client;
   private final PluginDirectory plugins;
-  private final Stages stages;
-  private final Wishes wishes;
+  private final PluginDownloads downloads;
+  private final DesiredBuilds desiredBuilds;
   private final PluginCache cache;
-  private final Consumer<String> gone;
+  private final Consumer<String> onDeleted;
   private final ExecutorService mailbox =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("plugin-follower").factory());
 
@@ -59,13 +61,13 @@ final class PluginFollower implements AutoCloseable {
   private final Map<String, Plugin> objects = new HashMap<>();
 
   /** The last active archive of each object. Confined to the mailbox thread. */
-  private final Map<String, PluginArchive> served = new HashMap<>();
+  private final Map<String, PluginArchive> activeArchives = new HashMap<>();
 
   /** The plugins whose active build is decided by an object. Confined to the mailbox thread. */
-  private final Set<String> decided = new HashSet<>();
+  private final Set<String> controlledIds = new HashSet<>();
 
   /** The callers that wait for builds to become active. Confined to the mailbox thread. */
-  private final List<Awaited> awaited = new ArrayList<>();
+  private final List<Waiter> waiters = new ArrayList<>();
 
   /**
    * Whether startup is over, so that bundled builds may be active. Confined to the mailbox thread.
@@ -80,8 +82,8 @@ final class PluginFollower implements AutoCloseable {
    * @param digests digests of the builds that are not active yet, by object name; thread-safe
    * @param done counted down when all are active, or the caller gives up
    */
-  private record Awaited(Map<String, String> digests, CountDownLatch over) {
-    Set<String> late() {
+  private record Waiter(Map<String, String> digests, CountDownLatch done) {
+    Set<String> pending() {
       return Set.copyOf(digests.keySet());
     }
   }
@@ -92,17 +94,17 @@ final class PluginFollower implements AutoCloseable {
   PluginFollower(
       KubernetesClient client,
       PluginDirectory plugins,
-      Stages stages,
+      PluginDownloads downloads,
       PluginCache cache,
-      Wishes wishes,
-      Consumer<String> gone) {
+      DesiredBuilds desiredBuilds,
+      Consumer<String> onDeleted) {
     this.client = client;
     this.plugins = plugins;
-    this.stages = stages;
-    this.wishes = wishes;
+    this.downloads = downloads;
+    this.desiredBuilds = desiredBuilds;
     this.cache = cache;
-    this.gone = gone;
-    stages.onChange(id -> post(() -> again(id)));
+    this.onDeleted = onDeleted;
+    downloads.onChange(id -> post(() -> resync(id)));
   }
 
   /**
@@ -110,19 +112,19 @@ final class PluginFollower implements AutoCloseable {
    * builds are active, after a limited wait for the others.
    */
   void start() throws InterruptedException {
-    if (!InstalledPlugins.isServed(client)) {
+    if (!InstalledPlugins.isCrdInstalled(client)) {
       LOG.warn(
           "the Plugin CRD is not installed: install it and restart the runtime to use"
               + " Plugin objects");
       return;
     }
-    List<Plugin> there = client.resources(Plugin.class).list().getItems();
-    there.forEach(plugin -> post(() -> seen(plugin)));
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    for (Plugin plugin : there) {
-      for (Wish wish : wishes.serving(plugin).stream().toList()) {
-        stages.of(wish);
-        stages.await(wish, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
+    List<Plugin> existing = client.resources(Plugin.class).list().getItems();
+    existing.forEach(plugin -> post(() -> sync(plugin)));
+    long deadline = System.nanoTime() + STARTUP_TIMEOUT.toNanos();
+    for (Plugin plugin : existing) {
+      for (DesiredBuild build : desiredBuilds.active(plugin).stream().toList()) {
+        downloads.stateOf(build);
+        downloads.await(build, Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
       }
     }
     // The mailbox runs in order, so everything downloaded so far is installed before this task.
@@ -141,18 +143,18 @@ final class PluginFollower implements AutoCloseable {
     try {
       var digests = new ConcurrentHashMap<String, String>();
       for (Plugin plugin : client.resources(Plugin.class).list().getItems()) {
-        wishes
-            .serving(plugin)
-            .flatMap(Wish::digest)
-            .ifPresent(digest -> digests.put(Wishes.id(plugin), digest));
+        desiredBuilds
+            .active(plugin)
+            .flatMap(DesiredBuild::digest)
+            .ifPresent(digest -> digests.put(DesiredBuilds.id(plugin), digest));
       }
-      var waiter = new Awaited(digests, new CountDownLatch(1));
-      post(() -> awaited.add(waiter));
-      if (!waiter.over().await(CATCHING_UP.toMillis(), TimeUnit.MILLISECONDS)) {
-        waiter.over().countDown();
-        Set<String> late = waiter.late();
-        LOG.warn("plugins {} are active in other replicas, but not here yet", late);
-        return late;
+      var waiter = new Waiter(digests, new CountDownLatch(1));
+      post(() -> waiters.add(waiter));
+      if (!waiter.done().await(CATCH_UP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        waiter.done().countDown();
+        Set<String> pending = waiter.pending();
+        LOG.warn("plugins {} are active in other replicas, but not here yet", pending);
+        return pending;
       }
     } catch (KubernetesClientException e) {
       LOG.warn("cannot check which plugins are active in other replicas: {}", e.getMessage());
@@ -162,18 +164,18 @@ final class PluginFollower implements AutoCloseable {
     return Set.of();
   }
 
-  private void release() {
-    awaited.removeIf(waiter -> {
-      waiter.digests().entrySet().removeIf(this::serves);
+  private void releaseWaiters() {
+    waiters.removeIf(waiter -> {
+      waiter.digests().entrySet().removeIf(this::isActive);
       if (waiter.digests().isEmpty()) {
-        waiter.over().countDown();
+        waiter.done().countDown();
       }
-      return waiter.over().getCount() == 0;
+      return waiter.done().getCount() == 0;
     });
   }
 
-  private boolean serves(Map.Entry<String, String> digest) {
-    PluginArchive archive = served.get(digest.getKey());
+  private boolean isActive(Map.Entry<String, String> digest) {
+    PluginArchive archive = activeArchives.get(digest.getKey());
     return archive != null && archive.key().digest().equals(digest.getValue());
   }
 
@@ -190,23 +192,23 @@ final class PluginFollower implements AutoCloseable {
       current.close();
     }
     mailbox.shutdownNow();
-    stages.close();
+    downloads.close();
   }
 
   private final class Handler implements ResourceEventHandler<Plugin> {
     @Override
     public void onAdd(Plugin plugin) {
-      post(() -> seen(plugin));
+      post(() -> sync(plugin));
     }
 
     @Override
     public void onUpdate(Plugin before, Plugin plugin) {
-      post(() -> seen(plugin));
+      post(() -> sync(plugin));
     }
 
     @Override
     public void onDelete(Plugin plugin, boolean finalStateUnknown) {
-      post(() -> gone(plugin));
+      post(() -> onPluginDeleted(plugin));
     }
   }
 
@@ -215,7 +217,7 @@ final class PluginFollower implements AutoCloseable {
       mailbox.execute(() -> {
         try {
           work.run();
-          release();
+          releaseWaiters();
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
           LOG.error("cannot apply a Plugin object", e);
         }
@@ -225,61 +227,61 @@ final class PluginFollower implements AutoCloseable {
     }
   }
 
-  private void again(String id) {
+  private void resync(String id) {
     Plugin plugin = objects.get(id);
     if (plugin != null) {
-      seen(plugin);
+      sync(plugin);
     }
   }
 
-  private void gone(Plugin plugin) {
-    String id = Wishes.id(plugin);
+  private void onPluginDeleted(Plugin plugin) {
+    String id = DesiredBuilds.id(plugin);
     objects.remove(id);
-    stages.keepOnly(id, Set.of());
-    leave(id);
-    gone.accept(id);
+    downloads.keepOnly(id, Set.of());
+    revertToBundled(id);
+    onDeleted.accept(id);
     LOG.info("Plugin {} was deleted", id);
   }
 
-  private void seen(Plugin plugin) {
-    String id = Wishes.id(plugin);
+  private void sync(Plugin plugin) {
+    String id = DesiredBuilds.id(plugin);
     objects.put(id, plugin);
     if (plugin.getSpec() == null) {
       return;
     }
-    var wanted = new HashSet<Wish>();
-    wanted(plugin).ifPresent(wanted::add);
-    Optional<Wish> serving = wishes.serving(plugin);
-    if (serving.isPresent()) {
-      wanted.add(serving.get());
+    var needed = new HashSet<DesiredBuild>();
+    desiredBuild(plugin).ifPresent(needed::add);
+    Optional<DesiredBuild> activeBuild = desiredBuilds.active(plugin);
+    if (activeBuild.isPresent()) {
+      needed.add(activeBuild.get());
       var archives = new ArrayList<PluginArchive>();
-      Optional<PluginArchive> first = first(id, serving.get());
+      Optional<PluginArchive> first = activeArchive(id, activeBuild.get());
       first.ifPresent(archives::add);
-      for (Wish other : others(plugin)) {
-        wanted.add(other);
-        arrived(other).ifPresent(archives::add);
+      for (DesiredBuild other : otherBuilds(plugin)) {
+        needed.add(other);
+        downloadedArchive(other).ifPresent(archives::add);
       }
-      if (first.isPresent() || decides(id)) {
-        decided.add(id);
+      if (first.isPresent() || overridesBundled(id)) {
+        controlledIds.add(id);
         plugins.install(
             id,
-            new Installation(
+            new PluginInstallation(
                 first.map(PluginArchive::key),
                 archives,
                 plugin.getSpec().images(),
                 canary(plugin)));
       }
     } else {
-      leave(id);
+      revertToBundled(id);
     }
-    stages.keepOnly(id, wanted);
-    clean();
+    downloads.keepOnly(id, needed);
+    pruneCache();
   }
 
   /** Reactivates the bundled build. */
-  private void leave(String id) {
-    served.remove(id);
-    decided.remove(id);
+  private void revertToBundled(String id) {
+    activeArchives.remove(id);
+    controlledIds.remove(id);
     plugins.uninstall(id);
   }
 
@@ -288,19 +290,21 @@ final class PluginFollower implements AutoCloseable {
    * startup it does, because the bundled build is no substitute for the one that was active before.
    * Later, the bundled build is already active and stays so until the download finishes.
    */
-  private boolean decides(String id) {
-    return !started || decided.contains(id);
+  private boolean overridesBundled(String id) {
+    return !started || controlledIds.contains(id);
   }
 
   private static Optional<Canary> canary(Plugin plugin) {
     PluginPackageStatus.Rollout rollout = DecideRollback.rollout(plugin);
-    return rollout == null || !DecideCanary.isOn(plugin)
+    return rollout == null || !DecideCanary.isInProgress(plugin)
         ? Optional.empty()
         : DecideCanary.rule(plugin.getSpec())
             .map(rule ->
                 new Canary(
                     new PluginKey(
-                        Wishes.id(plugin), rollout.version(), Wishes.bare(rollout.digest())),
+                        DesiredBuilds.id(plugin),
+                        rollout.version(),
+                        DesiredBuilds.bare(rollout.digest())),
                     rule));
   }
 
@@ -308,21 +312,21 @@ final class PluginFollower implements AutoCloseable {
    * Returns the active build's archive. A build is verified again before use, and the previous one
    * stays active until then, so there is no gap.
    */
-  private Optional<PluginArchive> first(String id, Wish serving) {
-    Optional<PluginArchive> arrived = arrived(serving);
-    arrived.ifPresent(archive -> served.put(id, archive));
-    return arrived.or(() -> Optional.ofNullable(served.get(id)));
+  private Optional<PluginArchive> activeArchive(String id, DesiredBuild activeBuild) {
+    Optional<PluginArchive> arrived = downloadedArchive(activeBuild);
+    arrived.ifPresent(archive -> activeArchives.put(id, archive));
+    return arrived.or(() -> Optional.ofNullable(activeArchives.get(id)));
   }
 
   /** Returns the other builds. Unused ones are not fetched again once they have left the cache. */
-  private List<Wish> others(Plugin plugin) {
+  private List<DesiredBuild> otherBuilds(Plugin plugin) {
     Set<String> used = new HashSet<>();
-    Wishes.entries(plugin).stream()
+    DesiredBuilds.entries(plugin).stream()
         .filter(entry -> entry.unitSets() > 0)
-        .forEach(entry -> used.add(Wishes.bare(entry.digest())));
-    return wishes.others(plugin).stream()
-        .filter(wish ->
-            used.contains(wish.digest().orElseThrow()) || cache.has(wish.digest().orElseThrow()))
+        .forEach(entry -> used.add(DesiredBuilds.bare(entry.digest())));
+    return desiredBuilds.others(plugin).stream()
+        .filter(build ->
+            used.contains(build.digest().orElseThrow()) || cache.has(build.digest().orElseThrow()))
         .toList();
   }
 
@@ -330,25 +334,25 @@ final class PluginFollower implements AutoCloseable {
    * Returns the build that the leader's reconciler is fetching, so that its download is not
    * cancelled here.
    */
-  private Optional<Wish> wanted(Plugin plugin) {
+  private Optional<DesiredBuild> desiredBuild(Plugin plugin) {
     try {
-      return Optional.of(wishes.wanted(plugin));
+      return Optional.of(desiredBuilds.fromSpec(plugin));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
   }
 
-  private Optional<PluginArchive> arrived(Wish wish) {
-    return stages.of(wish) instanceof Stages.State.Ready ready
-        ? Optional.of(ready.staged().archive())
+  private Optional<PluginArchive> downloadedArchive(DesiredBuild build) {
+    return downloads.stateOf(build) instanceof PluginDownloads.State.Ready ready
+        ? Optional.of(ready.verified().archive())
         : Optional.empty();
   }
 
-  private void clean() {
-    var digests = new HashSet<String>(stages.digests());
+  private void pruneCache() {
+    var digests = new HashSet<String>(downloads.digests());
     objects.values().stream()
-        .flatMap(plugin -> Wishes.entries(plugin).stream())
-        .forEach(entry -> digests.add(Wishes.bare(entry.digest())));
+        .flatMap(plugin -> DesiredBuilds.entries(plugin).stream())
+        .forEach(entry -> digests.add(DesiredBuilds.bare(entry.digest())));
     cache.keepOnly(digests);
   }
 }

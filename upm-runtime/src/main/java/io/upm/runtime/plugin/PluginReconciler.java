@@ -14,19 +14,20 @@ import io.upm.api.Plugin;
 import io.upm.api.PluginPackageStatus;
 import io.upm.api.PluginPackageStatus.Phase;
 import io.upm.api.PluginPackageStatus.VersionStatus;
-import io.upm.host.plugin.PluginKey;
-import io.upm.runtime.definition.Definitions;
-import io.upm.runtime.definition.Narrowing;
-import io.upm.runtime.engine.Breaker;
+import io.upm.host.archive.PluginKey;
+import io.upm.runtime.definition.CrdCompatibility;
+import io.upm.runtime.definition.CrdParser;
+import io.upm.runtime.engine.CircuitBreaker;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.PluginDirectory;
+import io.upm.runtime.kube.DeletedResources;
+import io.upm.runtime.kube.ErrorBarrier;
 import io.upm.runtime.kube.Events;
-import io.upm.runtime.kube.Gone;
-import io.upm.runtime.kube.Guard;
-import io.upm.runtime.kube.Nudges;
+import io.upm.runtime.kube.ReconcileTrigger;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
 import io.upm.runtime.metrics.RuntimeMetrics;
+import io.upm.runtime.plugin.source.DesiredBuild;
 import io.upm.spi.Problem;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -52,21 +53,21 @@ public final class PluginReconciler implements Reconciler<Plugin> {
   static final String FIELD_MANAGER = "upm-plugin";
 
   /** Changes of UnitSets trigger no event here, and counting them periodically is cheap. */
-  private static final Duration COUNT_AGAIN = Duration.ofMinutes(1);
+  private static final Duration RESYNC_INTERVAL = Duration.ofMinutes(1);
 
   /** The shorter interval while a UnitSet blocks an upgrade. */
-  private static final Duration LOOK_AGAIN = Duration.ofSeconds(10);
+  private static final Duration BLOCKED_RECHECK_INTERVAL = Duration.ofSeconds(10);
 
   private final KubernetesClient client;
   private final Events events;
   private final RuntimeMetrics metrics;
   private final InstantSource clock;
   private final PluginDirectory plugins;
-  private final Stages stages;
-  private final Wishes wishes;
+  private final PluginDownloads downloads;
+  private final DesiredBuilds desiredBuilds;
   private final Supplier<List<UnitSetUse>> uses;
   private final StatusWriter<PluginPackageStatus, Plugin> statuses;
-  private final Nudges<Plugin> nudges = new Nudges<>("plugin-nudges");
+  private final ReconcileTrigger<Plugin> trigger = new ReconcileTrigger<>("plugin-nudges");
   private volatile boolean stopping;
 
   /**
@@ -75,16 +76,16 @@ public final class PluginReconciler implements Reconciler<Plugin> {
   PluginReconciler(
       ReconcilerEnvironment environment,
       PluginDirectory plugins,
-      Stages stages,
-      Wishes wishes,
+      PluginDownloads downloads,
+      DesiredBuilds desiredBuilds,
       Supplier<List<UnitSetUse>> uses) {
     this.client = environment.client();
     this.events = environment.events();
     this.metrics = environment.metrics();
     this.clock = environment.clock();
     this.plugins = plugins;
-    this.stages = stages;
-    this.wishes = wishes;
+    this.downloads = downloads;
+    this.desiredBuilds = desiredBuilds;
     this.uses = uses;
     // Events come from changes of builds, not only from conditions.
     this.statuses =
@@ -98,17 +99,18 @@ public final class PluginReconciler implements Reconciler<Plugin> {
 
   @Override
   public List<EventSource<?, Plugin>> prepareEventSources(EventSourceContext<Plugin> context) {
-    stages.onChange(id -> nudges.nudge(new ResourceID(id)));
-    plugins.onRetirement(key -> nudges.nudge(new ResourceID(key.id())));
-    plugins.onTrouble(key -> nudges.nudge(new ResourceID(key.id())));
-    plugins.onTrip(key -> nudges.nudge(new ResourceID(key.id())));
-    plugins.onChange(engine -> context.getPrimaryCache().list().forEach(nudges::nudge));
-    return List.of(nudges.source());
+    downloads.onChange(id -> trigger.requestReconcile(new ResourceID(id)));
+    plugins.onRetirement(key -> trigger.requestReconcile(new ResourceID(key.id())));
+    plugins.onMisbehavior(key -> trigger.requestReconcile(new ResourceID(key.id())));
+    plugins.onTrip(key -> trigger.requestReconcile(new ResourceID(key.id())));
+    plugins.onChange(engine -> context.getPrimaryCache().list().forEach(trigger::requestReconcile));
+    return List.of(trigger.source());
   }
 
   @Override
   public UpdateControl<Plugin> reconcile(Plugin plugin, Context<Plugin> context) {
-    return metrics.reconciliation("Plugin", () -> Guard.contain(plugin, () -> look(plugin)));
+    return metrics.reconciliation(
+        "Plugin", () -> ErrorBarrier.wrapErrors(plugin, () -> reconcileOnce(plugin)));
   }
 
   /** Must be called before the informers stop. */
@@ -119,23 +121,23 @@ public final class PluginReconciler implements Reconciler<Plugin> {
   @Override
   public ErrorStatusUpdateControl<Plugin> updateErrorStatus(
       Plugin plugin, Context<Plugin> context, Exception failure) {
-    return Gone.orRetry(plugin, failure);
+    return DeletedResources.errorControl(plugin, failure);
   }
 
-  private UpdateControl<Plugin> look(Plugin plugin) {
-    boolean over = plugin.getMetadata().getDeletionTimestamp() != null || stopping;
-    if (over || plugin.getSpec() == null) {
+  private UpdateControl<Plugin> reconcileOnce(Plugin plugin) {
+    boolean skip = plugin.getMetadata().getDeletionTimestamp() != null || stopping;
+    if (skip || plugin.getSpec() == null) {
       return UpdateControl.noUpdate();
     }
     PluginView view = observe(plugin);
     PluginDecision decision = DecidePlugin.decide(view);
     PluginPackageStatus status = PluginReport.status(view, decision);
-    UpdateControl<Plugin> control = write(plugin, status, decision, again(view, decision));
+    UpdateControl<Plugin> control = write(plugin, status, decision, requeueDelay(view, decision));
     if (control.isPatchStatus()) {
       events.publish(plugin, PluginReport.notes(plugin.getStatus(), status), view.now());
-      count(Wishes.id(plugin), status);
-      if (decision.retreat().isPresent()) {
-        metrics.rolledBack(Wishes.id(plugin));
+      recordMetrics(DesiredBuilds.id(plugin), status);
+      if (decision.rollback().isPresent()) {
+        metrics.countRollback(DesiredBuilds.id(plugin));
       }
     }
     return control;
@@ -146,27 +148,29 @@ public final class PluginReconciler implements Reconciler<Plugin> {
    * users wait for it.
    */
   private UpdateControl<Plugin> write(
-      Plugin plugin, PluginPackageStatus status, PluginDecision decision, Duration again) {
+      Plugin plugin, PluginPackageStatus status, PluginDecision decision, Duration requeueDelay) {
     return DecidePlugin.FETCHING.equals(decision.reason())
-        ? statuses.write(plugin, status, Optional.of(again))
-        : statuses.writeAtOnce(plugin, status, Optional.of(again));
+        ? statuses.write(plugin, status, Optional.of(requeueDelay))
+        : statuses.writeImmediately(plugin, status, Optional.of(requeueDelay));
   }
 
-  private static Duration again(PluginView view, PluginDecision decision) {
+  private static Duration requeueDelay(PluginView view, PluginDecision decision) {
     return switch (decision.reason()) {
-      case DecidePlugin.IN_USE -> LOOK_AGAIN;
+      case DecidePlugin.IN_USE -> BLOCKED_RECHECK_INTERVAL;
       case DecideCanary.CANARY -> untilPauseIsOver(view);
-      default -> COUNT_AGAIN;
+      default -> RESYNC_INTERVAL;
     };
   }
 
   /** The canary may have no UnitSet when the pause ends, and may get one at any time. */
   private static Duration untilPauseIsOver(PluginView view) {
-    Duration left = DecideCanary.left(view);
-    return left.isPositive() && left.compareTo(LOOK_AGAIN) < 0 ? left : LOOK_AGAIN;
+    Duration remaining = DecideCanary.remainingPause(view);
+    return remaining.isPositive() && remaining.compareTo(BLOCKED_RECHECK_INTERVAL) < 0
+        ? remaining
+        : BLOCKED_RECHECK_INTERVAL;
   }
 
-  private void count(String id, PluginPackageStatus status) {
+  private void recordMetrics(String id, PluginPackageStatus status) {
     Map<String, Long> phases =
         status.versions().stream()
             .map(VersionStatus::phase)
@@ -176,47 +180,47 @@ public final class PluginReconciler implements Reconciler<Plugin> {
 
   private PluginView observe(Plugin plugin) {
     Optional<Problem> problem = PluginRules.check(plugin);
-    boolean fulfilled = wishes.fulfilled(plugin);
-    Optional<Wish> wanted =
+    boolean fulfilled = desiredBuilds.fulfilled(plugin);
+    Optional<DesiredBuild> desired =
         problem.isPresent()
                 || fulfilled
                 || plugin.getSpec().suspended()
-                || DecideRollback.tookBack(plugin)
+                || DecideRollback.rolledBack(plugin)
             ? Optional.empty()
-            : Optional.of(wishes.wanted(plugin));
-    Optional<Stages.State> arrived = wanted.map(stages::of);
+            : Optional.of(desiredBuilds.fromSpec(plugin));
+    Optional<PluginDownloads.State> download = desired.map(downloads::stateOf);
     return new PluginView(
         plugin,
         problem.stream().toList(),
         fulfilled,
-        arrived,
-        wishes.serving(plugin).map(stages::of),
+        download,
+        desiredBuilds.active(plugin).map(downloads::stateOf),
         engines(),
         builds(plugin),
-        arrived.map(state -> definitions(plugin, state)).orElse(List.of()),
+        download.map(state -> definitions(plugin, state)).orElse(List.of()),
         calls(plugin),
-        plugins.builtIn(Wishes.id(plugin)).map(PluginKey::version),
+        plugins.builtIn(DesiredBuilds.id(plugin)).map(PluginKey::version),
         uses.get(),
         clock.instant());
   }
 
   /** Reads the CRDs only for a build that is about to be activated, which is rare. */
-  private List<JsonNode> definitions(Plugin plugin, Stages.State state) {
-    if (!(state instanceof Stages.State.Ready ready)) {
+  private List<JsonNode> definitions(Plugin plugin, PluginDownloads.State state) {
+    if (!(state instanceof PluginDownloads.State.Ready ready)) {
       return List.of();
     }
     var names = new TreeSet<String>();
-    ready.staged().findings().stream()
+    ready.verified().findings().stream()
         .flatMap(findings -> findings.definitions().stream())
-        .forEach(definition -> names.add(Narrowing.name(definition)));
+        .forEach(definition -> names.add(CrdCompatibility.name(definition)));
     plugins.engines().stream()
-        .filter(engine -> engine.plugin().id().equals(Wishes.id(plugin)))
+        .filter(engine -> engine.plugin().id().equals(DesiredBuilds.id(plugin)))
         .flatMap(engine -> engine.crds().stream())
-        .forEach(yaml -> names.add(Definitions.read(yaml).getMetadata().getName()));
+        .forEach(yaml -> names.add(CrdParser.read(yaml).getMetadata().getName()));
     var definitions = client.apiextensions().v1().customResourceDefinitions();
     return names.stream()
         .flatMap(name -> Optional.ofNullable(definitions.withName(name).get()).stream())
-        .map(Definitions::tree)
+        .map(CrdParser::tree)
         .toList();
   }
 
@@ -228,25 +232,26 @@ public final class PluginReconciler implements Reconciler<Plugin> {
 
   private Map<String, PluginView.Calls> calls(Plugin plugin) {
     var calls = new HashMap<String, PluginView.Calls>();
-    for (VersionStatus entry : Wishes.entries(plugin)) {
-      String digest = Wishes.bare(entry.digest());
-      Breaker breaker = plugins.breaker(new PluginKey(Wishes.id(plugin), entry.version(), digest));
-      calls.put(digest, new PluginView.Calls(breaker.trip(), breaker.tally()));
+    for (VersionStatus entry : DesiredBuilds.entries(plugin)) {
+      String digest = DesiredBuilds.bare(entry.digest());
+      CircuitBreaker breaker =
+          plugins.breaker(new PluginKey(DesiredBuilds.id(plugin), entry.version(), digest));
+      calls.put(digest, new PluginView.Calls(breaker.trip(), breaker.callCounts()));
     }
     return calls;
   }
 
   private Map<String, PluginView.Build> builds(Plugin plugin) {
     var builds = new HashMap<String, PluginView.Build>();
-    for (VersionStatus entry : Wishes.entries(plugin)) {
-      String digest = Wishes.bare(entry.digest());
-      var key = new PluginKey(Wishes.id(plugin), entry.version(), digest);
+    for (VersionStatus entry : DesiredBuilds.entries(plugin)) {
+      String digest = DesiredBuilds.bare(entry.digest());
+      var key = new PluginKey(DesiredBuilds.id(plugin), entry.version(), digest);
       plugins
           .inMemory(key)
           .ifPresent(loaded ->
               builds.put(
                   digest,
-                  new PluginView.Build(loaded.phase(), loaded.inFlight(), loaded.trouble())));
+                  new PluginView.Build(loaded.phase(), loaded.inFlight(), loaded.misbehavior())));
     }
     return builds;
   }

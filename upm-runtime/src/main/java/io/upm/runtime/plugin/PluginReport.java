@@ -2,15 +2,16 @@ package io.upm.runtime.plugin;
 
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
-import io.upm.api.Conditions.Wanted;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.PluginPackageStatus;
 import io.upm.api.PluginPackageStatus.Awaited;
 import io.upm.api.PluginPackageStatus.Phase;
 import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.host.plugin.PluginPhase;
-import io.upm.runtime.engine.Breaker;
-import io.upm.runtime.engine.PluginTrial.Findings;
+import io.upm.runtime.engine.CircuitBreaker;
+import io.upm.runtime.engine.PluginLoadCheck.Result;
 import io.upm.runtime.kube.Events.Note;
+import io.upm.runtime.plugin.source.PluginSource;
 import io.upm.spi.engine.EngineSeries;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ final class PluginReport {
       "To find out what keeps it in memory, test the plugin with Reloads.leaveNothing from upm-testkit.";
 
   /** The number of unused versions that are kept for rollbacks. */
-  static final int KEPT = 3;
+  static final int MAX_UNUSED_VERSIONS = 3;
 
   private final PluginView view;
   private final PluginDecision decision;
@@ -49,19 +50,19 @@ final class PluginReport {
   }
 
   private PluginPackageStatus status() {
-    Optional<VersionStatus> next = decision.serve().or(decision::tried).map(this::fresh);
-    Optional<VersionStatus> serving =
-        decision.serve().isPresent()
+    Optional<VersionStatus> next = decision.activate().or(decision::canary).map(this::newEntry);
+    Optional<VersionStatus> activeVersion =
+        decision.activate().isPresent()
             ? next
-            : decision.retreat().isPresent()
-                ? decision.retreat().get().to()
+            : decision.rollback().isPresent()
+                ? decision.rollback().get().to()
                 : last == null
                     ? Optional.empty()
                     : last.versions().stream()
-                        .filter(one -> Wishes.isServing(view.plugin(), one))
+                        .filter(one -> DesiredBuilds.isActive(view.plugin(), one))
                         .findFirst();
-    String digest = serving.map(VersionStatus::digest).orElse(null);
-    String version = serving.map(VersionStatus::version).orElse(null);
+    String digest = activeVersion.map(VersionStatus::digest).orElse(null);
+    String version = activeVersion.map(VersionStatus::version).orElse(null);
     List<VersionStatus> versions = versions(next, digest);
     Long generation = view.plugin().getMetadata().getGeneration();
     return new PluginPackageStatus(
@@ -74,7 +75,7 @@ final class PluginReport {
         RolloutReport.after(view, decision),
         Conditions.merge(
             last == null ? null : last.conditions(),
-            List.of(ready(), serving(version, digest), healthy(version, digest)),
+            List.of(ready(), servingCondition(version, digest), healthy(version, digest)),
             generation,
             view.now()));
   }
@@ -88,42 +89,43 @@ final class PluginReport {
             .filter(one -> all.stream().noneMatch(other -> other.digest().equals(one.digest())))
             .toList()
             .forEach(all::add);
-    var told = new ArrayList<VersionStatus>();
+    var reported = new ArrayList<VersionStatus>();
     int unused = 0;
     for (VersionStatus entry : all) {
-      boolean serves = entry.digest().equals(digest);
-      VersionStatus now = now(entry, serves, all);
-      boolean used = serves || now.unitSets() > 0 || now.phase() == Phase.DRAINING;
+      boolean active = entry.digest().equals(digest);
+      VersionStatus refreshed = refreshed(entry, active, all);
+      boolean used = active || refreshed.unitSets() > 0 || refreshed.phase() == Phase.DRAINING;
       unused += used ? 0 : 1;
-      if (used || unused <= KEPT) {
-        told.add(serves ? 0 : told.size(), now);
+      if (used || unused <= MAX_UNUSED_VERSIONS) {
+        reported.add(active ? 0 : reported.size(), refreshed);
       }
     }
-    return told;
+    return reported;
   }
 
-  private VersionStatus fresh(Staged staged) {
-    Findings findings = staged.findings().orElseThrow();
+  private VersionStatus newEntry(VerifiedBuild verified) {
+    Result declared = verified.findings().orElseThrow();
     return new VersionStatus(
-        staged.archive().key().version(),
-        Wishes.prefixed(staged.archive().key().digest()),
-        PluginSource.of(view.plugin().getSpec().source(), staged.archive().key().version()).text(),
+        verified.archive().key().version(),
+        DesiredBuilds.prefixed(verified.archive().key().digest()),
+        PluginSource.of(view.plugin().getSpec().source(), verified.archive().key().version())
+            .text(),
         Phase.VERIFIED,
-        findings.requires(),
-        findings.engine(),
-        findings.series().stream().map(EngineSeries::name).toList(),
-        staged.signedBy().orElse(null),
-        staged.archive().tck().sentence(),
+        declared.requires(),
+        declared.engine(),
+        declared.series().stream().map(EngineSeries::name).toList(),
+        verified.signedBy().orElse(null),
+        verified.archive().tck().sentence(),
         0,
         null,
         null,
         null);
   }
 
-  private VersionStatus now(VersionStatus entry, boolean serves, List<VersionStatus> all) {
-    String digest = Wishes.bare(entry.digest());
+  private VersionStatus refreshed(VersionStatus entry, boolean active, List<VersionStatus> all) {
+    String digest = DesiredBuilds.bare(entry.digest());
     Optional<PluginView.Build> build = Optional.ofNullable(view.builds().get(digest));
-    Phase phase = phase(entry, serves, build);
+    Phase phase = phase(entry, active, build);
     return new VersionStatus(
         entry.version(),
         entry.digest(),
@@ -134,25 +136,25 @@ final class PluginReport {
         entry.engineVersions(),
         entry.signedBy(),
         entry.tck(),
-        unitSets(entry, serves, all),
+        unitSets(entry, active, all),
         phase == Phase.DRAINING ? build.map(PluginView.Build::inFlight).orElse(null) : null,
         phase == Phase.LEAKED ? HOW_TO_FIND_A_LEAK : null,
-        build.flatMap(PluginView.Build::trouble).orElse(null));
+        build.flatMap(PluginView.Build::misbehavior).orElse(null));
   }
 
-  private Phase phase(VersionStatus entry, boolean serves, Optional<PluginView.Build> build) {
+  private Phase phase(VersionStatus entry, boolean active, Optional<PluginView.Build> build) {
     if (build.isPresent()) {
       return Phase.valueOf(build.get().phase().name());
     }
-    boolean here =
-        serves && view.serving().filter(Stages.State.Ready.class::isInstance).isPresent();
-    return here || (decision.serve().isPresent() && serves)
+    boolean downloaded =
+        active && view.active().filter(PluginDownloads.State.Ready.class::isInstance).isPresent();
+    return downloaded || (decision.activate().isPresent() && active)
         ? Phase.VERIFIED
-        : serves ? Phase.RESOLVED : atRest(entry.phase());
+        : active ? Phase.RESOLVED : phaseWhenNotLoaded(entry.phase());
   }
 
   /** A build that is not in memory here was loaded by another process, which has since ended. */
-  private static Phase atRest(Phase phase) {
+  private static Phase phaseWhenNotLoaded(Phase phase) {
     return switch (phase) {
       case RESOLVED, VERIFIED, RECLAIMED -> phase;
       case ACTIVE, DRAINING, UNLOADED, LEAKED -> Phase.VERIFIED;
@@ -160,7 +162,7 @@ final class PluginReport {
   }
 
   /** If a version has two builds, UnitSets that pin the version use the first one. */
-  private int unitSets(VersionStatus entry, boolean serves, List<VersionStatus> all) {
+  private int unitSets(VersionStatus entry, boolean active, List<VersionStatus> all) {
     boolean first =
         all.stream()
             .filter(one -> one.version().equals(entry.version()))
@@ -171,13 +173,13 @@ final class PluginReport {
         view.uses().stream()
             .filter(use -> use.engine().equals(entry.engine()))
             .filter(use ->
-                use.follows()
-                    ? DecideCanary.tries(view.plugin(), use) ? isTried(entry) : serves
+                use.followsActiveVersion()
+                    ? DecideCanary.isCanaryFor(view.plugin(), use) ? isCanary(entry) : active
                     : first && use.pluginVersion().equals(entry.version()))
             .count();
   }
 
-  private boolean isTried(VersionStatus entry) {
+  private boolean isCanary(VersionStatus entry) {
     PluginPackageStatus.Rollout rollout = DecideRollback.rollout(view.plugin());
     return rollout != null && rollout.digest().equals(entry.digest());
   }
@@ -195,13 +197,13 @@ final class PluginReport {
     return new Awaited(predicate, since, decision.unblock().orElse(null));
   }
 
-  private Wanted ready() {
-    return new Wanted(READY, decision.ready(), decision.reason(), decision.message());
+  private DesiredCondition ready() {
+    return new DesiredCondition(READY, decision.ready(), decision.reason(), decision.message());
   }
 
-  private Wanted serving(@Nullable String version, @Nullable String digest) {
-    if (digest != null && view.serves(Wishes.bare(digest))) {
-      return Wanted.is(SERVING, "Serving", "version %s is active".formatted(version));
+  private DesiredCondition servingCondition(@Nullable String version, @Nullable String digest) {
+    if (digest != null && view.isActive(DesiredBuilds.bare(digest))) {
+      return DesiredCondition.is(SERVING, "Serving", "version %s is active".formatted(version));
     }
     Optional<String> builtIn =
         view.engines().values().stream()
@@ -209,10 +211,10 @@ final class PluginReport {
             .map(key -> key.version())
             .findFirst();
     if (builtIn.isPresent()) {
-      return Wanted.is(
+      return DesiredCondition.is(
           SERVING, "BuiltIn", "the bundled version %s is active".formatted(builtIn.get()));
     }
-    return Wanted.not(
+    return DesiredCondition.not(
         SERVING,
         "NotServing",
         digest == null
@@ -220,15 +222,16 @@ final class PluginReport {
             : "version %s is not downloaded yet; databases keep running".formatted(version));
   }
 
-  private Wanted healthy(@Nullable String version, @Nullable String digest) {
-    Optional<Breaker.Trip> trip =
-        digest == null ? Optional.empty() : view.trip(Wishes.bare(digest));
+  private DesiredCondition healthy(@Nullable String version, @Nullable String digest) {
+    Optional<CircuitBreaker.Trip> trip =
+        digest == null ? Optional.empty() : view.trip(DesiredBuilds.bare(digest));
     return trip.map(failure ->
-            Wanted.not(
+            DesiredCondition.not(
                 HEALTHY,
                 "CallsFail",
                 "version %s is failing: %s".formatted(version, failure.sentence())))
-        .orElseGet(() -> Wanted.is(HEALTHY, "CallsSucceed", "calls to the plugin succeed"));
+        .orElseGet(
+            () -> DesiredCondition.is(HEALTHY, "CallsSucceed", "calls to the plugin succeed"));
   }
 
   /** Returns the Events to publish: rejections, and phase changes of builds. */

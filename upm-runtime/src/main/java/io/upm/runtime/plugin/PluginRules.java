@@ -1,6 +1,7 @@
 package io.upm.runtime.plugin;
 
 import io.upm.api.Plugin;
+import io.upm.runtime.plugin.source.PluginSource;
 import io.upm.spi.Problem;
 import java.util.Optional;
 

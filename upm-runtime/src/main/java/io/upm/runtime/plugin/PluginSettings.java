@@ -1,5 +1,6 @@
 package io.upm.runtime.plugin;
 
+import io.upm.runtime.plugin.source.PluginTrust;
 import java.nio.file.Path;
 
 /**

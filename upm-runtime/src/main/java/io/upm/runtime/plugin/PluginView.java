@@ -2,9 +2,9 @@ package io.upm.runtime.plugin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.Plugin;
-import io.upm.host.plugin.PluginKey;
+import io.upm.host.archive.PluginKey;
 import io.upm.host.plugin.PluginPhase;
-import io.upm.runtime.engine.Breaker;
+import io.upm.runtime.engine.CircuitBreaker;
 import io.upm.spi.Problem;
 import java.time.Instant;
 import java.util.List;
@@ -30,8 +30,8 @@ record PluginView(
     Plugin plugin,
     List<Problem> problems,
     boolean fulfilled,
-    Optional<Stages.State> wanted,
-    Optional<Stages.State> serving,
+    Optional<PluginDownloads.State> desired,
+    Optional<PluginDownloads.State> active,
     Map<String, PluginKey> engines,
     Map<String, Build> builds,
     List<JsonNode> definitions,
@@ -45,29 +45,31 @@ record PluginView(
    *
    * @param misbehavior its stuck calls or excessive logging, if any
    */
-  record Build(PluginPhase phase, int inFlight, Optional<String> trouble) {}
+  record Build(PluginPhase phase, int inFlight, Optional<String> misbehavior) {}
 
   /**
    * The call outcomes of a build.
    *
    * @param trip the operation that fails too often, if any
    */
-  record Calls(Optional<Breaker.Trip> trip, Breaker.Tally tally) {}
+  record Calls(Optional<CircuitBreaker.Trip> trip, CircuitBreaker.CallCounts callCounts) {}
 
   String id() {
-    return Wishes.id(plugin);
+    return DesiredBuilds.id(plugin);
   }
 
-  Optional<Breaker.Trip> trip(String digest) {
+  Optional<CircuitBreaker.Trip> trip(String digest) {
     return Optional.ofNullable(calls.get(digest)).flatMap(Calls::trip);
   }
 
-  Breaker.Tally tally(String digest) {
-    return Optional.ofNullable(calls.get(digest)).map(Calls::tally).orElse(Breaker.Tally.NONE);
+  CircuitBreaker.CallCounts callCounts(String digest) {
+    return Optional.ofNullable(calls.get(digest))
+        .map(Calls::callCounts)
+        .orElse(CircuitBreaker.CallCounts.NONE);
   }
 
   /** Returns whether this build is active for an engine. */
-  boolean serves(String digest) {
+  boolean isActive(String digest) {
     return engines.values().stream()
         .anyMatch(key -> key.id().equals(id()) && key.digest().equals(digest));
   }

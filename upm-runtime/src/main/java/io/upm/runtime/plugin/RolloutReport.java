@@ -15,14 +15,16 @@ final class RolloutReport {
   /** Returns the rollout status after a decision. */
   static @Nullable Rollout after(PluginView view, PluginDecision decision) {
     Rollout last = DecideRollback.rollout(view.plugin());
-    if (decision.serve().isPresent()) {
-      Staged staged = decision.serve().get();
-      return isKnownGood(view.plugin(), staged) ? null : begun(view, staged, RolloutPhase.PROMOTED);
+    if (decision.activate().isPresent()) {
+      VerifiedBuild verified = decision.activate().get();
+      return isKnownGood(view.plugin(), verified)
+          ? null
+          : newRollout(view, verified, RolloutPhase.PROMOTED);
     }
-    if (decision.tried().isPresent()) {
-      return begun(view, decision.tried().get(), RolloutPhase.CANARY);
+    if (decision.canary().isPresent()) {
+      return newRollout(view, decision.canary().get(), RolloutPhase.CANARY);
     }
-    if (last != null && decision.retreat().isPresent()) {
+    if (last != null && decision.rollback().isPresent()) {
       return new Rollout(
           last.version(),
           last.digest(),
@@ -30,7 +32,7 @@ final class RolloutReport {
           RolloutPhase.ROLLED_BACK,
           Conditions.time(view.now()),
           null,
-          decision.retreat().get().why());
+          decision.rollback().get().reason());
     }
     return last != null && last.phase() == RolloutPhase.CANARY ? canary(view, last) : last;
   }
@@ -39,19 +41,19 @@ final class RolloutReport {
    * Returns whether a build was active before, excluding one that was rolled back or was only a
    * canary.
    */
-  static boolean isKnownGood(Plugin plugin, Staged staged) {
-    String digest = Wishes.prefixed(staged.archive().key().digest());
+  static boolean isKnownGood(Plugin plugin, VerifiedBuild verified) {
+    String digest = DesiredBuilds.prefixed(verified.archive().key().digest());
     Rollout last = DecideRollback.rollout(plugin);
     boolean unproven =
         last != null && last.phase() != RolloutPhase.PROMOTED && last.digest().equals(digest);
     return !unproven
-        && Wishes.entries(plugin).stream().anyMatch(one -> one.digest().equals(digest));
+        && DesiredBuilds.entries(plugin).stream().anyMatch(one -> one.digest().equals(digest));
   }
 
-  private static Rollout begun(PluginView view, Staged staged, RolloutPhase phase) {
+  private static Rollout newRollout(PluginView view, VerifiedBuild verified, RolloutPhase phase) {
     return new Rollout(
-        staged.archive().key().version(),
-        Wishes.prefixed(staged.archive().key().digest()),
+        verified.archive().key().version(),
+        DesiredBuilds.prefixed(verified.archive().key().digest()),
         generation(view.plugin()),
         phase,
         Conditions.time(view.now()),
@@ -61,14 +63,14 @@ final class RolloutReport {
 
   /** A canary ends when the spec selects another build. */
   private static @Nullable Rollout canary(PluginView view, Rollout last) {
-    return DecideCanary.isOn(view.plugin())
+    return DecideCanary.isInProgress(view.plugin())
         ? new Rollout(
             last.version(),
             last.digest(),
             generation(view.plugin()),
             last.phase(),
-            Conditions.time(DecideCanary.since(view, last)),
-            DecideCanary.sets(view),
+            Conditions.time(DecideCanary.canaryStart(view, last)),
+            DecideCanary.countCanarySets(view),
             null)
         : null;
   }

@@ -21,7 +21,7 @@ public record UnitSetUse(
     return namespace + "/" + name;
   }
 
-  boolean follows() {
+  boolean followsActiveVersion() {
     return pluginVersion.isEmpty();
   }
 }

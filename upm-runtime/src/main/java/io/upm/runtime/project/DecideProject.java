@@ -51,9 +51,9 @@ final class DecideProject {
           List.of(), namespace, Optional.empty(), false, List.of(), List.of(), List.of(), "");
     }
     boolean foreign = view.account().filter(account -> !isOurs(account)).isPresent();
-    List<GenericKubernetesResource> authority = authority();
+    List<GenericKubernetesResource> ca = caObjects();
     List<AddOnKind> missing =
-        authority.isEmpty()
+        ca.isEmpty()
             ? List.of()
             : Stream.of(AddOnKind.ISSUER, AddOnKind.CERTIFICATE)
                 .filter(kind -> !view.addOns().contains(kind))
@@ -62,19 +62,19 @@ final class DecideProject {
         List.of(),
         namespace,
         foreign ? Optional.empty() : Optional.of(ProjectObjects.account(view.project())),
-        makesKey(),
-        missing.isEmpty() ? authority : List.of(),
-        surplus(authority),
+        createsKey(),
+        missing.isEmpty() ? ca : List.of(),
+        surplus(ca),
         missing,
-        trouble(missing));
+        requiredAction(missing));
   }
 
-  private boolean makesKey() {
-    return view.key() == ProjectView.KeyState.MISSING && !wasMade();
+  private boolean createsKey() {
+    return view.key() == ProjectView.KeyState.MISSING && !keyExistedBefore();
   }
 
   /** Whether this namespace has had a key before. */
-  private boolean wasMade() {
+  private boolean keyExistedBefore() {
     ProjectStatus status = view.project().getStatus();
     ProjectStatus.KeyStatus key = status == null ? null : status.key();
     return key != null
@@ -83,21 +83,21 @@ final class DecideProject {
             .isPresent();
   }
 
-  private List<GenericKubernetesResource> authority() {
-    @Nullable AuthoritySpec authority =
-        view.project().getSpec() == null ? null : view.project().getSpec().authority();
-    return authority == null ? List.of() : ProjectObjects.authority(view.project(), authority);
+  private List<GenericKubernetesResource> caObjects() {
+    @Nullable AuthoritySpec ca =
+        view.project().getSpec() == null ? null : view.project().getSpec().enabledCa();
+    return ca == null ? List.of() : ProjectObjects.caObjects(view.project(), ca);
   }
 
   /** The Secret that cert-manager wrote is kept, because certificates were issued with it. */
-  private List<GenericKubernetesResource> surplus(List<GenericKubernetesResource> wanted) {
-    return view.authority().stream()
-        .filter(live -> wanted.stream().noneMatch(one -> same(one, live)))
+  private List<GenericKubernetesResource> surplus(List<GenericKubernetesResource> desired) {
+    return view.caObjects().stream()
+        .filter(live -> desired.stream().noneMatch(one -> same(one, live)))
         .filter(live -> live.getMetadata().getDeletionTimestamp() == null)
         .toList();
   }
 
-  private String trouble(List<AddOnKind> missing) {
+  private String requiredAction(List<AddOnKind> missing) {
     return switch (view.key()) {
       case UNUSABLE ->
           ("Secret %s/%s has no key %s of %d characters, and is left unchanged:"
@@ -109,18 +109,18 @@ final class DecideProject {
                       ProjectNames.KEY_LENGTH)
               + " if nothing was encrypted with it";
       case MISSING ->
-          wasMade()
+          keyExistedBefore()
               ? ("Secret %s/%s was deleted: restore it from a backup, because what was"
                           + " encrypted with its key")
                       .formatted(view.name(), ProjectNames.KEY_SECRET)
                   + " can't be read without it; to get a new key, delete the Project and create"
                   + " it again"
-              : noAuthority(missing);
-      case USABLE -> noAuthority(missing);
+              : certManagerProblem(missing);
+      case USABLE -> certManagerProblem(missing);
     };
   }
 
-  private static String noAuthority(List<AddOnKind> missing) {
+  private static String certManagerProblem(List<AddOnKind> missing) {
     return missing.isEmpty()
         ? ""
         : ("spec.ca needs cert-manager, but the CRDs Issuer and Certificate (%s) are"

@@ -9,8 +9,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.runtime.addon.AddOns;
 import io.upm.runtime.kube.Applier;
-import io.upm.runtime.kube.Attempts;
 import io.upm.runtime.kube.ForeignObjectException;
+import io.upm.runtime.kube.RefusableWrites;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
@@ -46,43 +46,43 @@ final class ProjectActor {
    * @return a message for each write that was refused
    */
   List<String> act(ProjectView view, ProjectDecision decision) {
-    var attempts = new Attempts();
+    var writes = new RefusableWrites();
     decision
         .namespace()
         .ifPresent(namespace ->
-            attempts.run(
+            writes.run(
                 "namespace \"%s\"".formatted(view.name()),
                 () -> applier.apply(namespace, view.namespace().orElse(null))));
     decision
         .account()
-        .ifPresent(account -> attempts.run("the service account", () -> account(view, account)));
-    if (decision.makesKey()) {
-      attempts.run("the Secret with the key", () -> makeKey(view));
+        .ifPresent(account -> writes.run("the service account", () -> applyAccount(view, account)));
+    if (decision.createsKey()) {
+      writes.run("the Secret with the key", () -> createKey(view));
     }
-    for (GenericKubernetesResource object : decision.authority()) {
-      attempts.run("the " + object.getKind(), () -> authority(view, object));
+    for (GenericKubernetesResource object : decision.caObjects()) {
+      writes.run("the " + object.getKind(), () -> applyCaObject(view, object));
     }
     for (GenericKubernetesResource object : decision.surplus()) {
       LOG.info("deleting {} {}", object.getKind(), object.getMetadata().getName());
-      attempts.run("to delete the " + object.getKind(), () -> client.resource(object).delete());
+      writes.run("to delete the " + object.getKind(), () -> client.resource(object).delete());
     }
-    addOns.await(decision.missing());
-    return attempts.failures();
+    addOns.watchForCrds(decision.missing());
+    return writes.failures();
   }
 
   /**
    * Creates the Role and RoleBinding only just before a new ServiceAccount. So an upgrade gives an
    * existing account no new permissions, and those that an administrator removed stay removed.
    */
-  private void account(ProjectView view, ServiceAccount account) {
+  private void applyAccount(ProjectView view, ServiceAccount account) {
     if (view.account().isEmpty()) {
-      ProjectObjects.rights(view.project()).forEach(this::createOnce);
+      ProjectObjects.roleAndBinding(view.project()).forEach(this::createIfAbsent);
     }
     applier.apply(account, view.account().orElse(null));
   }
 
   /** Returns whether the object was created. An existing one is left unchanged. */
-  private boolean createOnce(HasMetadata object) {
+  private boolean createIfAbsent(HasMetadata object) {
     try {
       client.resource(object).create();
       return true;
@@ -95,7 +95,7 @@ final class ProjectActor {
   }
 
   /** Never updates the Secret. An existing one is left unchanged, whoever created it. */
-  private void makeKey(ProjectView view) {
+  private void createKey(ProjectView view) {
     // The 32 characters are the key itself, as in the legacy operator.
     byte[] bytes = new byte[ProjectNames.KEY_LENGTH * 3 / 4];
     random.nextBytes(bytes);
@@ -111,24 +111,24 @@ final class ProjectActor {
             .withType("Opaque")
             .withData(Map.of(ProjectNames.KEY, Base64.getEncoder().encodeToString(key)))
             .build();
-    if (createOnce(secret)) {
+    if (createIfAbsent(secret)) {
       LOG.info("created an encryption key in Secret {}/{}", view.name(), ProjectNames.KEY_SECRET);
     }
   }
 
-  private void authority(ProjectView view, GenericKubernetesResource wanted) {
-    Optional<GenericKubernetesResource> known =
-        view.authority().stream()
-            .filter(one -> one.getKind().equals(wanted.getKind()))
-            .filter(one -> one.getMetadata().getName().equals(wanted.getMetadata().getName()))
+  private void applyCaObject(ProjectView view, GenericKubernetesResource desired) {
+    Optional<GenericKubernetesResource> existing =
+        view.caObjects().stream()
+            .filter(one -> one.getKind().equals(desired.getKind()))
+            .filter(one -> one.getMetadata().getName().equals(desired.getMetadata().getName()))
             .findFirst()
-            .or(() -> Optional.ofNullable(client.resource(wanted).get()));
-    known
+            .or(() -> Optional.ofNullable(client.resource(desired).get()));
+    existing
         .filter(live -> !isOurs(view, live))
         .ifPresent(live -> {
           throw new ForeignObjectException(live);
         });
-    applier.applyTo(wanted, known);
+    applier.applyTo(desired, existing);
   }
 
   private static boolean isOurs(ProjectView view, HasMetadata live) {

@@ -24,13 +24,13 @@ record ProjectDecision(
     List<Problem> problems,
     Optional<Namespace> namespace,
     Optional<ServiceAccount> account,
-    boolean makesKey,
-    List<GenericKubernetesResource> authority,
+    boolean createsKey,
+    List<GenericKubernetesResource> caObjects,
     List<GenericKubernetesResource> surplus,
     List<AddOnKind> missing,
-    String trouble) {
+    String requiredAction) {
 
-  static ProjectDecision nothing(List<Problem> problems, String trouble) {
+  static ProjectDecision nothing(List<Problem> problems, String requiredAction) {
     return new ProjectDecision(
         problems,
         Optional.empty(),
@@ -39,6 +39,6 @@ record ProjectDecision(
         List.of(),
         List.of(),
         List.of(),
-        trouble);
+        requiredAction);
   }
 }

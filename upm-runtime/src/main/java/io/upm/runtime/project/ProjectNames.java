@@ -15,7 +15,7 @@ final class ProjectNames {
   static final String KEY = CipherSpec.OF_PROJECT.key();
 
   /** The Role and RoleBinding that let the ServiceAccount create Secrets. */
-  static final String RIGHTS = "upm-project-secrets";
+  static final String ROLE = "upm-project-secrets";
 
   /** The number of characters in an AES-256 key. */
   static final int KEY_LENGTH = 32;

@@ -16,7 +16,7 @@ import io.upm.api.ProjectSpec.Algorithm;
 import io.upm.api.ProjectSpec.AuthoritySpec;
 import io.upm.api.ProjectSpec.KeySpec;
 import io.upm.runtime.addon.AddOnKind;
-import io.upm.runtime.kube.HandedOn;
+import io.upm.runtime.kube.PropagatedLabels;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProjectObjects {
   static final String LIFETIME = "87600h";
-  static final String RENEWED_BEFORE = "2160h";
+  static final String RENEW_BEFORE = "2160h";
 
   private ProjectObjects() {}
 
@@ -55,11 +55,11 @@ final class ProjectObjects {
   }
 
   /** Grants what a Job needs to {@code kubectl apply} a Secret with encrypted passwords. */
-  static List<HasMetadata> rights(Project project) {
+  static List<HasMetadata> roleAndBinding(Project project) {
     String namespace = project.getMetadata().getName();
     ObjectMeta metadata =
         new ObjectMetaBuilder()
-            .withName(ProjectNames.RIGHTS)
+            .withName(ProjectNames.ROLE)
             .withNamespace(namespace)
             .withLabels(labels(project))
             .build();
@@ -74,21 +74,21 @@ final class ProjectObjects {
             .build(),
         new RoleBindingBuilder()
             .withMetadata(metadata)
-            .withNewRoleRef("rbac.authorization.k8s.io", "Role", ProjectNames.RIGHTS)
+            .withNewRoleRef("rbac.authorization.k8s.io", "Role", ProjectNames.ROLE)
             .addNewSubject("", "ServiceAccount", ProjectNames.serviceAccount(namespace), namespace)
             .build());
   }
 
   /** Builds the Issuer and Certificate of a self-signed CA. */
-  static List<GenericKubernetesResource> authority(Project project, AuthoritySpec authority) {
+  static List<GenericKubernetesResource> caObjects(Project project, AuthoritySpec ca) {
     String name = project.getMetadata().getName();
     var spec = new TreeMap<String, Object>();
     spec.put("isCA", true);
-    spec.put("commonName", String.valueOf(authority.commonName()));
-    spec.put("secretName", String.valueOf(authority.secretName()));
-    spec.put("duration", or(authority.duration(), LIFETIME));
-    spec.put("renewBefore", or(authority.renewBefore(), RENEWED_BEFORE));
-    spec.put("privateKey", key(authority.privateKey()));
+    spec.put("commonName", String.valueOf(ca.commonName()));
+    spec.put("secretName", String.valueOf(ca.secretName()));
+    spec.put("duration", or(ca.duration(), LIFETIME));
+    spec.put("renewBefore", or(ca.renewBefore(), RENEW_BEFORE));
+    spec.put("privateKey", key(ca.privateKey()));
     spec.put(
         "issuerRef",
         Map.of("group", "cert-manager.io", "kind", "Issuer", "name", ProjectNames.issuer(name)));
@@ -99,7 +99,7 @@ final class ProjectObjects {
   }
 
   /** Whether an object has the kind and name of one that {@link #caObjects} builds. */
-  static boolean isOfAuthority(String project, HasMetadata object) {
+  static boolean isCaObject(String project, HasMetadata object) {
     String name = object.getMetadata().getName();
     String kind = object.getKind();
     return kind.equals(AddOnKind.ISSUER.kind()) && name.equals(ProjectNames.issuer(project))
@@ -135,7 +135,7 @@ final class ProjectObjects {
   }
 
   static Map<String, String> labels(Project project) {
-    Map<String, String> labels = HandedOn.toLasting(project.getMetadata().getLabels());
+    Map<String, String> labels = PropagatedLabels.forUnowned(project.getMetadata().getLabels());
     labels.put(ProjectNames.LABEL, project.getMetadata().getName());
     return labels;
   }

@@ -19,9 +19,9 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import io.upm.api.Project;
 import io.upm.api.ProjectStatus;
 import io.upm.runtime.addon.AddOns;
-import io.upm.runtime.kube.Gone;
-import io.upm.runtime.kube.Guard;
-import io.upm.runtime.kube.Nudges;
+import io.upm.runtime.kube.DeletedResources;
+import io.upm.runtime.kube.ErrorBarrier;
+import io.upm.runtime.kube.ReconcileTrigger;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
 import io.upm.runtime.metrics.RuntimeMetrics;
@@ -48,15 +48,15 @@ public final class ProjectReconciler implements Reconciler<Project> {
   /**
    * A key Secret that a user creates or corrects may lack the label, and then triggers no event.
    */
-  private static final Duration LOOK_FOR_KEY = Duration.ofSeconds(30);
+  private static final Duration KEY_POLL_INTERVAL = Duration.ofSeconds(30);
 
   private final KubernetesClient client;
   private final InstantSource clock;
   private final RuntimeMetrics metrics;
   private final AddOns addOns;
   private final ProjectActor actor;
-  private final StatusWriter<ProjectStatus, Project> statuses;
-  private final Nudges<Project> nudges = new Nudges<>("project-nudges");
+  private final StatusWriter<ProjectStatus, Project> statusWriter;
+  private final ReconcileTrigger<Project> trigger = new ReconcileTrigger<>("project-nudges");
   private volatile boolean stopping;
 
   public ProjectReconciler(ReconcilerEnvironment environment) {
@@ -65,37 +65,37 @@ public final class ProjectReconciler implements Reconciler<Project> {
     this.metrics = environment.metrics();
     this.addOns = new AddOns(environment.client());
     this.actor = new ProjectActor(environment.client(), addOns);
-    this.statuses =
+    this.statusWriter =
         new StatusWriter<>(
             environment.events(),
             environment.clock(),
             Project::new,
             ProjectStatus::conditions,
-            ProjectReport.told());
+            ProjectReport.eventTypes());
   }
 
   @Override
   public List<EventSource<?, Project>> prepareEventSources(EventSourceContext<Project> context) {
-    addOns.open(
-        new AddOns.Interest(
+    addOns.start(
+        new AddOns.Listener(
             ProjectNames.LABEL,
-            this::changed,
+            this::onAddOnChanged,
             () ->
                 context
                     .getPrimaryCache()
                     .list(project -> project.getSpec() != null && project.getSpec().ca() != null)
-                    .forEach(nudges::nudge)));
+                    .forEach(trigger::requestReconcile)));
     return List.of(
         children(Namespace.class, context),
         children(ServiceAccount.class, context),
         children(Secret.class, context),
-        nudges.source());
+        trigger.source());
   }
 
   @Override
   public UpdateControl<Project> reconcile(Project project, Context<Project> context) {
     return metrics.reconciliation(
-        "Project", () -> Guard.contain(project, () -> look(project, context)));
+        "Project", () -> ErrorBarrier.wrapErrors(project, () -> reconcileOnce(project, context)));
   }
 
   /** Must be called before the informers stop, because existing objects then seem to be missing. */
@@ -106,10 +106,10 @@ public final class ProjectReconciler implements Reconciler<Project> {
   @Override
   public ErrorStatusUpdateControl<Project> updateErrorStatus(
       Project project, Context<Project> context, Exception failure) {
-    return Gone.orRetry(project, failure);
+    return DeletedResources.errorControl(project, failure);
   }
 
-  private UpdateControl<Project> look(Project project, Context<Project> context) {
+  private UpdateControl<Project> reconcileOnce(Project project, Context<Project> context) {
     if (project.getMetadata().getDeletionTimestamp() != null) {
       return UpdateControl.noUpdate();
     }
@@ -119,7 +119,7 @@ public final class ProjectReconciler implements Reconciler<Project> {
     }
     ProjectDecision decision = DecideProject.decide(view);
     List<String> failures = actor.act(view, decision);
-    return statuses.write(
+    return statusWriter.write(
         project, ProjectReport.status(view, decision, failures), recheck(view, decision, failures));
   }
 
@@ -129,7 +129,7 @@ public final class ProjectReconciler implements Reconciler<Project> {
       return Optional.of(RETRY);
     }
     boolean awaitsKey = view.key() != ProjectView.KeyState.USABLE && decision.problems().isEmpty();
-    return awaitsKey ? Optional.of(LOOK_FOR_KEY) : Optional.empty();
+    return awaitsKey ? Optional.of(KEY_POLL_INTERVAL) : Optional.empty();
   }
 
   /**
@@ -146,12 +146,12 @@ public final class ProjectReconciler implements Reconciler<Project> {
             .filter(one -> name.equals(one.getMetadata().getName()))
             .findFirst()
             .or(() -> Optional.ofNullable(client.namespaces().withName(name).get())),
-        inside(name, account, context.getSecondaryResourcesAsStream(ServiceAccount.class))
+        findIn(name, account, context.getSecondaryResourcesAsStream(ServiceAccount.class))
             .or(() ->
                 Optional.ofNullable(
                     client.serviceAccounts().inNamespace(name).withName(account).get())),
-        key(
-            inside(
+        keyState(
+            findIn(
                     name,
                     ProjectNames.KEY_SECRET,
                     context.getSecondaryResourcesAsStream(Secret.class))
@@ -163,11 +163,11 @@ public final class ProjectReconciler implements Reconciler<Project> {
                             .withName(ProjectNames.KEY_SECRET)
                             .get()))),
         addOns.available(),
-        authority(name),
+        caObjects(name),
         clock.instant());
   }
 
-  private static <T extends HasMetadata> Optional<T> inside(
+  private static <T extends HasMetadata> Optional<T> findIn(
       String namespace, String name, Stream<T> objects) {
     return objects
         .filter(one -> namespace.equals(one.getMetadata().getNamespace()))
@@ -175,14 +175,14 @@ public final class ProjectReconciler implements Reconciler<Project> {
         .findFirst();
   }
 
-  private List<GenericKubernetesResource> authority(String name) {
+  private List<GenericKubernetesResource> caObjects(String name) {
     return addOns.in(name).stream()
         .filter(object -> name.equals(object.getMetadata().getLabels().get(ProjectNames.LABEL)))
-        .filter(object -> ProjectObjects.isOfAuthority(name, object))
+        .filter(object -> ProjectObjects.isCaObject(name, object))
         .toList();
   }
 
-  private static ProjectView.KeyState key(Optional<Secret> secret) {
+  private static ProjectView.KeyState keyState(Optional<Secret> secret) {
     if (secret.isEmpty()) {
       return ProjectView.KeyState.MISSING;
     }
@@ -193,8 +193,8 @@ public final class ProjectReconciler implements Reconciler<Project> {
     return usable ? ProjectView.KeyState.USABLE : ProjectView.KeyState.UNUSABLE;
   }
 
-  private void changed(HasMetadata object) {
-    projectOf(object).forEach(id -> nudges.nudge(id));
+  private void onAddOnChanged(HasMetadata object) {
+    projectOf(object).forEach(id -> trigger.requestReconcile(id));
   }
 
   private static <T extends HasMetadata> InformerEventSource<T, Project> children(

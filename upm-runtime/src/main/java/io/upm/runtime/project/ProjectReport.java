@@ -3,10 +3,10 @@ package io.upm.runtime.project;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
-import io.upm.api.Conditions.Wanted;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.ProjectStatus;
 import io.upm.runtime.addon.AddOnKind;
-import io.upm.runtime.kube.Canonical;
+import io.upm.runtime.kube.CanonicalJson;
 import io.upm.spi.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class ProjectReport {
   }
 
   /** Returns the condition types whose transitions are published as Events. */
-  static Set<String> told() {
+  static Set<String> eventTypes() {
     return Set.of(READY);
   }
 
@@ -62,39 +62,40 @@ final class ProjectReport {
         : last == null ? null : last.key();
   }
 
-  private Wanted ready() {
+  private DesiredCondition ready() {
     if (!decision.problems().isEmpty()) {
-      return Wanted.not(
+      return DesiredCondition.not(
           READY,
           "InvalidSpec",
           decision.problems().stream().map(Problem::sentence).collect(Collectors.joining("; ")));
     }
     if (!failures.isEmpty()) {
-      return Wanted.not(READY, "Failed", String.join(" ", failures));
+      return DesiredCondition.not(READY, "Failed", String.join(" ", failures));
     }
-    if (!decision.trouble().isEmpty()) {
-      return Wanted.not(READY, "HelpNeeded", decision.trouble());
+    if (!decision.requiredAction().isEmpty()) {
+      return DesiredCondition.not(READY, "HelpNeeded", decision.requiredAction());
     }
     if (view.namespace().isEmpty() || view.account().isEmpty()) {
-      return Wanted.not(
+      return DesiredCondition.not(
           READY, "Progressing", "namespace %s is being created".formatted(view.name()));
     }
     if (view.key() != ProjectView.KeyState.USABLE) {
-      return Wanted.not(READY, "Progressing", "the encryption key is being created");
+      return DesiredCondition.not(READY, "Progressing", "the encryption key is being created");
     }
     return notIssued()
-        .map(reason -> Wanted.not(READY, "NotIssued", reason))
-        .orElseGet(() -> Wanted.is(READY, "Ready", "namespace %s is ready".formatted(view.name())));
+        .map(reason -> DesiredCondition.not(READY, "NotIssued", reason))
+        .orElseGet(() ->
+            DesiredCondition.is(READY, "Ready", "namespace %s is ready".formatted(view.name())));
   }
 
   private Optional<String> notIssued() {
-    if (decision.authority().isEmpty()) {
+    if (decision.caObjects().isEmpty()) {
       return Optional.empty();
     }
     Optional<JsonNode> condition =
-        view.authority().stream()
+        view.caObjects().stream()
             .filter(object -> AddOnKind.CERTIFICATE.kind().equals(object.getKind()))
-            .map(object -> Canonical.tree(object).path("status").path("conditions"))
+            .map(object -> CanonicalJson.tree(object).path("status").path("conditions"))
             .flatMap(conditions -> conditions.valueStream())
             .filter(one -> "Ready".equals(one.path("type").asText()))
             .findFirst();

@@ -27,22 +27,22 @@ public final class ProjectRules {
           "s", BigDecimal.ONE,
           "m", new BigDecimal(60),
           "h", new BigDecimal(3600));
-  private static final BigDecimal SHORTEST_LIFE = new BigDecimal(3600);
-  private static final BigDecimal SHORTEST_OVERLAP = new BigDecimal(300);
-  private static final int LONGEST_COMMON_NAME = 64;
+  private static final BigDecimal MIN_DURATION = new BigDecimal(3600);
+  private static final BigDecimal MIN_RENEW_BEFORE = new BigDecimal(300);
+  private static final int MAX_COMMON_NAME_LENGTH = 64;
 
   private ProjectRules() {}
 
   /** Returns all problems, or an empty list if the Project is valid. */
   public static List<Problem> check(String name, @Nullable ProjectSpec spec) {
     var problems = new ArrayList<Problem>();
-    if (name.length() > Names.LIMIT || !NAME.matcher(name).matches()) {
+    if (name.length() > Names.MAX_NAME_LENGTH || !NAME.matcher(name).matches()) {
       problems.add(
           new Problem(
               "metadata.name",
               name,
               "at most %d lower-case letters, digits and dashes: it is the name of a namespace"
-                  .formatted(Names.LIMIT)));
+                  .formatted(Names.MAX_NAME_LENGTH)));
     } else if (name.startsWith("kube-")) {
       problems.add(
           new Problem(
@@ -50,65 +50,64 @@ public final class ProjectRules {
               name,
               "a name that doesn't start with kube-, which Kubernetes reserves"));
     }
-    AuthoritySpec authority = spec == null ? null : spec.authority();
-    if (authority != null) {
-      authority(authority, problems);
+    AuthoritySpec ca = spec == null ? null : spec.enabledCa();
+    if (ca != null) {
+      checkCa(ca, problems);
     }
     return problems;
   }
 
-  private static void authority(AuthoritySpec authority, List<Problem> problems) {
-    String common = authority.commonName() == null ? "" : authority.commonName();
+  private static void checkCa(AuthoritySpec ca, List<Problem> problems) {
+    String common = ca.commonName() == null ? "" : ca.commonName();
     if (common.isBlank()
-        || common.length() > LONGEST_COMMON_NAME
+        || common.length() > MAX_COMMON_NAME_LENGTH
         || common.codePoints().anyMatch(Character::isISOControl)) {
       problems.add(
           new Problem(
               "spec.ca.commonName",
               common.strip(),
-              "a name of 1 to %d characters".formatted(LONGEST_COMMON_NAME)));
+              "a name of 1 to %d characters".formatted(MAX_COMMON_NAME_LENGTH)));
     }
-    String secret = authority.secretName() == null ? "" : authority.secretName();
-    if (secret.length() > Names.LIMIT || !NAME.matcher(secret).matches()) {
+    String secret = ca.secretName() == null ? "" : ca.secretName();
+    if (secret.length() > Names.MAX_NAME_LENGTH || !NAME.matcher(secret).matches()) {
       problems.add(
           new Problem(
               "spec.ca.secretName",
               secret,
               "the name of a Secret: at most %d lower-case letters, digits and dashes"
-                  .formatted(Names.LIMIT)));
+                  .formatted(Names.MAX_NAME_LENGTH)));
     } else if (secret.equals(ProjectNames.KEY_SECRET)) {
       problems.add(
           new Problem(
               "spec.ca.secretName", secret, "another Secret: this one holds the encryption key"));
     }
-    times(authority, problems);
-    if (authority.privateKey() != null) {
-      key(authority.privateKey(), problems);
+    checkDurations(ca, problems);
+    if (ca.privateKey() != null) {
+      checkKey(ca.privateKey(), problems);
     }
   }
 
-  private static void times(AuthoritySpec authority, List<Problem> problems) {
-    BigDecimal life = time("spec.ca.duration", authority.duration(), SHORTEST_LIFE, problems);
-    BigDecimal overlap =
-        time("spec.ca.renewBefore", authority.renewBefore(), SHORTEST_OVERLAP, problems);
-    BigDecimal whole = life == null ? seconds(ProjectObjects.LIFETIME) : life;
-    BigDecimal end = overlap == null ? seconds(ProjectObjects.RENEWED_BEFORE) : overlap;
-    boolean given = life != null || overlap != null;
-    if (given && end.compareTo(whole) >= 0) {
+  private static void checkDurations(AuthoritySpec ca, List<Problem> problems) {
+    BigDecimal duration = parseDuration("spec.ca.duration", ca.duration(), MIN_DURATION, problems);
+    BigDecimal renewBefore =
+        parseDuration("spec.ca.renewBefore", ca.renewBefore(), MIN_RENEW_BEFORE, problems);
+    BigDecimal effectiveDuration = duration == null ? seconds(ProjectObjects.LIFETIME) : duration;
+    BigDecimal effectiveRenewBefore =
+        renewBefore == null ? seconds(ProjectObjects.RENEW_BEFORE) : renewBefore;
+    boolean given = duration != null || renewBefore != null;
+    if (given && effectiveRenewBefore.compareTo(effectiveDuration) >= 0) {
       problems.add(
           new Problem(
               "spec.ca.renewBefore",
-              authority.renewBefore() == null
-                  ? ProjectObjects.RENEWED_BEFORE
-                  : authority.renewBefore(),
+              ca.renewBefore() == null ? ProjectObjects.RENEW_BEFORE : ca.renewBefore(),
               "less than spec.ca.duration, "
-                  + Optional.ofNullable(authority.duration()).orElse(ProjectObjects.LIFETIME)));
+                  + Optional.ofNullable(ca.duration()).orElse(ProjectObjects.LIFETIME)));
     }
   }
 
   /** Returns the duration in seconds, or null if it is missing or invalid. */
-  private static @Nullable BigDecimal time(
-      String field, @Nullable String text, BigDecimal shortest, List<Problem> problems) {
+  private static @Nullable BigDecimal parseDuration(
+      String field, @Nullable String text, BigDecimal minimum, List<Problem> problems) {
     if (text == null) {
       return null;
     }
@@ -117,13 +116,12 @@ public final class ProjectRules {
       return null;
     }
     BigDecimal seconds = seconds(text);
-    if (seconds.compareTo(shortest) < 0) {
+    if (seconds.compareTo(minimum) < 0) {
       problems.add(
           new Problem(
               field,
               text,
-              "at least %s minutes"
-                  .formatted(shortest.divide(new BigDecimal(60)).toPlainString())));
+              "at least %s minutes".formatted(minimum.divide(new BigDecimal(60)).toPlainString())));
       return null;
     }
     return seconds;
@@ -139,7 +137,7 @@ public final class ProjectRules {
     return sum;
   }
 
-  private static void key(KeySpec key, List<Problem> problems) {
+  private static void checkKey(KeySpec key, List<Problem> problems) {
     Integer size = key.size();
     if (size == null) {
       return;

@@ -25,7 +25,7 @@ record ProjectView(
     Optional<ServiceAccount> account,
     KeyState key,
     Set<AddOnKind> addOns,
-    List<GenericKubernetesResource> authority,
+    List<GenericKubernetesResource> caObjects,
     Instant now) {
 
   /** The state of the encryption key. Its value isn't kept. */

@@ -38,7 +38,11 @@ public final class DatabaseReconciler implements Reconciler<Database> {
             units,
             topologies,
             new ProvisionKind<>(
-                Database.class, Names.LABEL_DATABASE, FIELD_MANAGER, Database::new, Declared::of));
+                Database.class,
+                Names.LABEL_DATABASE,
+                FIELD_MANAGER,
+                Database::new,
+                Declaration::of));
   }
 
   @Override
@@ -59,6 +63,6 @@ public final class DatabaseReconciler implements Reconciler<Database> {
   @Override
   public ErrorStatusUpdateControl<Database> updateErrorStatus(
       Database database, Context<Database> context, Exception failure) {
-    return provisioning.failed(database, failure);
+    return provisioning.handleError(database, failure);
   }
 }

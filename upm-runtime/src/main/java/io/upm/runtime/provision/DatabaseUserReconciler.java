@@ -42,7 +42,7 @@ public final class DatabaseUserReconciler implements Reconciler<DatabaseUser> {
                 Names.LABEL_DATABASE_USER,
                 FIELD_MANAGER,
                 DatabaseUser::new,
-                Declared::of));
+                Declaration::of));
   }
 
   @Override
@@ -64,6 +64,6 @@ public final class DatabaseUserReconciler implements Reconciler<DatabaseUser> {
   @Override
   public ErrorStatusUpdateControl<DatabaseUser> updateErrorStatus(
       DatabaseUser user, Context<DatabaseUser> context, Exception failure) {
-    return provisioning.failed(user, failure);
+    return provisioning.handleError(user, failure);
   }
 }

@@ -8,9 +8,9 @@ import io.upm.api.Owners;
 import io.upm.api.ProvisionStatus;
 import io.upm.api.ProvisionStatus.AppliedStatus;
 import io.upm.runtime.kube.SecretKeys;
-import io.upm.runtime.provision.ProvisionDecision.Hold;
-import io.upm.runtime.provision.ProvisionDecision.Known;
-import io.upm.runtime.provision.ProvisionDecision.Lacking;
+import io.upm.runtime.provision.ProvisionDecision.Blocker;
+import io.upm.runtime.provision.ProvisionDecision.EngineRecord;
+import io.upm.runtime.provision.ProvisionDecision.FinalizerChange;
 import io.upm.runtime.provision.ProvisionDecision.Step;
 import io.upm.spi.Problem;
 import io.upm.spi.action.ProvisionDescriptor;
@@ -50,38 +50,38 @@ final class DecideProvision {
   static final String DROPPING = "Dropping";
 
   /** Changes of Units trigger no event here, and polling is enough. */
-  static final Duration PAUSE = Duration.ofSeconds(5);
+  static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
   /** The delay between recording a call and creating it. A status write triggers no event. */
-  static final Duration AT_ONCE = Duration.ofMillis(50);
+  static final Duration IMMEDIATE_REQUEUE = Duration.ofMillis(50);
 
   /** Secrets are not watched, so they are polled. */
-  static final Duration LOOK = SecretKeys.LONG.plusSeconds(1);
+  static final Duration SECRET_POLL_INTERVAL = SecretKeys.LONG_TTL.plusSeconds(1);
 
   /** The delay after a transient failure that persisted through all attempts of the call. */
-  static final Duration AGAIN = Duration.ofMinutes(5);
+  static final Duration RETRY_DELAY = Duration.ofMinutes(5);
 
   /** The delay after a refusal, whose cause may have been fixed by then. */
-  static final Duration REFUSED_AGAIN = Duration.ofHours(1);
+  static final Duration REFUSED_RETRY_DELAY = Duration.ofHours(1);
 
   /** How long clients have to switch to a changed password. */
-  static final Duration OVERLAP = Duration.ofMinutes(15);
+  static final Duration PASSWORD_OVERLAP = Duration.ofMinutes(15);
 
   /** A tool that renames an object may delete the old one before it creates the new one. */
   static final Duration DROP_DELAY = Duration.ofSeconds(30);
 
   /** Between two checks of whether a set has a ready primary again. */
-  private static final Duration WRITER_POLL = Duration.ofSeconds(15);
+  private static final Duration PRIMARY_POLL_INTERVAL = Duration.ofSeconds(15);
 
   private final ProvisionView view;
-  private final Declared declared;
-  private final Known known;
+  private final Declaration declared;
+  private final EngineRecord known;
 
   private DecideProvision(ProvisionView view) {
     this.view = view;
     this.declared = view.declared();
     this.known =
-        new Known(
+        new EngineRecord(
             view.applied(),
             Optional.ofNullable(view.status())
                 .map(ProvisionStatus::formerPasswordUntil)
@@ -91,15 +91,17 @@ final class DecideProvision {
 
   static ProvisionDecision decide(ProvisionView view) {
     var decide = new DecideProvision(view);
-    return view.declared().leaving() ? decide.leave() : decide.keep().holding(decide.hold());
+    return view.declared().isBeingDeleted()
+        ? decide.whenDeleted()
+        : decide.ensureApplied().withFinalizer(decide.finalizerChange());
   }
 
   /**
    * Returns the calls to delete: those that are replaced, whose result is recorded, or that have no
    * unit to run on.
    */
-  static List<GrpcCall> over(ProvisionView view, ProvisionDecision decision) {
-    if (view.writer().unit().isEmpty()) {
+  static List<GrpcCall> obsoleteCalls(ProvisionView view, ProvisionDecision decision) {
+    if (view.primary().unit().isEmpty()) {
       return Stream.concat(stalled(view), replaced(view, decision).stream()).distinct().toList();
     }
     return replaced(view, decision);
@@ -112,17 +114,17 @@ final class DecideProvision {
   private static Stream<GrpcCall> stalled(ProvisionView view) {
     return view.calls().stream()
         .filter(call ->
-            Owners.controls(view.declared().object(), call) || ProvisionOrder.isOpenDrop(call))
+            Owners.controls(view.declared().object(), call) || ProvisionCall.isOpenDrop(call))
         .filter(call ->
             call.getStatus() == null || call.getStatus().phase() == GrpcCallStatus.Phase.PENDING);
   }
 
   private static List<GrpcCall> replaced(ProvisionView view, ProvisionDecision decision) {
-    boolean noted = decision.ready() && view.status() != null && view.status().call() == null;
-    if (decision.order().isEmpty() && !noted) {
+    boolean recorded = decision.ready() && view.status() != null && view.status().call() == null;
+    if (decision.order().isEmpty() && !recorded) {
       return List.of();
     }
-    Optional<String> present = decision.order().map(ProvisionOrder::name);
+    Optional<String> present = decision.order().map(ProvisionCall::name);
     return view.calls().stream()
         .filter(call -> Owners.controls(view.declared().object(), call))
         .filter(call -> !present.equals(Optional.of(call.getMetadata().getName())))
@@ -133,41 +135,42 @@ final class DecideProvision {
    * The finalizer is added before anything is created that would have to be dropped, and is kept
    * only while the policy requires a drop.
    */
-  private Hold hold() {
-    if (declared.spec().dropped() == declared.held()) {
-      return Hold.AS_IT_IS;
+  private FinalizerChange finalizerChange() {
+    if (declared.spec().dropsOnDelete() == declared.hasDropFinalizer()) {
+      return FinalizerChange.NONE;
     }
-    return declared.held() ? Hold.REMOVE : Hold.ADD;
+    return declared.hasDropFinalizer() ? FinalizerChange.REMOVE : FinalizerChange.ADD;
   }
 
-  private ProvisionDecision keep() {
+  private ProvisionDecision ensureApplied() {
     if (!view.problems().isEmpty()) {
-      return not(
+      return notReady(
               INVALID,
               view.problems().stream().map(Problem::sentence).collect(Collectors.joining("; ")))
-          .again(LOOK);
+          .recheckAfter(SECRET_POLL_INTERVAL);
     }
     if (declared.password().isPresent() && view.secretVersion().isEmpty()) {
-      return waits(noPassword());
+      return blockedBy(noPassword());
     }
-    String hash = ProvisionOrder.hash(declared, view.secretVersion().orElse(""));
+    String hash = ProvisionCall.hash(declared, view.secretVersion().orElse(""));
     Optional<AppliedStatus> same =
-        known.applied().filter(one -> one.hash().equals(hash)).filter(view::isOfPresentSet);
-    Optional<String> unit = view.writer().unit();
-    boolean doubtful = known.begun().filter(one -> !ProvisionOrder.settles(one)).isPresent();
+        known.applied().filter(one -> one.hash().equals(hash)).filter(view::belongsToCurrentSet);
+    Optional<String> unit = view.primary().unit();
+    boolean mayHaveChanged =
+        known.pendingCall().filter(one -> !ProvisionCall.changesNoDeclaration(one)).isPresent();
     if (same.isPresent()
-        && !doubtful
+        && !mayHaveChanged
         && unit.filter(now -> !now.equals(same.get().unit())).isEmpty()) {
-      return mayCheck(same.get()) ? check(same.get()) : settled(same.get());
+      return mayCheck(same.get()) ? check(same.get()) : whenApplied(same.get());
     }
-    Optional<Lacking> lacking = lacking();
-    if (lacking.isPresent()) {
-      return waits(lacking.get());
+    Optional<Blocker> blocker = findBlocker();
+    if (blocker.isPresent()) {
+      return blockedBy(blocker.get());
     }
-    ProvisionOrder order = ProvisionOrder.apply(view, hash, unit.orElseThrow());
+    ProvisionCall order = ProvisionCall.apply(view, hash, unit.orElseThrow());
     return view.call(order.name())
-        .map(call -> follow(order, call, same))
-        .orElseGet(() -> make(order, underWay("applying on " + order.unit(), same)));
+        .map(call -> followApply(order, call, same))
+        .orElseGet(() -> recordThenCreate(order, inProgress("applying on " + order.unit(), same)));
   }
 
   /**
@@ -175,46 +178,50 @@ final class DecideProvision {
    */
   private boolean mayCheck(AppliedStatus applied) {
     boolean due =
-        view.hasJustRestarted(applied) || known.begun().filter(ProvisionOrder::checks).isPresent();
-    return known.formerUntil().map(end -> due && view.now().isBefore(end)).orElse(true);
+        view.hasJustRestarted(applied)
+            || known.pendingCall().filter(ProvisionCall::isCheck).isPresent();
+    return known.previousPasswordUntil().map(end -> due && view.now().isBefore(end)).orElse(true);
   }
 
   private ProvisionDecision check(AppliedStatus applied) {
     Optional<AppliedStatus> same = Optional.of(applied);
-    boolean begun = known.begun().filter(ProvisionOrder::checks).isPresent();
-    if (lacking().isPresent()) {
-      return (begun ? underWay(applied.message(), same) : settled(applied)).again(WRITER_POLL);
+    boolean begun = known.pendingCall().filter(ProvisionCall::isCheck).isPresent();
+    if (findBlocker().isPresent()) {
+      return (begun ? inProgress(applied.message(), same) : whenApplied(applied))
+          .recheckAfter(PRIMARY_POLL_INTERVAL);
     }
     if (!begun && !view.isCheckDue(applied)) {
-      ProvisionDecision ready = settled(applied);
+      ProvisionDecision ready = whenApplied(applied);
       return view.timing()
           .nextCheck()
-          .map(due -> ready.again(Duration.between(view.now(), due)))
+          .map(due -> ready.recheckAfter(Duration.between(view.now(), due)))
           .orElse(ready);
     }
-    ProvisionOrder order =
-        ProvisionOrder.check(view, applied.hash(), view.writer().unit().orElseThrow());
+    ProvisionCall order =
+        ProvisionCall.check(view, applied.hash(), view.primary().unit().orElseThrow());
     return view.call(order.name())
-        .map(call -> follow(order, call, same))
-        .orElseGet(() -> make(order, underWay("applying on " + order.unit(), same)));
+        .map(call -> followApply(order, call, same))
+        .orElseGet(() -> recordThenCreate(order, inProgress("applying on " + order.unit(), same)));
   }
 
   /**
    * Creates the call only after its name is recorded in the status, so that it is known after any
    * crash.
    */
-  private ProvisionDecision make(ProvisionOrder order, ProvisionDecision said) {
-    boolean noted = known.begun().equals(Optional.of(order.name()));
-    return said.by(noted ? Step.MAKE : Step.NONE, order).again(noted ? PAUSE : AT_ONCE);
+  private ProvisionDecision recordThenCreate(ProvisionCall order, ProvisionDecision decision) {
+    boolean recorded = known.pendingCall().equals(Optional.of(order.name()));
+    return decision
+        .withStep(recorded ? Step.CREATE_CALL : Step.NONE, order)
+        .recheckAfter(recorded ? POLL_INTERVAL : IMMEDIATE_REQUEUE);
   }
 
-  private ProvisionDecision follow(
-      ProvisionOrder order, GrpcCall call, Optional<AppliedStatus> same) {
+  private ProvisionDecision followApply(
+      ProvisionCall order, GrpcCall call, Optional<AppliedStatus> same) {
     GrpcCallStatus status = call.getStatus();
     if (status == null || !status.ended()) {
       String message = status == null ? "" : Objects.requireNonNullElse(status.message(), "");
-      return underWay(message.isEmpty() ? "applying on " + order.unit() : message, same)
-          .by(Step.NONE, order);
+      return inProgress(message.isEmpty() ? "applying on " + order.unit() : message, same)
+          .withStep(Step.NONE, order);
     }
     if (status.phase() != GrpcCallStatus.Phase.SUCCEEDED) {
       return failed(FAILED, order, status);
@@ -231,12 +238,15 @@ final class DecideProvision {
             view.secretVersion().orElse(null),
             message,
             values);
-    boolean sameOverlap = ProvisionOrder.checks(order.name()) && known.formerUntil().isPresent();
+    boolean sameOverlap =
+        ProvisionCall.isCheck(order.name()) && known.previousPasswordUntil().isPresent();
     Optional<Instant> until =
-        kept && !sameOverlap ? Optional.of(ended(status).plus(OVERLAP)) : known.formerUntil();
-    return ProvisionDecision.is(
-            true, APPLIED, message, new Known(Optional.of(applied), until, Optional.empty()))
-        .again(PAUSE);
+        kept && !sameOverlap
+            ? Optional.of(completionTime(status).plus(PASSWORD_OVERLAP))
+            : known.previousPasswordUntil();
+    return ProvisionDecision.of(
+            true, APPLIED, message, new EngineRecord(Optional.of(applied), until, Optional.empty()))
+        .recheckAfter(POLL_INTERVAL);
   }
 
   /**
@@ -246,119 +256,124 @@ final class DecideProvision {
   private Instant appliedAt(GrpcCall call, GrpcCallStatus status) {
     return Optional.ofNullable(call.getMetadata().getCreationTimestamp())
         .map(Instant::parse)
-        .filter(ended(status)::isBefore)
-        .orElseGet(() -> ended(status));
+        .filter(completionTime(status)::isBefore)
+        .orElseGet(() -> completionTime(status));
   }
 
   /**
    * The declaration is applied. What remains is to end a password overlap and to poll the Secret.
    */
-  private ProvisionDecision settled(AppliedStatus applied) {
-    ProvisionDecision ready = ProvisionDecision.is(true, APPLIED, applied.message(), known);
-    ProvisionDecision looking = declared.password().isPresent() ? ready.again(LOOK) : ready;
-    if (known.formerUntil().isEmpty()) {
-      return looking;
+  private ProvisionDecision whenApplied(AppliedStatus applied) {
+    ProvisionDecision ready = ProvisionDecision.of(true, APPLIED, applied.message(), known);
+    ProvisionDecision polling =
+        declared.password().isPresent() ? ready.recheckAfter(SECRET_POLL_INTERVAL) : ready;
+    if (known.previousPasswordUntil().isEmpty()) {
+      return polling;
     }
-    Duration left = Duration.between(view.now(), known.formerUntil().get());
-    if (left.isPositive()) {
-      return looking.again(left);
+    Duration remaining = Duration.between(view.now(), known.previousPasswordUntil().get());
+    if (remaining.isPositive()) {
+      return polling.recheckAfter(remaining);
     }
-    Optional<String> unit = view.writer().unit();
+    Optional<String> unit = view.primary().unit();
     if (unit.isEmpty() || view.provision().isEmpty()) {
-      return looking.again(PAUSE);
+      return polling.recheckAfter(POLL_INTERVAL);
     }
-    ProvisionOrder order = ProvisionOrder.settle(view, applied.hash(), unit.get());
+    ProvisionCall order = ProvisionCall.discardPreviousPassword(view, applied.hash(), unit.get());
     return view.call(order.name())
-        .map(call -> settling(order, call, looking))
-        .orElseGet(() -> make(order, looking));
+        .map(call -> followPasswordDiscard(order, call, polling))
+        .orElseGet(() -> recordThenCreate(order, polling));
   }
 
-  private ProvisionDecision settling(
-      ProvisionOrder order, GrpcCall call, ProvisionDecision looking) {
+  private ProvisionDecision followPasswordDiscard(
+      ProvisionCall order, GrpcCall call, ProvisionDecision polling) {
     GrpcCallStatus status = call.getStatus();
     if (status == null || !status.ended()) {
-      return looking.by(Step.NONE, order);
+      return polling.withStep(Step.NONE, order);
     }
     if (status.phase() == GrpcCallStatus.Phase.SUCCEEDED) {
       Optional<Instant> until =
           status.values().containsKey(ProvisionDescriptor.FORMER_KEPT)
-              ? Optional.of(ended(status).plus(OVERLAP))
+              ? Optional.of(completionTime(status).plus(PASSWORD_OVERLAP))
               : Optional.empty();
-      return ProvisionDecision.is(
-              true, APPLIED, looking.message(), new Known(known.applied(), until, Optional.empty()))
-          .again(PAUSE);
+      return ProvisionDecision.of(
+              true,
+              APPLIED,
+              polling.message(),
+              new EngineRecord(known.applied(), until, Optional.empty()))
+          .recheckAfter(POLL_INTERVAL);
     }
-    Duration left = untilAgain(order, status);
-    return left.isPositive()
-        ? looking.by(Step.NONE, order).again(left)
-        : looking.by(Step.MAKE_AGAIN, order).again(PAUSE);
+    Duration remaining = untilRetry(order, status);
+    return remaining.isPositive()
+        ? polling.withStep(Step.NONE, order).recheckAfter(remaining)
+        : polling.withStep(Step.RETRY_CALL, order).recheckAfter(POLL_INTERVAL);
   }
 
-  private ProvisionDecision leave() {
-    if (!declared.held()) {
-      return not(DROPPING, "it is being deleted");
+  private ProvisionDecision whenDeleted() {
+    if (!declared.hasDropFinalizer()) {
+      return notReady(DROPPING, "it is being deleted");
     }
-    boolean nothingGiven = known.applied().isEmpty() && known.begun().isEmpty();
-    if (!declared.spec().dropped() || nothingGiven || !view.setThere()) {
-      return not(DROPPING, "there is nothing to drop").holding(Hold.REMOVE);
+    boolean neverApplied = known.applied().isEmpty() && known.pendingCall().isEmpty();
+    if (!declared.spec().dropsOnDelete() || neverApplied || !view.setExists()) {
+      return notReady(DROPPING, "there is nothing to drop").withFinalizer(FinalizerChange.REMOVE);
     }
     if (view.declaredByOther()) {
-      return not(DROPPING, "It is not dropped, because another object declares it.")
-          .holding(Hold.REMOVE);
+      return notReady(DROPPING, "It is not dropped, because another object declares it.")
+          .withFinalizer(FinalizerChange.REMOVE);
     }
     Instant dropAt = Instant.parse(declared.meta().getDeletionTimestamp()).plus(DROP_DELAY);
     if (view.now().isBefore(dropAt)) {
-      return not(
+      return notReady(
               DROPPING,
               "It will be dropped at %s, unless another object declares it by then."
                   .formatted(Conditions.time(dropAt)))
-          .again(Duration.between(view.now(), dropAt));
+          .recheckAfter(Duration.between(view.now(), dropAt));
     }
-    Optional<Lacking> lacking = lacking();
-    if (lacking.isPresent()) {
-      return waits(
-          new Lacking(
-              lacking.get().predicate(),
-              lacking.get().unblock() + "; or set spec.deletionPolicy to Retain"));
+    Optional<Blocker> blocker = findBlocker();
+    if (blocker.isPresent()) {
+      return blockedBy(
+          new Blocker(
+              blocker.get().predicate(),
+              blocker.get().unblock() + "; or set spec.deletionPolicy to Retain"));
     }
-    ProvisionOrder order = ProvisionOrder.drop(view, view.writer().unit().orElseThrow());
+    ProvisionCall order = ProvisionCall.drop(view, view.primary().unit().orElseThrow());
     return view.call(order.name())
-        .map(call -> dropping(order, call))
-        .orElseGet(() -> make(order, not(DROPPING, "dropping on " + order.unit())));
+        .map(call -> followDrop(order, call))
+        .orElseGet(
+            () -> recordThenCreate(order, notReady(DROPPING, "dropping on " + order.unit())));
   }
 
-  private ProvisionDecision dropping(ProvisionOrder order, GrpcCall call) {
+  private ProvisionDecision followDrop(ProvisionCall order, GrpcCall call) {
     GrpcCallStatus status = call.getStatus();
     if (status == null || !status.ended()) {
-      return not(DROPPING, "dropping on " + order.unit()).by(Step.NONE, order);
+      return notReady(DROPPING, "dropping on " + order.unit()).withStep(Step.NONE, order);
     }
     return status.phase() == GrpcCallStatus.Phase.SUCCEEDED
-        ? not(DROPPING, "it is dropped").holding(Hold.REMOVE)
+        ? notReady(DROPPING, "it is dropped").withFinalizer(FinalizerChange.REMOVE)
         : failed(DROPPING, order, status);
   }
 
-  private ProvisionDecision failed(String reason, ProvisionOrder order, GrpcCallStatus status) {
-    ProvisionDecision said = not(reason, Objects.requireNonNullElse(status.message(), ""));
-    Duration left = untilAgain(order, status);
-    if (!left.isPositive()) {
-      return said.by(Step.MAKE_AGAIN, order).again(PAUSE);
+  private ProvisionDecision failed(String reason, ProvisionCall order, GrpcCallStatus status) {
+    ProvisionDecision decision = notReady(reason, Objects.requireNonNullElse(status.message(), ""));
+    Duration remaining = untilRetry(order, status);
+    if (!remaining.isPositive()) {
+      return decision.withStep(Step.RETRY_CALL, order).recheckAfter(POLL_INTERVAL);
     }
-    ProvisionDecision later = said.by(Step.NONE, order).again(left);
-    return declared.password().isPresent() ? later.again(LOOK) : later;
+    ProvisionDecision later = decision.withStep(Step.NONE, order).recheckAfter(remaining);
+    return declared.password().isPresent() ? later.recheckAfter(SECRET_POLL_INTERVAL) : later;
   }
 
   /**
    * A call that ended before its last attempt was refused. The long delay applies only if the
    * plugin refused it, because an agent may not have received the plugin with this action yet.
    */
-  private Duration untilAgain(ProvisionOrder order, GrpcCallStatus status) {
+  private Duration untilRetry(ProvisionCall order, GrpcCallStatus status) {
     int attempt = status.attempt() == null ? 1 : status.attempt();
-    boolean refused =
-        !order.drops() && attempt <= ProvisionOrder.RETRIES && status.plugin() != null;
-    return Duration.between(view.now(), ended(status).plus(refused ? REFUSED_AGAIN : AGAIN));
+    boolean refused = !order.drops() && attempt <= ProvisionCall.RETRIES && status.plugin() != null;
+    return Duration.between(
+        view.now(), completionTime(status).plus(refused ? REFUSED_RETRY_DELAY : RETRY_DELAY));
   }
 
-  private Instant ended(GrpcCallStatus status) {
+  private Instant completionTime(GrpcCallStatus status) {
     return status.completionTime() == null ? view.now() : Instant.parse(status.completionTime());
   }
 
@@ -366,7 +381,7 @@ final class DecideProvision {
    * An applied declaration stays ready during a comparison, and a failure stays reported until a
    * retry has finished.
    */
-  private ProvisionDecision underWay(String message, Optional<AppliedStatus> same) {
+  private ProvisionDecision inProgress(String message, Optional<AppliedStatus> same) {
     Optional<Condition> last =
         Optional.ofNullable(view.status())
             .flatMap(one -> Conditions.find(one.conditions(), ProvisionReport.READY));
@@ -375,38 +390,40 @@ final class DecideProvision {
             .filter(one ->
                 Objects.equals(one.getObservedGeneration(), declared.meta().getGeneration()));
     if (failure.isPresent()) {
-      return not(FAILED, failure.get().getMessage());
+      return notReady(FAILED, failure.get().getMessage());
     }
     boolean ready = last.filter(one -> Conditions.TRUE.equals(one.getStatus())).isPresent();
     return same.filter(one -> ready)
-        .map(one -> ProvisionDecision.is(true, APPLIED, one.message(), known))
-        .orElseGet(() -> not(APPLYING, message));
+        .map(one -> ProvisionDecision.of(true, APPLIED, one.message(), known))
+        .orElseGet(() -> notReady(APPLYING, message));
   }
 
-  private Optional<Lacking> lacking() {
+  private Optional<Blocker> findBlocker() {
     if (view.type().isPresent() && view.provision().isEmpty()) {
       return Optional.of(
-          new Lacking(
+          new Blocker(
               "there is a plugin for \"%s\"".formatted(view.type().get()), "upm plugin list"));
     }
-    return view.writer().unit().isPresent()
+    return view.primary().unit().isPresent()
         ? Optional.empty()
         : Optional.of(
-            new Lacking(view.writer().awaited(), "upm status " + declared.spec().unitSet()));
+            new Blocker(view.primary().awaited(), "upm status " + declared.spec().unitSet()));
   }
 
-  private Lacking noPassword() {
+  private Blocker noPassword() {
     var where = declared.password().orElseThrow();
-    return new Lacking(
+    return new Blocker(
         "there is a Secret %s with a value for the key %s".formatted(where.name(), where.key()),
         "create it");
   }
 
-  private ProvisionDecision waits(Lacking what) {
-    return not(WAITING, "waiting until " + what.predicate()).waiting(what).again(PAUSE);
+  private ProvisionDecision blockedBy(Blocker blocker) {
+    return notReady(WAITING, "waiting until " + blocker.predicate())
+        .waiting(blocker)
+        .recheckAfter(POLL_INTERVAL);
   }
 
-  private ProvisionDecision not(String reason, String message) {
-    return ProvisionDecision.is(false, reason, message, known);
+  private ProvisionDecision notReady(String reason, String message) {
+    return ProvisionDecision.of(false, reason, message, known);
   }
 }

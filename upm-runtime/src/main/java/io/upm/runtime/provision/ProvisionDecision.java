@@ -20,26 +20,26 @@ import java.util.Optional;
  */
 record ProvisionDecision(
     Step step,
-    Hold hold,
+    FinalizerChange finalizer,
     boolean ready,
     String reason,
     String message,
-    Optional<ProvisionOrder> order,
-    Known known,
-    Optional<Lacking> lacking,
+    Optional<ProvisionCall> order,
+    EngineRecord known,
+    Optional<Blocker> blocker,
     Optional<Duration> recheck) {
   /** The step to perform. */
   enum Step {
     NONE,
     /** Create the call, unless it exists. */
-    MAKE,
+    CREATE_CALL,
     /** Delete the failed call, so that a new one is created. */
-    MAKE_AGAIN
+    RETRY_CALL
   }
 
   /** The change to the finalizer. */
-  enum Hold {
-    AS_IT_IS,
+  enum FinalizerChange {
+    NONE,
     ADD,
     REMOVE
   }
@@ -51,20 +51,22 @@ record ProvisionDecision(
    * @param previousPasswordUntil until when a previous password stays valid, if there is one
    * @param pendingCall name of a call that may have taken effect since, even if it no longer exists
    */
-  record Known(
-      Optional<AppliedStatus> applied, Optional<Instant> formerUntil, Optional<String> begun) {}
+  record EngineRecord(
+      Optional<AppliedStatus> applied,
+      Optional<Instant> previousPasswordUntil,
+      Optional<String> pendingCall) {}
 
   /**
    * The awaited state, as a clause.
    *
    * @param unblock what the user can do
    */
-  record Lacking(String predicate, String unblock) {}
+  record Blocker(String predicate, String unblock) {}
 
-  static ProvisionDecision is(boolean ready, String reason, String message, Known known) {
+  static ProvisionDecision of(boolean ready, String reason, String message, EngineRecord known) {
     return new ProvisionDecision(
         Step.NONE,
-        Hold.AS_IT_IS,
+        FinalizerChange.NONE,
         ready,
         reason,
         message,
@@ -74,25 +76,25 @@ record ProvisionDecision(
         Optional.empty());
   }
 
-  ProvisionDecision by(Step next, ProvisionOrder call) {
+  ProvisionDecision withStep(Step next, ProvisionCall call) {
     return new ProvisionDecision(
-        next, hold, ready, reason, message, Optional.of(call), known, lacking, recheck);
+        next, finalizer, ready, reason, message, Optional.of(call), known, blocker, recheck);
   }
 
-  ProvisionDecision holding(Hold next) {
+  ProvisionDecision withFinalizer(FinalizerChange next) {
     return new ProvisionDecision(
-        step, next, ready, reason, message, order, known, lacking, recheck);
+        step, next, ready, reason, message, order, known, blocker, recheck);
   }
 
-  ProvisionDecision waiting(Lacking what) {
+  ProvisionDecision waiting(Blocker blocker) {
     return new ProvisionDecision(
-        step, hold, ready, reason, message, order, known, Optional.of(what), recheck);
+        step, finalizer, ready, reason, message, order, known, Optional.of(blocker), recheck);
   }
 
   /** Returns a copy that is rechecked after this delay, unless an earlier recheck is set. */
-  ProvisionDecision again(Duration after) {
+  ProvisionDecision recheckAfter(Duration after) {
     Duration soonest = recheck.filter(one -> one.compareTo(after) < 0).orElse(after);
     return new ProvisionDecision(
-        step, hold, ready, reason, message, order, known, lacking, Optional.of(soonest));
+        step, finalizer, ready, reason, message, order, known, blocker, Optional.of(soonest));
   }
 }

@@ -17,5 +17,5 @@ record ProvisionKind<R extends CustomResource<?, ProvisionStatus>>(
     Class<R> type,
     String label,
     String fieldManager,
-    Supplier<R> maker,
-    Function<R, Declared> reader) {}
+    Supplier<R> factory,
+    Function<R, Declaration> reader) {}

@@ -18,9 +18,9 @@ import io.upm.runtime.engine.Provision;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.kube.SecretKeys.Keys;
+import io.upm.runtime.provision.PrimaryUnit.Candidate;
 import io.upm.runtime.provision.ProvisionView.Server;
 import io.upm.runtime.provision.ProvisionView.Timing;
-import io.upm.runtime.provision.Writer.Candidate;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.unit.UnitIndex;
@@ -42,7 +42,7 @@ final class ProvisionObserver {
   private final UnitIndex index;
   private final TopologyObjects topologies;
   private final SecretKeys secrets;
-  private final CheckTurns turns = new CheckTurns();
+  private final DriftCheckScheduler driftChecks = new DriftCheckScheduler();
 
   ProvisionObserver(
       ReconcilerEnvironment environment, UnitIndex index, TopologyObjects topologies) {
@@ -57,7 +57,7 @@ final class ProvisionObserver {
    * @param others all objects of its kind for the same UnitSet
    * @param calls the calls with its label
    */
-  ProvisionView observe(Declared declared, List<Declared> others, List<GrpcCall> calls) {
+  ProvisionView observe(Declaration declared, List<Declaration> others, List<GrpcCall> calls) {
     String namespace = declared.meta().getNamespace();
     String set = declared.spec().unitSet();
     List<Unit> units = units(namespace, set);
@@ -66,34 +66,35 @@ final class ProvisionObserver {
     Optional<Engine> engine = any.flatMap(index::engine);
     Optional<Provision> provision =
         engine.map(Engine::provisions).map(all -> all.get(declared.subject()));
-    List<Declared> rivals = declared.alike(others, provision.map(Provision::anywhere).orElse(""));
-    Writer writer =
-        Writer.pick(
+    List<Declaration> duplicates =
+        declared.duplicates(others, provision.map(Provision::anywhere).orElse(""));
+    PrimaryUnit primary =
+        PrimaryUnit.pick(
             set,
             units.stream().map(ProvisionObserver::candidate).toList(),
             type.flatMap(one -> topologies.state(one, namespace, set)).map(TopologyState::source));
     return new ProvisionView(
         declared,
-        declared.leaving() ? List.of() : problems(declared, rivals, engine),
-        !declared.leaving() || set(declared).isPresent(),
+        declared.isBeingDeleted() ? List.of() : problems(declared, duplicates, engine),
+        !declared.isBeingDeleted() || set(declared).isPresent(),
         type,
         provision,
-        writer,
-        declared.leaving()
+        primary,
+        declared.isBeingDeleted()
             ? Optional.empty()
-            : declared.password().flatMap(where -> version(declared, where)),
+            : declared.password().flatMap(where -> secretVersion(declared, where)),
         calls.stream().filter(call -> call.getMetadata().getDeletionTimestamp() == null).toList(),
         provision.filter(Provision::everywhere).isPresent()
             ? units.stream().map(ProvisionObserver::server).toList()
             : List.of(),
         clock.instant(),
-        rivals.stream().anyMatch(other -> !other.leaving()),
-        timing(declared, units, writer));
+        duplicates.stream().anyMatch(other -> !other.isBeingDeleted()),
+        timing(declared, units, primary));
   }
 
   /** Must be called when an object has been deleted. */
   void forget(String uid) {
-    turns.forget(uid);
+    driftChecks.forget(uid);
   }
 
   private List<Unit> units(String namespace, String set) {
@@ -104,20 +105,20 @@ final class ProvisionObserver {
         .toList();
   }
 
-  private Timing timing(Declared declared, List<Unit> units, Writer writer) {
+  private Timing timing(Declaration declared, List<Unit> units, PrimaryUnit primary) {
     return new Timing(
         units.stream()
             .map(unit -> Instant.parse(unit.getMetadata().getCreationTimestamp()))
             .min(Comparator.naturalOrder()),
         units.stream()
-            .filter(unit -> writer.unit().equals(Optional.of(unit.getMetadata().getName())))
+            .filter(unit -> primary.unit().equals(Optional.of(unit.getMetadata().getName())))
             .findFirst()
             .flatMap(unit -> server(unit).since())
             .map(Instant::parse),
         Optional.ofNullable(declared.status())
             .map(ProvisionStatus::applied)
             .map(applied -> Instant.parse(applied.time()))
-            .map(time -> turns.next(declared.meta().getUid(), time, clock.instant())));
+            .map(time -> driftChecks.next(declared.meta().getUid(), time, clock.instant())));
   }
 
   private static Candidate candidate(Unit unit) {
@@ -130,13 +131,13 @@ final class ProvisionObserver {
 
   /** An action on each server needs a running engine, but not one that is ready for clients. */
   private static Server server(Unit unit) {
-    boolean stays =
+    boolean available =
         unit.getStatus() != null
             && unit.getStatus().phase() != UnitStatus.Phase.UNKNOWN
             && unit.getMetadata().getDeletionTimestamp() == null;
     return new Server(
         unit.getMetadata().getName(),
-        stays
+        available
             ? Conditions.find(unit.getStatus().conditions(), ConditionTypes.ENGINE_RUNNING)
                 .filter(running -> Conditions.TRUE.equals(running.getStatus()))
                 .map(Condition::getLastTransitionTime)
@@ -147,7 +148,7 @@ final class ProvisionObserver {
    * Returns the UnitSet unless it is being deleted. It is read from the API server, because a set
    * that is not cached yet would look deleted.
    */
-  Optional<UnitSet> set(Declared declared) {
+  Optional<UnitSet> set(Declaration declared) {
     return Optional.ofNullable(
             client
                 .resources(UnitSet.class)
@@ -158,23 +159,23 @@ final class ProvisionObserver {
   }
 
   /** A Secret that lacks the key may get it at any moment, so it is cached only briefly. */
-  private Optional<String> version(Declared declared, PasswordReference where) {
+  private Optional<String> secretVersion(Declaration declared, PasswordReference where) {
     String namespace = declared.meta().getNamespace();
-    Predicate<Keys> holds = keys -> keys.names().contains(where.key());
+    Predicate<Keys> hasKey = keys -> keys.names().contains(where.key());
     return secrets
-        .of(namespace, where.name(), SecretKeys.LONG)
+        .of(namespace, where.name(), SecretKeys.LONG_TTL)
         .flatMap(keys ->
-            holds.test(keys)
+            hasKey.test(keys)
                 ? Optional.of(keys)
-                : secrets.of(namespace, where.name(), SecretKeys.BRIEF))
-        .filter(holds)
+                : secrets.of(namespace, where.name(), SecretKeys.SHORT_TTL))
+        .filter(hasKey)
         .map(Keys::version);
   }
 
   private static List<Problem> problems(
-      Declared declared, List<Declared> rivals, Optional<Engine> engine) {
-    Optional<Declared> first =
-        rivals.stream()
+      Declaration declared, List<Declaration> duplicates, Optional<Engine> engine) {
+    Optional<Declaration> first =
+        duplicates.stream()
             .filter(other -> OLDEST_FIRST.compare(other.meta(), declared.meta()) < 0)
             .findFirst();
     if (first.isPresent()) {

@@ -2,11 +2,11 @@ package io.upm.runtime.provision;
 
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
-import io.upm.api.Conditions.Wanted;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.ProvisionStatus;
 import io.upm.api.ProvisionStatus.UnitProvision;
 import io.upm.api.UnitStatus.WaitingFor;
-import io.upm.runtime.provision.ProvisionDecision.Lacking;
+import io.upm.runtime.provision.ProvisionDecision.Blocker;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ final class ProvisionReport {
   private ProvisionReport() {}
 
   /** Returns the conditions whose changes produce an Event. */
-  static Set<String> told() {
+  static Set<String> eventConditions() {
     return Set.of(READY);
   }
 
@@ -37,26 +37,32 @@ final class ProvisionReport {
     return new ProvisionStatus(
         generation,
         view.declared().name(),
-        decision.order().map(ProvisionOrder::name).or(() -> decision.known().begun()).orElse(null),
+        decision
+            .order()
+            .map(ProvisionCall::name)
+            .or(() -> decision.known().pendingCall())
+            .orElse(null),
         decision.known().applied().orElse(null),
-        decision.known().formerUntil().map(Conditions::time).orElse(null),
+        decision.known().previousPasswordUntil().map(Conditions::time).orElse(null),
         units,
-        decision.lacking().map(lacking -> waiting(lacking, last, view)).orElse(null),
+        decision.blocker().map(blocker -> waiting(blocker, last, view)).orElse(null),
         Conditions.merge(
             last == null ? null : last.conditions(),
-            List.of(Wanted.when(decision.ready(), READY, decision.reason(), decision.message())),
+            List.of(
+                DesiredCondition.when(
+                    decision.ready(), READY, decision.reason(), decision.message())),
             generation,
             view.now()));
   }
 
   private static WaitingFor waiting(
-      Lacking lacking, @Nullable ProvisionStatus last, ProvisionView view) {
+      Blocker blocker, @Nullable ProvisionStatus last, ProvisionView view) {
     WaitingFor before = last == null ? null : last.waitingFor();
     return new WaitingFor(
-        lacking.predicate(),
-        before != null && before.predicate().equals(lacking.predicate())
+        blocker.predicate(),
+        before != null && before.predicate().equals(blocker.predicate())
             ? before.since()
             : Conditions.time(view.now()),
-        lacking.unblock());
+        blocker.unblock());
   }
 }

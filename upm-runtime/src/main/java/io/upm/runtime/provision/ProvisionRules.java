@@ -24,15 +24,15 @@ public final class ProvisionRules {
   private ProvisionRules() {}
 
   public static List<Problem> check(Database database, Engine engine) {
-    return check(Declared.of(database), engine);
+    return check(Declaration.of(database), engine);
   }
 
   public static List<Problem> check(DatabaseUser user, Engine engine) {
-    return check(Declared.of(user), engine);
+    return check(Declaration.of(user), engine);
   }
 
   /** Returns the parts of the spec that the engine does not support. */
-  static List<Problem> check(Declared declared, Engine engine) {
+  static List<Problem> check(Declaration declared, Engine engine) {
     Provision provision = engine.provisions().get(declared.subject());
     if (provision == null) {
       return List.of(
@@ -42,9 +42,10 @@ public final class ProvisionRules {
               "a UnitSet whose plugin supports a %s: the plugin for %s does not"
                   .formatted(declared.object().getKind(), engine.descriptor().engine())));
     }
-    List<Problem> foreign = foreign(declared, provision, engine.descriptor().engine());
-    if (!foreign.isEmpty()) {
-      return foreign;
+    List<Problem> unsupported =
+        unsupportedFields(declared, provision, engine.descriptor().engine());
+    if (!unsupported.isEmpty()) {
+      return unsupported;
     }
     return engine.checkAction(provision.apply(), declared.parameters(provision)).stream()
         .map(one ->
@@ -58,7 +59,8 @@ public final class ProvisionRules {
   }
 
   /** Rejects fields that only other engines support. */
-  private static List<Problem> foreign(Declared declared, Provision provision, String engine) {
+  private static List<Problem> unsupportedFields(
+      Declaration declared, Provision provision, String engine) {
     String known =
         OPTIONAL.stream()
             .filter(provision.parameters()::contains)

@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
  * @param timing the times that show whether the engine may have lost what was applied
  */
 record ProvisionView(
-    Declared declared,
+    Declaration declared,
     List<Problem> problems,
-    boolean setThere,
+    boolean setExists,
     Optional<String> type,
     Optional<Provision> provision,
-    Writer writer,
+    PrimaryUnit primary,
     Optional<String> secretVersion,
     List<GrpcCall> calls,
     List<Server> servers,
@@ -47,7 +47,7 @@ record ProvisionView(
    */
   record Timing(
       Optional<Instant> unitsCreated,
-      Optional<Instant> writerStarted,
+      Optional<Instant> primaryStarted,
       Optional<Instant> nextCheck) {
     static final Timing NONE = new Timing(Optional.empty(), Optional.empty(), Optional.empty());
   }
@@ -67,12 +67,12 @@ record ProvisionView(
 
   /** Creates a view without duplicate declarations and without timing. */
   ProvisionView(
-      Declared declared,
+      Declaration declared,
       List<Problem> problems,
-      boolean setThere,
+      boolean setExists,
       Optional<String> type,
       Optional<Provision> provision,
-      Writer writer,
+      PrimaryUnit primary,
       Optional<String> secretVersion,
       List<GrpcCall> calls,
       List<Server> servers,
@@ -80,10 +80,10 @@ record ProvisionView(
     this(
         declared,
         problems,
-        setThere,
+        setExists,
         type,
         provision,
-        writer,
+        primary,
         secretVersion,
         calls,
         servers,
@@ -97,12 +97,12 @@ record ProvisionView(
     return new ProvisionView(
         declared.with(known),
         problems,
-        setThere,
+        setExists,
         type,
         provision,
         server.since().isPresent()
-            ? new Writer(Optional.of(server.unit()), "")
-            : new Writer(
+            ? new PrimaryUnit(Optional.of(server.unit()), "")
+            : new PrimaryUnit(
                 Optional.empty(), "the engine of Unit %s is running".formatted(server.unit())),
         secretVersion,
         calls.stream().filter(call -> server.unit().equals(call.getSpec().targetUnit())).toList(),
@@ -125,7 +125,7 @@ record ProvisionView(
   /**
    * Returns whether it was applied to the current set, and not to a deleted one of the same name.
    */
-  boolean isOfPresentSet(AppliedStatus applied) {
+  boolean belongsToCurrentSet(AppliedStatus applied) {
     Instant time = Instant.parse(applied.time());
     return type.isPresent() && timing.unitsCreated().filter(time::isBefore).isEmpty();
   }
@@ -141,9 +141,9 @@ record ProvisionView(
 
   boolean hasJustRestarted(AppliedStatus applied) {
     return timing
-        .writerStarted()
+        .primaryStarted()
         .filter(Instant.parse(applied.time())::isBefore)
-        .filter(now.minus(CheckTurns.INTERVAL)::isBefore)
+        .filter(now.minus(DriftCheckScheduler.INTERVAL)::isBefore)
         .isPresent();
   }
 

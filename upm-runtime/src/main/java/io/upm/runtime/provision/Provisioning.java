@@ -22,13 +22,13 @@ import io.upm.api.ProvisionStatus;
 import io.upm.api.UnitLabels;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Applier;
-import io.upm.runtime.kube.Gone;
-import io.upm.runtime.kube.Guard;
-import io.upm.runtime.kube.Nudges;
+import io.upm.runtime.kube.DeletedResources;
+import io.upm.runtime.kube.ErrorBarrier;
+import io.upm.runtime.kube.ReconcileTrigger;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
 import io.upm.runtime.metrics.RuntimeMetrics;
-import io.upm.runtime.provision.ProvisionDecision.Hold;
+import io.upm.runtime.provision.ProvisionDecision.FinalizerChange;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.unit.UnitIndex;
 import java.util.List;
@@ -52,13 +52,13 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
    * Delays after which a status that is being written is probably in the cache. On a busy API
    * server, that takes longer.
    */
-  private static final List<Executor> SOON =
+  private static final List<Executor> RECHECK_DELAYS =
       Stream.of(300, 3_000, 15_000)
           .map(after -> CompletableFuture.delayedExecutor(after, TimeUnit.MILLISECONDS))
           .toList();
 
   /** The index of objects by namespace and UnitSet. */
-  private static final String OF_SET = "unitset";
+  private static final String BY_SET_INDEX = "unitset";
 
   private final KubernetesClient client;
   private final RuntimeMetrics metrics;
@@ -69,7 +69,7 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
   private final ProvisionObserver observer;
   private final Applier applier;
   private final StatusWriter<ProvisionStatus, R> statuses;
-  private final Nudges<R> nudges;
+  private final ReconcileTrigger<R> trigger;
   private volatile @Nullable IndexerResourceCache<R> objects;
   private volatile boolean stopping;
 
@@ -87,31 +87,34 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
     this.kind = kind;
     this.observer = new ProvisionObserver(environment, units, topologies);
     this.applier = new Applier(environment.client(), kind.fieldManager());
-    this.nudges = new Nudges<>(kind.fieldManager() + "-nudges");
+    this.trigger = new ReconcileTrigger<>(kind.fieldManager() + "-nudges");
     this.statuses =
         new StatusWriter<>(
                 environment.events(),
                 environment.clock(),
-                kind.maker(),
+                kind.factory(),
                 ProvisionStatus::conditions,
-                ProvisionReport.told())
-            .exact();
+                ProvisionReport.eventConditions())
+            .withOptimisticLock();
   }
 
   List<EventSource<?, R>> prepareEventSources(EventSourceContext<R> context) {
     IndexerResourceCache<R> cache = context.getPrimaryCache();
-    cache.addIndexer(OF_SET, this::setOf);
+    cache.addIndexer(BY_SET_INDEX, this::setOf);
     objects = cache;
     // The primary may have changed.
-    topologies.onChange((namespace, set) -> ofSet(namespace, set).forEach(nudges::nudge));
+    topologies.onChange(
+        (namespace, set) -> ofSet(namespace, set).forEach(trigger::requestReconcile));
     // A restarted engine may have lost what was applied.
     units.onEngineChange(unit ->
         UnitLabels.set(unit)
             .ifPresent(set ->
-                SOON.forEach(time ->
+                RECHECK_DELAYS.forEach(time ->
                     time.execute(() ->
-                        ofSet(unit.getMetadata().getNamespace(), set).forEach(nudges::nudge)))));
-    engines.onChange(type -> cache.list(one -> one.getSpec() != null).forEach(nudges::nudge));
+                        ofSet(unit.getMetadata().getNamespace(), set)
+                            .forEach(trigger::requestReconcile)))));
+    engines.onChange(
+        type -> cache.list(one -> one.getSpec() != null).forEach(trigger::requestReconcile));
     return List.of(
         new InformerEventSource<>(
             InformerEventSourceConfiguration.from(GrpcCall.class, kind.type())
@@ -123,12 +126,13 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
                             call.getMetadata().getNamespace())))
                 .build(),
             context),
-        nudges.source());
+        trigger.source());
   }
 
   UpdateControl<R> reconcile(R object, Context<R> context) {
     return metrics.reconciliation(
-        object.getKind(), () -> Guard.contain(object, () -> look(object, context)));
+        object.getKind(),
+        () -> ErrorBarrier.wrapErrors(object, () -> reconcileOnce(object, context)));
   }
 
   void stop() {
@@ -139,25 +143,25 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
    * An object with the finalizer is retried until that is removed. No call can be created in a
    * terminating namespace, but soon none is needed, because the UnitSet is deleted too.
    */
-  ErrorStatusUpdateControl<R> failed(R object, Exception failure) {
+  ErrorStatusUpdateControl<R> handleError(R object, Exception failure) {
     return object.getMetadata().getDeletionTimestamp() != null
             && object.hasFinalizer(Names.FINALIZER_DROP)
         ? ErrorStatusUpdateControl.defaultErrorProcessing()
-        : Gone.orRetry(object, failure);
+        : DeletedResources.errorControl(object, failure);
   }
 
-  private UpdateControl<R> look(R object, Context<R> context) {
+  private UpdateControl<R> reconcileOnce(R object, Context<R> context) {
     if (context.isPrimaryResourceDeleted()) {
-      nudges.afterDeletion(object, context);
+      trigger.retriggerIfRecreated(object, context);
       observer.forget(object.getMetadata().getUid());
-      nudgeNamesakes(object);
+      triggerSameName(object);
       return UpdateControl.noUpdate();
     }
     if (object.getSpec() == null) {
       return UpdateControl.noUpdate();
     }
-    Declared declared = kind.reader().apply(object);
-    if (declared.leaving() && !declared.held()) {
+    Declaration declared = kind.reader().apply(object);
+    if (declared.isBeingDeleted() && !declared.hasDropFinalizer()) {
       return UpdateControl.noUpdate();
     }
     ProvisionView view =
@@ -172,29 +176,35 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
     }
     if (!view.problems().isEmpty()) {
       // An older object that is being deleted must not go on to drop what this one declares.
-      namesakes(declared).filter(Declared::leaving).map(Declared::object).forEach(nudges::nudge);
+      withSameName(declared)
+          .filter(Declaration::isBeingDeleted)
+          .map(Declaration::object)
+          .forEach(trigger::requestReconcile);
     }
-    Provisioned outcome = Provisioned.of(view);
-    ProvisionDecision decision = outcome.decision();
-    act(view, outcome);
-    if (declared.leaving() && decision.hold() == Hold.REMOVE) {
+    ProvisionPlan plan = ProvisionPlan.of(view);
+    ProvisionDecision decision = plan.decision();
+    act(view, plan);
+    if (declared.isBeingDeleted() && decision.finalizer() == FinalizerChange.REMOVE) {
       return UpdateControl.noUpdate();
     }
-    ProvisionStatus status = ProvisionReport.status(view, decision, outcome.units());
+    ProvisionStatus status = ProvisionReport.status(view, decision, plan.units());
     // Write immediately if a call is waiting to be recorded.
-    return Provisioned.begun(status).equals(Provisioned.begun(object.getStatus()))
+    return ProvisionPlan.recordedCalls(status)
+            .equals(ProvisionPlan.recordedCalls(object.getStatus()))
         ? statuses.write(object, status, decision.recheck())
-        : statuses.writeAtOnce(object, status, decision.recheck());
+        : statuses.writeImmediately(object, status, decision.recheck());
   }
 
   /** An object with the same name in the engine may have waited for this deletion. */
-  private void nudgeNamesakes(R deleted) {
+  private void triggerSameName(R deleted) {
     if (deleted.getSpec() != null) {
-      namesakes(kind.reader().apply(deleted)).map(Declared::object).forEach(nudges::nudge);
+      withSameName(kind.reader().apply(deleted))
+          .map(Declaration::object)
+          .forEach(trigger::requestReconcile);
     }
   }
 
-  private Stream<Declared> namesakes(Declared declared) {
+  private Stream<Declaration> withSameName(Declaration declared) {
     return ofSet(declared.meta().getNamespace(), declared.spec().unitSet())
         .map(kind.reader())
         .filter(other -> other.name().equals(declared.name()));
@@ -204,7 +214,7 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
    * A drop call has no owner, so it would outlive the object and run later. The calls are read from
    * the API server, because a new one may not be cached yet.
    */
-  private void withdrawDrops(Declared declared) {
+  private void deletePendingDrops(Declaration declared) {
     client
         .resources(GrpcCall.class)
         .inNamespace(declared.meta().getNamespace())
@@ -212,33 +222,36 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
         .list()
         .getItems()
         .stream()
-        .filter(ProvisionOrder::isOpenDrop)
+        .filter(ProvisionCall::isOpenDrop)
         .forEach(call -> client.resource(call).delete());
   }
 
-  private void act(ProvisionView view, Provisioned outcome) {
-    Declared declared = view.declared();
-    boolean released = declared.leaving() && outcome.decision().hold() == Hold.REMOVE;
+  private void act(ProvisionView view, ProvisionPlan plan) {
+    Declaration declared = view.declared();
+    boolean released =
+        declared.isBeingDeleted() && plan.decision().finalizer() == FinalizerChange.REMOVE;
     if (released) {
-      withdrawDrops(declared);
+      deletePendingDrops(declared);
     }
     if (released
-        && declared.spec().dropped()
+        && declared.spec().dropsOnDelete()
         && !view.declaredByOther()
         && !view.servers().isEmpty()) {
-      observer.set(declared).ifPresent(set -> outcome.whenBack(view, set).forEach(applier::create));
+      observer
+          .set(declared)
+          .ifPresent(set -> plan.dropCallsForRemovedUnits(view, set).forEach(applier::create));
     }
-    if (outcome.decision().hold() != Hold.AS_IT_IS) {
-      hold(view.declared(), outcome.decision());
+    if (plan.decision().finalizer() != FinalizerChange.NONE) {
+      patchFinalizer(view.declared(), plan.decision());
     }
-    outcome.over(view).forEach(call -> client.resource(call).delete());
-    outcome.shares().forEach(one -> act(one.view(), one.decision()));
+    plan.obsoleteCalls(view).forEach(call -> client.resource(call).delete());
+    plan.decisions().forEach(one -> act(one.view(), one.decision()));
   }
 
   private void act(ProvisionView view, ProvisionDecision decision) {
     switch (decision.step()) {
-      case MAKE -> decision.order().ifPresent(order -> applier.create(order.call(view)));
-      case MAKE_AGAIN ->
+      case CREATE_CALL -> decision.order().ifPresent(order -> applier.create(order.call(view)));
+      case RETRY_CALL ->
           decision
               .order()
               .flatMap(order -> view.call(order.name()))
@@ -253,7 +266,7 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
    * If the object has changed meanwhile, the API server refuses the patch and the reconciliation is
    * retried.
    */
-  private void hold(Declared declared, ProvisionDecision decision) {
+  private void patchFinalizer(Declaration declared, ProvisionDecision decision) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     ObjectNode metadata = patch.putObject("metadata");
     metadata.put("resourceVersion", declared.meta().getResourceVersion());
@@ -261,9 +274,9 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
     declared.meta().getFinalizers().stream()
         .filter(one -> !one.equals(Names.FINALIZER_DROP))
         .forEach(finalizers::add);
-    if (decision.hold() == Hold.ADD) {
+    if (decision.finalizer() == FinalizerChange.ADD) {
       finalizers.add(Names.FINALIZER_DROP);
-    } else if (declared.leaving()) {
+    } else if (declared.isBeingDeleted()) {
       LOG.info(
           "removing the finalizer of {} {}: {}",
           kind.type().getSimpleName(),
@@ -282,7 +295,9 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
 
   private Stream<R> ofSet(String namespace, String set) {
     IndexerResourceCache<R> cache = objects;
-    return cache == null ? Stream.empty() : cache.byIndex(OF_SET, namespace + "/" + set).stream();
+    return cache == null
+        ? Stream.empty()
+        : cache.byIndex(BY_SET_INDEX, namespace + "/" + set).stream();
   }
 
   private List<String> setOf(R object) {

@@ -7,6 +7,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;
+import io.upm.runtime.topology.catalog.ManagedTopology;
+import io.upm.runtime.topology.catalog.ObjectKey;
+import io.upm.runtime.topology.catalog.TopologyCatalog;
+import io.upm.runtime.topology.catalog.TopologyKind;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import io.upm.spi.topology.FollowedTopology;
@@ -33,12 +37,12 @@ import org.slf4j.LoggerFactory;
  */
 final class AppliedTopologyObjects implements TopologyObjects {
   /** This process's cache of the topology objects. */
-  interface Known {
+  interface TopologyCache {
     /** Returns empty if the object doesn't exist or isn't managed by this process. */
     Optional<TopologyResource> find(String kind, ObjectKey key);
 
     /** Whether the object's last reconciliation observed the node's current engine process. */
-    boolean hasSeen(String kind, ObjectKey key, String node);
+    boolean hasObservedEngine(String kind, ObjectKey key, String node);
 
     /**
      * Returns the last reports of a namespace's objects. Several kinds may share an object name.
@@ -50,16 +54,16 @@ final class AppliedTopologyObjects implements TopologyObjects {
 
   private final KubernetesClient client;
   private final TopologyCatalog catalog;
-  private final Known cache;
+  private final TopologyCache cache;
   private final List<BiConsumer<String, String>> listeners = new CopyOnWriteArrayList<>();
 
   /** A topology object and the manager of its kind. */
-  private record Managed(ManagedTopology topology, TopologyResource object) {}
+  private record ManagedObject(ManagedTopology topology, TopologyResource object) {}
 
   /** The spec to write, or the problems that prevent writing it. */
-  private record Wanted(Map<String, Object> spec, boolean differs, List<Problem> problems) {}
+  private record DesiredSpec(Map<String, Object> spec, boolean differs, List<Problem> problems) {}
 
-  AppliedTopologyObjects(KubernetesClient client, TopologyCatalog catalog, Known cache) {
+  AppliedTopologyObjects(KubernetesClient client, TopologyCatalog catalog, TopologyCache cache) {
     this.client = client;
     this.catalog = catalog;
     this.cache = cache;
@@ -89,7 +93,7 @@ final class AppliedTopologyObjects implements TopologyObjects {
 
   @Override
   public Optional<TopologyState> state(String engine, String namespace, String name) {
-    return managed(engine, new ObjectKey(namespace, name)).map(this::state);
+    return findManaged(engine, new ObjectKey(namespace, name)).map(this::state);
   }
 
   @Override
@@ -103,12 +107,12 @@ final class AppliedTopologyObjects implements TopologyObjects {
 
   /** A node is unfit if the spec has changed or its engine has restarted since the report. */
   private Map<String, NodeFitness> fitness(ObjectKey key, FollowedTopology last) {
-    boolean specSeen =
+    boolean specObserved =
         cache.find(last.kind(), key).filter(AppliedTopologyObjects::isObserved).isPresent();
     var nodes = new HashMap<String, NodeFitness>();
     for (NodeReport node : last.report().nodes()) {
-      boolean seen = specSeen && cache.hasSeen(last.kind(), key, node.name());
-      nodes.put(node.name(), seen ? NodeFitness.of(node, last.report()) : NodeFitness.UNFIT);
+      boolean observed = specObserved && cache.hasObservedEngine(last.kind(), key, node.name());
+      nodes.put(node.name(), observed ? NodeFitness.of(node, last.report()) : NodeFitness.UNFIT);
     }
     return nodes;
   }
@@ -120,7 +124,7 @@ final class AppliedTopologyObjects implements TopologyObjects {
   @Override
   public Optional<String> successor(String engine, String namespace, String name, String node) {
     var key = new ObjectKey(namespace, name);
-    return managed(engine, key).flatMap(managed -> successor(managed, key, node));
+    return findManaged(engine, key).flatMap(managed -> successor(managed, key, node));
   }
 
   @Override
@@ -128,7 +132,7 @@ final class AppliedTopologyObjects implements TopologyObjects {
     listeners.add(listener);
   }
 
-  void changed(String kind, ObjectKey key) {
+  void notifyListeners(String kind, ObjectKey key) {
     for (BiConsumer<String, String> listener : listeners) {
       try {
         listener.accept(key.namespace(), key.name());
@@ -141,11 +145,11 @@ final class AppliedTopologyObjects implements TopologyObjects {
   private List<Problem> own(
       ManagedTopology topology, String namespace, SetView set, OwnerReference owner) {
     var key = new ObjectKey(namespace, set.name());
-    Optional<TopologyResource> known = cache.find(topology.kind().name(), key);
-    if (known.isPresent() && owns(owner.getUid(), known.get())) {
-      Wanted wanted = wanted(topology, set, known);
-      if (!wanted.problems().isEmpty() || !wanted.differs()) {
-        return wanted.problems();
+    Optional<TopologyResource> cached = cache.find(topology.kind().name(), key);
+    if (cached.isPresent() && owns(owner.getUid(), cached.get())) {
+      DesiredSpec desired = desiredSpec(topology, set, cached);
+      if (!desired.problems().isEmpty() || !desired.differs()) {
+        return desired.problems();
       }
     }
     TopologyResource live = find(topology, key).map(TopologyResource::new).orElse(null);
@@ -157,26 +161,27 @@ final class AppliedTopologyObjects implements TopologyObjects {
               "a %s of this name exists and doesn't belong to this UnitSet: rename or delete it"
                   .formatted(topology.kind().name())));
     }
-    Wanted wanted = wanted(topology, set, Optional.ofNullable(live));
-    if (wanted.problems().isEmpty() && wanted.differs()) {
-      write(topology, key, owner, wanted.spec(), live);
+    DesiredSpec desired = desiredSpec(topology, set, Optional.ofNullable(live));
+    if (desired.problems().isEmpty() && desired.differs()) {
+      write(topology, key, owner, desired.spec(), live);
     }
-    return wanted.problems();
+    return desired.problems();
   }
 
-  private Wanted wanted(ManagedTopology topology, SetView set, Optional<TopologyResource> current) {
-    Optional<Record> held = current.flatMap(object -> topology.read(object.spec()).value());
+  private DesiredSpec desiredSpec(
+      ManagedTopology topology, SetView set, Optional<TopologyResource> current) {
+    Optional<Record> currentSpec = current.flatMap(object -> topology.read(object.spec()).value());
     Memory memory = current.map(object -> MemoryFields.read(object.status())).orElse(Memory.EMPTY);
     Record next =
         topology
-            .specFor(set, held, memory)
+            .specFor(set, currentSpec, memory)
             .orElseThrow(() ->
                 new IllegalStateException(
                     topology.plugin() + " no longer supports the UnitSet's mode"));
     List<Problem> problems = topology.validate(next);
     Map<String, Object> spec = topology.write(next);
-    boolean differs = held.map(record -> !topology.write(record).equals(spec)).orElse(true);
-    return new Wanted(spec, differs, problems);
+    boolean differs = currentSpec.map(record -> !topology.write(record).equals(spec)).orElse(true);
+    return new DesiredSpec(spec, differs, problems);
   }
 
   private void write(
@@ -250,17 +255,17 @@ final class AppliedTopologyObjects implements TopologyObjects {
         .anyMatch(owner -> owner.getUid().equals(ownerUid));
   }
 
-  private Optional<Managed> managed(String engine, ObjectKey key) {
+  private Optional<ManagedObject> findManaged(String engine, ObjectKey key) {
     return catalog.ofEngine(engine, key).stream()
         .flatMap(topology ->
             cache
                 .find(topology.kind().name(), key)
-                .map(object -> new Managed(topology, object))
+                .map(object -> new ManagedObject(topology, object))
                 .stream())
         .findFirst();
   }
 
-  private TopologyState state(Managed managed) {
+  private TopologyState state(ManagedObject managed) {
     TopologyResource object = managed.object();
     var status = object.status();
     boolean current = status.path("observedGeneration").asLong(-1) == object.generation();
@@ -272,7 +277,8 @@ final class AppliedTopologyObjects implements TopologyObjects {
         .forEach(node -> {
           nodes.add(node.getKey());
           if (!node.getValue().path("ready").asBoolean(false)
-              || !cache.hasSeen(managed.topology().kind().name(), object.key(), node.getKey())) {
+              || !cache.hasObservedEngine(
+                  managed.topology().kind().name(), object.key(), node.getKey())) {
             pending.add(node.getKey());
           }
         });
@@ -282,10 +288,10 @@ final class AppliedTopologyObjects implements TopologyObjects {
         status.path("source").asText(""),
         nodes,
         pending,
-        object.needed());
+        object.neededNodes());
   }
 
-  private static Optional<String> successor(Managed managed, ObjectKey key, String node) {
+  private static Optional<String> successor(ManagedObject managed, ObjectKey key, String node) {
     ManagedTopology topology = managed.topology();
     try {
       return topology

@@ -15,10 +15,12 @@ import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.Unit;
 import io.upm.runtime.agent.UnitKey;
-import io.upm.runtime.kube.FormerOperator;
 import io.upm.runtime.kube.Indexes;
+import io.upm.runtime.kube.LegacyOperator;
 import io.upm.runtime.kube.ReducedItemStore;
-import io.upm.runtime.topology.RoutePlan.LabelledPod;
+import io.upm.runtime.topology.history.FailoverRecordWriter;
+import io.upm.runtime.topology.routing.RoutePlan.LabelledPod;
+import io.upm.runtime.topology.routing.TopologyServices;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,46 +36,51 @@ final class ClusterCaches implements AutoCloseable {
   record Listener(Consumer<UnitKey> unitOrPod, Consumer<HasMetadata> child) {}
 
   /** Marks a Unit of unit-operator. This label exists only in the cache. */
-  private static final String FORMER = "former";
+  private static final String LEGACY_LABEL = "former";
 
   private final SharedIndexInformer<Unit> units;
   private final SharedIndexInformer<Pod> pods;
   private final SharedIndexInformer<Service> services;
   private final SharedIndexInformer<EndpointSlice> slices;
   private final SharedIndexInformer<GrpcCall> calls;
-  private final RecordShelf records;
+  private final FailoverRecordWriter records;
 
   ClusterCaches(KubernetesClient client, Listener listener) {
     units = client.resources(Unit.class).inAnyNamespace().runnableInformer(0);
-    units.itemStore(new ReducedItemStore<>(ClusterCaches::reduced));
+    units.itemStore(new ReducedItemStore<>(ClusterCaches::trimmed));
     units.addEventHandler(
-        new TopologyTelling<>(
+        new FilteringEventHandler<>(
             unit -> listener.unitOrPod().accept(key(unit)), (before, after) -> false));
     pods = client.pods().inAnyNamespace().withLabel(Names.LABEL_UNIT).runnableInformer(0);
-    pods.itemStore(new ReducedItemStore<>(ClusterCaches::reduced));
+    pods.itemStore(new ReducedItemStore<>(ClusterCaches::trimmed));
     pods.addEventHandler(
-        new TopologyTelling<>(
-            pod -> listener.unitOrPod().accept(key(pod)), ClusterCaches::relabelled));
+        new FilteringEventHandler<>(
+            pod -> listener.unitOrPod().accept(key(pod)), ClusterCaches::labelsOrUidChanged));
     services =
-        client.services().inAnyNamespace().withLabel(Children.LABEL_NAME).runnableInformer(0);
-    services.addEventHandler(new TopologyTelling<>(listener.child(), (before, after) -> true));
+        client
+            .services()
+            .inAnyNamespace()
+            .withLabel(TopologyServices.LABEL_NAME)
+            .runnableInformer(0);
+    services.addEventHandler(
+        new FilteringEventHandler<>(listener.child(), (before, after) -> true));
     slices =
         client
             .discovery()
             .v1()
             .endpointSlices()
             .inAnyNamespace()
-            .withLabel(Children.LABEL_SLICE, Children.SLICES_MANAGED_BY)
+            .withLabel(TopologyServices.LABEL_SLICE, TopologyServices.SLICES_MANAGED_BY)
             .runnableInformer(0);
-    slices.addEventHandler(new TopologyTelling<>(listener.child(), (before, after) -> true));
+    slices.addEventHandler(new FilteringEventHandler<>(listener.child(), (before, after) -> true));
     calls =
         client
             .resources(GrpcCall.class)
             .inAnyNamespace()
-            .withLabel(Children.LABEL_NAME)
+            .withLabel(TopologyServices.LABEL_NAME)
             .runnableInformer(0);
-    calls.addEventHandler(new TopologyTelling<>(listener.child(), (before, after) -> true));
-    records = new RecordShelf(client);
+    calls.addEventHandler(new FilteringEventHandler<>(listener.child(), (before, after) -> true));
+    records = new FailoverRecordWriter(client);
   }
 
   /** Starts the informers and waits until they have synced. */
@@ -84,7 +91,7 @@ final class ClusterCaches implements AutoCloseable {
     records.start();
   }
 
-  RecordShelf records() {
+  FailoverRecordWriter records() {
     return records;
   }
 
@@ -99,9 +106,9 @@ final class ClusterCaches implements AutoCloseable {
   }
 
   /** Whether a Unit belongs to the legacy unit-operator. */
-  boolean isFormerUnit(String namespace, String name) {
+  boolean isLegacyUnit(String namespace, String name) {
     Unit unit = units.getIndexer().getByKey(Cache.namespaceKeyFunc(namespace, name));
-    return unit != null && unit.getMetadata().getLabels().containsKey(FORMER);
+    return unit != null && unit.getMetadata().getLabels().containsKey(LEGACY_LABEL);
   }
 
   /** Returns the Pods of all Units in a namespace. */
@@ -140,7 +147,7 @@ final class ClusterCaches implements AutoCloseable {
         labels == null ? Map.of() : labels);
   }
 
-  private static boolean relabelled(Pod before, Pod after) {
+  private static boolean labelsOrUidChanged(Pod before, Pod after) {
     return !labelled(before).equals(labelled(after));
   }
 
@@ -148,20 +155,20 @@ final class ClusterCaches implements AutoCloseable {
     return new UnitKey(object.getMetadata().getNamespace(), object.getMetadata().getName());
   }
 
-  private static Unit reduced(Unit unit) {
-    var small = new Unit();
-    small.setMetadata(
+  private static Unit trimmed(Unit unit) {
+    var copy = new Unit();
+    copy.setMetadata(
         new ObjectMetaBuilder()
             .withName(unit.getMetadata().getName())
             .withNamespace(unit.getMetadata().getNamespace())
             .withUid(unit.getMetadata().getUid())
             .withResourceVersion(unit.getMetadata().getResourceVersion())
-            .withLabels(FormerOperator.runs(unit) ? Map.of(FORMER, "") : Map.of())
+            .withLabels(LegacyOperator.manages(unit) ? Map.of(LEGACY_LABEL, "") : Map.of())
             .build());
-    return small;
+    return copy;
   }
 
-  private static Pod reduced(Pod pod) {
+  private static Pod trimmed(Pod pod) {
     return new PodBuilder()
         .withNewMetadata()
         .withName(pod.getMetadata().getName())

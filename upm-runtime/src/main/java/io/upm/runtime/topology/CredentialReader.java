@@ -25,15 +25,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class CredentialReader implements Function<String, Credential> {
   /** A Secret, or the reason why it couldn't be read. */
-  private record Found(@Nullable Secret secret, @Nullable PluginException failure) {}
+  private record SecretLookup(@Nullable Secret secret, @Nullable PluginException failure) {}
 
   private static final SecretKeyRef PROJECT_KEY =
       new SecretKeyRef(CipherSpec.OF_PROJECT.name(), CipherSpec.OF_PROJECT.key());
 
   private final String namespace;
   private final List<CredentialRef> references;
-  private final FormerPasswords former;
-  private final Map<String, Found> secrets = new TreeMap<>();
+  private final CredentialHistory history;
+  private final Map<String, SecretLookup> secrets = new TreeMap<>();
 
   /**
    * Reads all Secrets up front, so that a plugin never waits for Kubernetes to get a credential.
@@ -42,19 +42,19 @@ final class CredentialReader implements Function<String, Credential> {
       KubernetesClient client,
       String namespace,
       List<CredentialRef> references,
-      FormerPasswords former) {
+      CredentialHistory history) {
     this.namespace = namespace;
-    this.former = former;
+    this.history = history;
     this.references = List.copyOf(references);
     for (CredentialRef reference : references) {
       secrets.computeIfAbsent(reference.secret(), name -> read(client, name));
-      cipher(reference)
+      cipherKey(reference)
           .ifPresent(key -> secrets.computeIfAbsent(key.name(), name -> read(client, name)));
     }
   }
 
   /** A binary password is encrypted with the Project's key, unless the reference names another. */
-  private Optional<SecretKeyRef> cipher(CredentialRef reference) {
+  private Optional<SecretKeyRef> cipherKey(CredentialRef reference) {
     return reference
         .cipher()
         .or(() ->
@@ -78,9 +78,9 @@ final class CredentialReader implements Function<String, Credential> {
                 PluginException.internal(
                     "the plugin declares no credential for \"" + purpose + "\"", null));
     byte[] value = value(reference.secret(), reference.key());
-    Optional<byte[]> cipher = cipher(reference).map(key -> value(key.name(), key.key()));
+    Optional<byte[]> cipher = cipherKey(reference).map(key -> value(key.name(), key.key()));
     try {
-      return former.credential(purpose, reference.key(), SecretValues.decode(value, cipher));
+      return history.credential(purpose, reference.key(), SecretValues.decode(value, cipher));
     } catch (UnreadableSecretException e) {
       throw PluginException.user(
           "Secret %s/%s, key %s: %s"
@@ -90,7 +90,7 @@ final class CredentialReader implements Function<String, Credential> {
   }
 
   private byte[] value(String name, String key) {
-    Found found = secrets.get(name);
+    SecretLookup found = secrets.get(name);
     if (found != null && found.failure() != null) {
       throw found.failure();
     }
@@ -101,19 +101,20 @@ final class CredentialReader implements Function<String, Credential> {
 
   private Optional<byte[]> find(String name, String key) {
     return Optional.ofNullable(secrets.get(name))
-        .map(Found::secret)
+        .map(SecretLookup::secret)
         .map(Secret::getData)
         .map(data -> data.get(key))
         .map(Base64.getDecoder()::decode);
   }
 
-  private Found read(KubernetesClient client, String name) {
+  private SecretLookup read(KubernetesClient client, String name) {
     String text = "Secret %s/%s".formatted(namespace, name);
     try {
       Secret secret = client.secrets().inNamespace(namespace).withName(name).get();
-      return new Found(secret, secret == null ? PluginException.user(text + " is missing") : null);
+      return new SecretLookup(
+          secret, secret == null ? PluginException.user(text + " is missing") : null);
     } catch (KubernetesClientException e) {
-      return new Found(
+      return new SecretLookup(
           null, PluginException.retryable(text + " can't be read: " + e.getMessage(), e));
     }
   }

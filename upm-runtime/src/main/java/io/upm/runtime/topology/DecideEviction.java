@@ -31,10 +31,10 @@ import java.util.Optional;
  */
 final class DecideEviction {
   /** A switchover takes a second or two, and times out after 20 seconds. */
-  static final Duration LIMIT = Duration.ofMinutes(1);
+  static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
   /** Long enough for a client that retries the eviction only occasionally. */
-  static final Duration PASSING = Duration.ofMinutes(10);
+  static final Duration COOLDOWN = Duration.ofMinutes(10);
 
   /**
    * The inputs of the decision.
@@ -44,12 +44,16 @@ final class DecideEviction {
    * @param blockedByBudget whether a PodDisruptionBudget refuses the eviction now
    */
   record View(
-      TopologyResource topology, UnitPod pod, List<UnitPod> others, boolean refused, Instant now) {}
+      TopologyResource topology,
+      UnitPod pod,
+      List<UnitPod> others,
+      boolean blockedByBudget,
+      Instant now) {}
 
   /** The answer to an eviction request. */
   sealed interface Verdict {
     /** The Pod is evicted if its PodDisruptionBudget allows it. */
-    record Pass() implements Verdict {}
+    record Allow() implements Verdict {}
 
     /**
      * The eviction is refused for now.
@@ -58,41 +62,41 @@ final class DecideEviction {
      * @param message the reason, for the user
      * @param spec the topology spec that requests a switchover; empty if the spec stays as it is
      */
-    record PutOff(Instant deadline, String why, Optional<Map<String, Object>> spec)
+    record Delay(Instant deadline, String message, Optional<Map<String, Object>> spec)
         implements Verdict {}
   }
 
-  private static final Verdict PASS = new Verdict.Pass();
+  private static final Verdict ALLOW = new Verdict.Allow();
 
   private final View view;
   private final Memory memory;
-  private final Preference preference;
+  private final PrimaryPreference preference;
   private final Instant deadline;
 
   private DecideEviction(View view) {
     this.view = view;
     this.memory = MemoryFields.read(view.topology().status());
-    this.preference = new Preference(view.topology().spec(), memory.epoch());
+    this.preference = new PrimaryPreference(view.topology().spec(), memory.epoch());
     this.deadline =
         view.pod()
             .deadline()
-            .filter(last -> view.now().isBefore(last.plus(PASSING)))
-            .orElseGet(() -> view.now().plus(LIMIT).truncatedTo(ChronoUnit.SECONDS));
+            .filter(last -> view.now().isBefore(last.plus(COOLDOWN)))
+            .orElseGet(() -> view.now().plus(MAX_DELAY).truncatedTo(ChronoUnit.SECONDS));
   }
 
   /**
    * Whether the Pod is the primary, the primary is changing, or the topology needs the Pod. Any
    * other Pod can be evicted without further checks.
    */
-  static boolean concerns(TopologyResource topology, String pod) {
+  static boolean mayDelay(TopologyResource topology, String pod) {
     Memory memory = MemoryFields.read(topology.status());
-    boolean writes = memory.source().filter(pod::equals).isPresent();
+    boolean isPrimary = memory.source().filter(pod::equals).isPresent();
     return !topology.deleting()
-        && (writes || memory.intent().isPresent() || !needed(topology, pod).isEmpty());
+        && (isPrimary || memory.intent().isPresent() || !neededBecause(topology, pod).isEmpty());
   }
 
-  private static String needed(TopologyResource topology, String pod) {
-    return topology.needed().getOrDefault(pod, "");
+  private static String neededBecause(TopologyResource topology, String pod) {
+    return topology.neededNodes().getOrDefault(pod, "");
   }
 
   static Verdict decide(View view) {
@@ -100,53 +104,53 @@ final class DecideEviction {
   }
 
   private Verdict decide() {
-    boolean due = !view.now().isBefore(deadline);
-    if (due || view.refused() || view.pod().staying()) {
-      return PASS;
+    boolean expired = !view.now().isBefore(deadline);
+    if (expired || view.blockedByBudget() || view.pod().nodeInService()) {
+      return ALLOW;
     }
-    String needed = needed(view.topology(), view.pod().name());
-    if (!needed.isEmpty()) {
-      return putOff("%s is needed: %s".formatted(view.pod().name(), needed), Optional.empty());
+    String neededReason = neededBecause(view.topology(), view.pod().name());
+    if (!neededReason.isEmpty()) {
+      return delay("%s is needed: %s".formatted(view.pod().name(), neededReason), Optional.empty());
     }
-    if (!view.pod().ready() || preference.node().isEmpty()) {
-      return PASS;
+    if (!view.pod().ready() || preference.preferredNode().isEmpty()) {
+      return ALLOW;
     }
-    return memory.intent().map(this::changing).orElseGet(this::handOver);
+    return memory.intent().map(this::onPrimaryChanging).orElseGet(this::switchOverFirst);
   }
 
-  private Verdict changing(Intent intent) {
-    return putOff("%s is about to become the primary".formatted(intent.target()), Optional.empty());
+  private Verdict onPrimaryChanging(Intent intent) {
+    return delay("%s is about to become the primary".formatted(intent.target()), Optional.empty());
   }
 
-  private Verdict handOver() {
-    List<UnitPod> heirs =
+  private Verdict switchOverFirst() {
+    List<UnitPod> candidates =
         view.others().stream()
             .filter(UnitPod::ready)
-            .filter(other -> preference.of(other.name()).isPresent())
+            .filter(other -> preference.specPreferring(other.name()).isPresent())
             .toList();
-    if (heirs.isEmpty()) {
-      return PASS;
+    if (candidates.isEmpty()) {
+      return ALLOW;
     }
-    Optional<String> paused = view.topology().paused();
+    Optional<String> paused = view.topology().pauseAnnotation();
     if (paused.isPresent()) {
-      return putOff(
+      return delay(
           "%s is the primary, and the annotation %s prevents a switchover"
               .formatted(view.pod().name(), paused.get()),
           Optional.empty());
     }
-    return heirs.stream()
-        .filter(this::isFit)
+    return candidates.stream()
+        .filter(this::canTakeOver)
         .min(
-            Comparator.comparing((UnitPod heir) -> !isPreferred(heir))
-                .thenComparing(heir -> !heir.staying())
+            Comparator.comparing((UnitPod candidate) -> !isPreferred(candidate))
+                .thenComparing(candidate -> !candidate.nodeInService())
                 .thenComparing(UnitPod::name))
-        .map(heir ->
-            putOff(
+        .map(candidate ->
+            delay(
                 "%s is the primary; switching over to %s first"
-                    .formatted(view.pod().name(), heir.name()),
-                changed(heir)))
+                    .formatted(view.pod().name(), candidate.name()),
+                specPreferring(candidate)))
         .orElseGet(() ->
-            putOff(
+            delay(
                 "%s is the primary, and no other unit can take over yet"
                     .formatted(view.pod().name()),
                 Optional.empty()));
@@ -155,35 +159,35 @@ final class DecideEviction {
   /**
    * A unit that was already asked to take over stays the choice, so no second switchover starts.
    */
-  private boolean isPreferred(UnitPod heir) {
-    return preference.node().filter(heir.name()::equals).isPresent();
+  private boolean isPreferred(UnitPod candidate) {
+    return preference.preferredNode().filter(candidate.name()::equals).isPresent();
   }
 
-  private boolean isFit(UnitPod heir) {
-    boolean leaves = heir.deadline().filter(view.now()::isBefore).isPresent();
-    return !leaves
+  private boolean canTakeOver(UnitPod candidate) {
+    boolean beingEvicted = candidate.deadline().filter(view.now()::isBefore).isPresent();
+    return !beingEvicted
         && view.topology()
             .status()
             .path("topology")
-            .path(heir.name())
+            .path(candidate.name())
             .path("ready")
             .asBoolean(false);
   }
 
-  private Optional<Map<String, Object>> changed(UnitPod heir) {
+  private Optional<Map<String, Object>> specPreferring(UnitPod candidate) {
     return preference
-        .of(heir.name())
+        .specPreferring(candidate.name())
         .filter(next -> !StatusDocument.of(next).equals(StatusDocument.of(view.topology().spec())));
   }
 
-  private Verdict putOff(String why, Optional<Map<String, Object>> spec) {
-    return new Verdict.PutOff(
+  private Verdict delay(String message, Optional<Map<String, Object>> spec) {
+    return new Verdict.Delay(
         deadline,
         "%s %s: %s. The eviction is allowed from %s at the latest"
             .formatted(
                 view.topology().raw().getKind(),
                 view.topology().name(),
-                why,
+                message,
                 Conditions.time(deadline)),
         spec);
   }

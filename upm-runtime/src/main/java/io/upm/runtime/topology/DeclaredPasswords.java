@@ -42,7 +42,7 @@ record DeclaredPasswords(KubernetesClient client, String namespace) {
     var reference = new CredentialRef("user", key.name(), key.key(), Optional.empty());
     try {
       return Optional.of(
-          new CredentialReader(client, namespace, List.of(reference), new FormerPasswords())
+          new CredentialReader(client, namespace, List.of(reference), new CredentialHistory())
               .apply(reference.purpose())
               .password());
     } catch (PluginException e) {

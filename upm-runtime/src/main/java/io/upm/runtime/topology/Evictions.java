@@ -21,6 +21,10 @@ import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.Events.Note;
 import io.upm.runtime.kube.EvictionDeadline;
 import io.upm.runtime.topology.DecideEviction.Verdict;
+import io.upm.runtime.topology.catalog.ManagedTopology;
+import io.upm.runtime.topology.catalog.TopologyCatalog;
+import io.upm.runtime.topology.catalog.TopologyKind;
+import io.upm.runtime.topology.routing.PodPatch;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -47,7 +51,7 @@ final class Evictions {
   private final InstantSource clock;
 
   /** The current topology object of a Pod's UnitSet. */
-  private record Found(ManagedTopology.Kind kind, TopologyResource object) {}
+  private record SetTopology(ManagedTopology.Kind kind, TopologyResource object) {}
 
   Evictions(KubernetesClient client, TopologyCatalog catalog, Events events, InstantSource clock) {
     this.client = client;
@@ -61,15 +65,15 @@ final class Evictions {
     Pod pod = client.pods().inNamespace(namespace).withName(name).get();
     return pod == null
         ? Optional.empty()
-        : leavingVolume(pod)
+        : refusalForTerminatingPvc(pod)
             .or(() ->
-                topology(pod)
-                    .filter(topology -> DecideEviction.concerns(topology.object(), name))
+                findTopology(pod)
+                    .filter(topology -> DecideEviction.mayDelay(topology.object(), name))
                     .flatMap(topology -> refusal(topology, pod)));
   }
 
   /** A deleted PVC, and its data, last only as long as the Pod that uses it. */
-  private Optional<String> leavingVolume(Pod pod) {
+  private Optional<String> refusalForTerminatingPvc(Pod pod) {
     String namespace = pod.getMetadata().getNamespace();
     Map<String, String> labels = ClusterCaches.labelled(pod).labels();
     return pod.getSpec().getVolumes().stream()
@@ -77,7 +81,7 @@ final class Evictions {
         .map(Volume::getPersistentVolumeClaim)
         .filter(Objects::nonNull)
         .map(PersistentVolumeClaimVolumeSource::getClaimName)
-        .filter(name -> isLeaving(namespace, name))
+        .filter(name -> isTerminating(namespace, name))
         .findFirst()
         .map(name ->
             ("PVC %s is being deleted, so evicting the Pod would delete its volume. For"
@@ -88,23 +92,23 @@ final class Evictions {
                     namespace));
   }
 
-  private boolean isLeaving(String namespace, String name) {
+  private boolean isTerminating(String namespace, String name) {
     PersistentVolumeClaim claim =
         client.persistentVolumeClaims().inNamespace(namespace).withName(name).get();
     return claim != null && claim.getMetadata().getDeletionTimestamp() != null;
   }
 
-  private Optional<String> refusal(Found topology, Pod pod) {
+  private Optional<String> refusal(SetTopology topology, Pod pod) {
     Instant now = clock.instant();
     var view =
         new DecideEviction.View(
-            topology.object(), unitPod(pod), others(pod), isRefusedByBudget(pod), now);
+            topology.object(), unitPod(pod), otherPods(pod), isRefusedByBudget(pod), now);
     return switch (DecideEviction.decide(view)) {
-      case Verdict.Pass _ -> Optional.empty();
-      case Verdict.PutOff putOff -> {
-        note(pod, putOff.deadline());
-        putOff.spec().ifPresent(spec -> change(topology, spec, putOff.why(), now));
-        yield Optional.of(putOff.why());
+      case Verdict.Allow _ -> Optional.empty();
+      case Verdict.Delay delay -> {
+        annotateDeadline(pod, delay.deadline());
+        delay.spec().ifPresent(spec -> requestSwitchover(topology, spec, delay.message(), now));
+        yield Optional.of(delay.message());
       }
     };
   }
@@ -114,7 +118,7 @@ final class Evictions {
    * because its spec belongs to that user. The Pod's routing labels can't be used for the search,
    * because they are removed during a change of primary.
    */
-  private Optional<Found> topology(Pod pod) {
+  private Optional<SetTopology> findTopology(Pod pod) {
     return Optional.ofNullable(ClusterCaches.labelled(pod).labels().get(Names.LABEL_SET))
         .flatMap(set ->
             catalog.all().values().stream()
@@ -123,24 +127,24 @@ final class Evictions {
                 .findFirst());
   }
 
-  private Optional<Found> find(ManagedTopology.Kind kind, String namespace, String name) {
+  private Optional<SetTopology> find(ManagedTopology.Kind kind, String namespace, String name) {
     return Optional.ofNullable(
             client
                 .genericKubernetesResources(TopologyKind.context(kind))
                 .inNamespace(namespace)
                 .withName(name)
                 .get())
-        .filter(Evictions::isOfSet)
-        .map(object -> new Found(kind, new TopologyResource(object)));
+        .filter(Evictions::isOwnedByUnitSet)
+        .map(object -> new SetTopology(kind, new TopologyResource(object)));
   }
 
-  private static boolean isOfSet(HasMetadata topology) {
+  private static boolean isOwnedByUnitSet(HasMetadata topology) {
     return Owners.controllerOf(topology)
         .filter(owner -> HasMetadata.getKind(UnitSet.class).equals(owner.getKind()))
         .isPresent();
   }
 
-  private List<UnitPod> others(Pod pod) {
+  private List<UnitPod> otherPods(Pod pod) {
     return client
         .pods()
         .inNamespace(pod.getMetadata().getNamespace())
@@ -189,7 +193,7 @@ final class Evictions {
   }
 
   /** Must run before any other change: without the deadline, a drain could be blocked forever. */
-  private void note(Pod pod, Instant deadline) {
+  private void annotateDeadline(Pod pod, Instant deadline) {
     if (EvictionDeadline.of(pod).filter(deadline::equals).isEmpty()) {
       client
           .pods()
@@ -205,7 +209,8 @@ final class Evictions {
   }
 
   /** A conflict is ignored, because the client retries a refused eviction. */
-  private void change(Found topology, Map<String, Object> spec, String why, Instant now) {
+  private void requestSwitchover(
+      SetTopology topology, Map<String, Object> spec, String reason, Instant now) {
     GenericKubernetesResource object = topology.object().raw();
     GenericKubernetesResource next =
         new GenericKubernetesResourceBuilder(object)
@@ -217,8 +222,8 @@ final class Evictions {
           .inNamespace(object.getMetadata().getNamespace())
           .resource(next)
           .update();
-      LOG.info("delaying an eviction: {}", why);
-      events.publish(object, List.of(new Note(false, "EvictionPutOff", why)), now);
+      LOG.info("delaying an eviction: {}", reason);
+      events.publish(object, List.of(new Note(false, "EvictionPutOff", reason)), now);
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
         throw e;

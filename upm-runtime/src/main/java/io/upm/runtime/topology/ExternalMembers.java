@@ -1,7 +1,10 @@
 package io.upm.runtime.topology;
 
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
-import io.upm.runtime.topology.ExternalNodes.Member;
+import io.upm.runtime.topology.routing.ExternalNodes;
+import io.upm.runtime.topology.routing.ExternalNodes.Member;
+import io.upm.runtime.topology.routing.HostAddresses;
+import io.upm.runtime.topology.routing.TopologyServices;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.NodeReport.Route;
 import java.util.ArrayList;
@@ -12,9 +15,9 @@ import java.util.Optional;
 
 /** Resolves the addresses that Services route to for nodes without Pods. */
 final class ExternalMembers {
-  private final Publisher.Request request;
-  private final Map<String, List<String>> writes;
-  private final Map<String, List<String>> reads;
+  private final ServiceRouter.Request request;
+  private final Map<String, List<String>> readWriteAddresses;
+  private final Map<String, List<String>> readOnlyAddresses;
   private final HostAddresses addresses;
 
   /**
@@ -23,10 +26,10 @@ final class ExternalMembers {
    * @param existing the topology object's EndpointSlices
    */
   ExternalMembers(
-      Publisher.Request request, List<EndpointSlice> existing, HostAddresses addresses) {
+      ServiceRouter.Request request, List<EndpointSlice> existing, HostAddresses addresses) {
     this.request = request;
-    this.writes = nodes(existing, Route.READWRITE);
-    this.reads = nodes(existing, Route.READONLY);
+    this.readWriteAddresses = addressesByNode(existing, Route.READWRITE);
+    this.readOnlyAddresses = addressesByNode(existing, Route.READONLY);
     this.addresses = addresses;
   }
 
@@ -42,8 +45,8 @@ final class ExternalMembers {
       if (request.managed().contains(endpoint.name())) {
         continue;
       }
-      Optional<Route> route = request.routes().ofExternal(endpoint.name(), current(endpoint));
-      if (route.isEmpty() || (route.get() == Route.READONLY && !request.readonly())) {
+      Optional<Route> route = request.routes().ofExternal(endpoint.name(), currentRoute(endpoint));
+      if (route.isEmpty() || (route.get() == Route.READONLY && !request.hasReadOnlyService())) {
         continue;
       }
       List<Member> ofRoute = members.computeIfAbsent(route.get(), one -> new ArrayList<>());
@@ -56,25 +59,28 @@ final class ExternalMembers {
 
   private List<String> resolve(Endpoint endpoint, List<String> problems)
       throws InterruptedException {
-    List<String> found = addresses.of(endpoint.host());
+    List<String> found = addresses.resolve(endpoint.host());
     if (!found.isEmpty()) {
       return found;
     }
     problems.add(
         "host %s of node %s can't be resolved".formatted(endpoint.host(), endpoint.name()));
-    return writes.getOrDefault(endpoint.name(), reads.getOrDefault(endpoint.name(), List.of()));
+    return readWriteAddresses.getOrDefault(
+        endpoint.name(), readOnlyAddresses.getOrDefault(endpoint.name(), List.of()));
   }
 
-  private Optional<Route> current(Endpoint endpoint) {
-    if (writes.containsKey(endpoint.name())) {
+  private Optional<Route> currentRoute(Endpoint endpoint) {
+    if (readWriteAddresses.containsKey(endpoint.name())) {
       return Optional.of(Route.READWRITE);
     }
-    return reads.containsKey(endpoint.name()) ? Optional.of(Route.READONLY) : Optional.empty();
+    return readOnlyAddresses.containsKey(endpoint.name())
+        ? Optional.of(Route.READONLY)
+        : Optional.empty();
   }
 
-  private Map<String, List<String>> nodes(List<EndpointSlice> existing, Route route) {
-    String service = Children.serviceName(request.name(), route);
+  private Map<String, List<String>> addressesByNode(List<EndpointSlice> existing, Route route) {
+    String service = TopologyServices.serviceName(request.name(), route);
     return ExternalNodes.read(
-        existing.stream().filter(slice -> Children.leadsTo(slice, service)).toList());
+        existing.stream().filter(slice -> TopologyServices.belongsTo(slice, service)).toList());
   }
 }

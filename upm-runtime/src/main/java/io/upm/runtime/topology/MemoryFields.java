@@ -37,7 +37,7 @@ final class MemoryFields {
         status.path(EPOCH).asLong(0),
         text(status, SOURCE),
         intent(status.path(INTENT)),
-        texts(status.path(FACTS)));
+        strings(status.path(FACTS)));
   }
 
   private static void write(Intent intent, ObjectNode fields) {
@@ -49,8 +49,8 @@ final class MemoryFields {
     write(intent.notes(), fields.putObject("notes"));
   }
 
-  private static void write(Map<String, String> texts, ObjectNode fields) {
-    new TreeMap<>(texts).forEach(fields::put);
+  private static void write(Map<String, String> strings, ObjectNode fields) {
+    new TreeMap<>(strings).forEach(fields::put);
   }
 
   private static Optional<Intent> intent(JsonNode fields) {
@@ -67,7 +67,7 @@ final class MemoryFields {
             fields.path("epoch").asLong(0),
             began.get(),
             deadline.get(),
-            texts(fields.path("notes"))));
+            strings(fields.path("notes"))));
   }
 
   private static Optional<String> text(JsonNode fields, String name) {
@@ -82,9 +82,9 @@ final class MemoryFields {
     }
   }
 
-  private static Map<String, String> texts(JsonNode fields) {
-    var texts = new TreeMap<String, String>();
-    fields.properties().forEach(field -> texts.put(field.getKey(), field.getValue().asText()));
-    return texts;
+  private static Map<String, String> strings(JsonNode fields) {
+    var strings = new TreeMap<String, String>();
+    fields.properties().forEach(field -> strings.put(field.getKey(), field.getValue().asText()));
+    return strings;
   }
 }

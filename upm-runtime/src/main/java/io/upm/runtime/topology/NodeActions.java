@@ -17,12 +17,12 @@ import java.util.Optional;
 final class NodeActions {
   private static final String FIELD_MANAGER = "upm-topology-calls";
 
-  private final Tools tools;
+  private final TopologyDependencies dependencies;
   private final Applier applier;
 
-  NodeActions(Tools tools) {
-    this.tools = tools;
-    this.applier = new Applier(tools.client(), FIELD_MANAGER);
+  NodeActions(TopologyDependencies dependencies) {
+    this.dependencies = dependencies;
+    this.applier = new Applier(dependencies.client(), FIELD_MANAGER);
   }
 
   /**
@@ -32,50 +32,53 @@ final class NodeActions {
    * @return the result with an adjusted decision: never a call, and a wait for a running call if
    *     there is nothing else to do
    */
-  Finding follow(Turn turn, Finding finding) {
-    var calls = new NodeCalls(turn.object().raw(), turn.memory().epoch());
-    List<GrpcCall> known = tools.caches().calls(turn.object().raw());
-    calls.outdated(known).forEach(this::cancel);
-    return switch (finding.decision()) {
-      case Decision.Call wanted ->
-          finding.with(have(turn, finding, calls.call(wanted, engine(turn)), wanted));
+  ReconcileResult reconcileCalls(ReconcileContext context, ReconcileResult result) {
+    var calls = new NodeCalls(context.object().raw(), context.memory().epoch());
+    List<GrpcCall> existing = dependencies.caches().calls(context.object().raw());
+    calls.outdatedCalls(existing).forEach(this::cancel);
+    return switch (result.decision()) {
+      case Decision.Call requested ->
+          result.withDecision(
+              ensureCall(context, result, calls.call(requested, engine(context)), requested));
       case Decision.Nothing nothing -> {
-        calls.surplus(known).ifPresent(this::delete);
-        yield NodeCalls.underWay(known, now()).map(finding::with).orElse(finding);
+        calls.nextToPrune(existing).ifPresent(this::delete);
+        yield NodeCalls.waitForUnfinished(existing, now()).map(result::withDecision).orElse(result);
       }
-      case WaitFor awaited -> finding;
-      case Decision.Perform perform -> finding;
-      case Decision.Remember remember -> finding;
+      case WaitFor awaited -> result;
+      case Decision.Perform perform -> result;
+      case Decision.Remember remember -> result;
     };
   }
 
-  private WaitFor have(Turn turn, Finding finding, GrpcCall call, Decision.Call wanted) {
-    if (!finding.managed().contains(wanted.node())) {
+  private WaitFor ensureCall(
+      ReconcileContext context, ReconcileResult result, GrpcCall call, Decision.Call requested) {
+    if (!result.managedNodeNames().contains(requested.node())) {
       return new WaitFor(
-          "you have fixed %s by hand: %s".formatted(wanted.node(), wanted.reason()),
-          now().plus(Pace.CALM),
+          "you have fixed %s by hand: %s".formatted(requested.node(), requested.reason()),
+          now().plus(RequeuePolicy.IDLE_INTERVAL),
           "do it yourself, because the node has no agent that could run \"%s\""
-              .formatted(wanted.action()));
+              .formatted(requested.action()));
     }
-    Optional<GrpcCall> there = NodeCalls.same(tools.caches().calls(turn.object().raw()), call);
-    if (there.isEmpty() && applier.create(call)) {
+    Optional<GrpcCall> equivalent =
+        NodeCalls.findEquivalent(dependencies.caches().calls(context.object().raw()), call);
+    if (equivalent.isEmpty() && applier.create(call)) {
       var note =
           new Note(
               false,
-              Looks.camelCase(wanted.purpose()),
+              TopologyConditions.camelCase(requested.purpose()),
               "%s: %s: GrpcCall %s"
-                  .formatted(wanted.node(), wanted.reason(), call.getMetadata().getName()));
-      tools.events().publish(turn.object().raw(), List.of(note), now());
+                  .formatted(requested.node(), requested.reason(), call.getMetadata().getName()));
+      dependencies.events().publish(context.object().raw(), List.of(note), now());
     }
-    return NodeCalls.awaited(there.orElse(call), now());
+    return NodeCalls.waitFor(equivalent.orElse(call), now());
   }
 
   private void delete(GrpcCall call) {
-    tools.client().resource(call).delete();
+    dependencies.client().resource(call).delete();
   }
 
   private void cancel(GrpcCall call) {
-    tools
+    dependencies
         .client()
         .resources(GrpcCall.class)
         .inNamespace(call.getMetadata().getNamespace())
@@ -83,11 +86,11 @@ final class NodeActions {
         .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"cancel\": true}}");
   }
 
-  private static String engine(Turn turn) {
-    return turn.topology().engine().descriptor().engine();
+  private static String engine(ReconcileContext context) {
+    return context.topology().engine().descriptor().engine();
   }
 
   private Instant now() {
-    return tools.clock().instant();
+    return dependencies.clock().instant();
   }
 }

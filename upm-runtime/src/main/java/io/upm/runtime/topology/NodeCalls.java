@@ -9,6 +9,8 @@ import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
 import io.upm.api.Owners;
+import io.upm.runtime.topology.history.FailoverRecordWriter;
+import io.upm.runtime.topology.routing.TopologyServices;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.WaitFor;
 import java.time.Duration;
@@ -35,36 +37,36 @@ record NodeCalls(HasMetadata owner, long epoch) {
   /**
    * How many successful calls of earlier epochs are kept, which is the same as for FailoverRecords.
    */
-  static final int KEPT = RecordShelf.KEPT;
+  static final int HISTORY_LIMIT = FailoverRecordWriter.HISTORY_LIMIT;
 
   /** The limit for all successful calls, including those of the current epoch. */
-  private static final int MOST = 10 * KEPT;
+  private static final int HARD_LIMIT = 10 * HISTORY_LIMIT;
 
   /** This can be long, because the end of a call triggers a reconciliation. */
-  private static final Duration LOOK = Duration.ofMinutes(1);
+  private static final Duration RECHECK_INTERVAL = Duration.ofMinutes(1);
 
   /**
    * How long after a call's end its effect may still be unobserved. The agent reports it with its
    * next probe, and the decision may be based on an earlier observation.
    */
-  private static final Duration SEEN = Duration.ofSeconds(15);
+  private static final Duration EFFECT_GRACE_PERIOD = Duration.ofSeconds(15);
 
   /** Builds the call for a request. Its name is deterministic, so creating it is idempotent. */
-  GrpcCall call(Decision.Call wanted, String engine) {
+  GrpcCall call(Decision.Call requested, String engine) {
     ObjectNode parameters = JsonNodeFactory.instance.objectNode();
-    wanted.parameters().forEach(parameters::put);
+    requested.parameters().forEach(parameters::put);
     var call = new GrpcCall();
     call.setMetadata(
         new ObjectMetaBuilder()
-            .withName(name(wanted))
+            .withName(name(requested))
             .withNamespace(owner.getMetadata().getNamespace())
             .withLabels(
                 Map.of(
                     "app.kubernetes.io/managed-by",
                     "upm-runtime",
-                    Children.LABEL_KIND,
+                    TopologyServices.LABEL_KIND,
                     owner.getKind(),
-                    Children.LABEL_NAME,
+                    TopologyServices.LABEL_NAME,
                     owner.getMetadata().getName(),
                     Names.LABEL_EPOCH,
                     String.valueOf(epoch)))
@@ -72,9 +74,9 @@ record NodeCalls(HasMetadata owner, long epoch) {
             .build());
     call.setSpec(
         new GrpcCallSpec(
-            wanted.node(),
+            requested.node(),
             engine,
-            wanted.action(),
+            requested.action(),
             parameters,
             null,
             null,
@@ -85,11 +87,11 @@ record NodeCalls(HasMetadata owner, long epoch) {
     return call;
   }
 
-  private String name(Decision.Call wanted) {
+  private String name(Decision.Call requested) {
     return "%s-%s-%d-%s"
         .formatted(
-            wanted.node(),
-            wanted.purpose(),
+            requested.node(),
+            requested.purpose(),
             epoch,
             owner.getMetadata().getUid().substring(0, UID_DIGITS));
   }
@@ -98,16 +100,18 @@ record NodeCalls(HasMetadata owner, long epoch) {
    * Finds a call that does the same as the requested one: the call of that name, or one with the
    * same unit and action that is running, or is pending at the same epoch.
    */
-  static Optional<GrpcCall> same(List<GrpcCall> calls, GrpcCall wanted) {
-    String name = wanted.getMetadata().getName();
+  static Optional<GrpcCall> findEquivalent(List<GrpcCall> calls, GrpcCall requested) {
+    String name = requested.getMetadata().getName();
     return calls.stream()
         .filter(call -> call.getMetadata().getName().equals(name))
         .findFirst()
         .or(() ->
             calls.stream()
-                .filter(call -> begun(call) || !ended(call) && epoch(call).equals(epoch(wanted)))
-                .filter(call -> call.getSpec().targetUnit().equals(wanted.getSpec().targetUnit()))
-                .filter(call -> call.getSpec().action().equals(wanted.getSpec().action()))
+                .filter(call ->
+                    isRunning(call) || !isFinished(call) && epoch(call).equals(epoch(requested)))
+                .filter(
+                    call -> call.getSpec().targetUnit().equals(requested.getSpec().targetUnit()))
+                .filter(call -> call.getSpec().action().equals(requested.getSpec().action()))
                 .findFirst());
   }
 
@@ -115,9 +119,9 @@ record NodeCalls(HasMetadata owner, long epoch) {
    * Returns the calls of earlier epochs that haven't started. They must be cancelled, because their
    * target may have become the primary since.
    */
-  List<GrpcCall> outdated(List<GrpcCall> calls) {
+  List<GrpcCall> outdatedCalls(List<GrpcCall> calls) {
     return calls.stream()
-        .filter(call -> !ended(call) && !begun(call) && !call.getSpec().cancelled())
+        .filter(call -> !isFinished(call) && !isRunning(call) && !call.getSpec().cancelled())
         .filter(call -> !String.valueOf(epoch).equals(epoch(call)))
         .toList();
   }
@@ -127,20 +131,20 @@ record NodeCalls(HasMetadata owner, long epoch) {
    * behind. Failed calls are kept for the user. Calls of the current epoch prevent their action
    * from being repeated, so they are only pruned beyond the hard limit.
    */
-  Optional<GrpcCall> surplus(List<GrpcCall> calls) {
-    List<GrpcCall> done =
+  Optional<GrpcCall> nextToPrune(List<GrpcCall> calls) {
+    List<GrpcCall> succeeded =
         calls.stream()
             .filter(call -> call.getStatus() != null)
             .filter(call -> call.getStatus().result() == GrpcCallStatus.Result.SUCCESS)
             .filter(call -> call.getMetadata().getDeletionTimestamp() == null)
             .sorted(Comparator.comparing(call -> call.getMetadata().getCreationTimestamp()))
             .toList();
-    List<GrpcCall> former =
-        done.stream().filter(call -> !String.valueOf(epoch).equals(epoch(call))).toList();
-    if (done.size() > MOST) {
-      return Optional.of(done.getFirst());
+    List<GrpcCall> earlier =
+        succeeded.stream().filter(call -> !String.valueOf(epoch).equals(epoch(call))).toList();
+    if (succeeded.size() > HARD_LIMIT) {
+      return Optional.of(succeeded.getFirst());
     }
-    return former.size() > KEPT ? Optional.of(former.getFirst()) : Optional.empty();
+    return earlier.size() > HISTORY_LIMIT ? Optional.of(earlier.getFirst()) : Optional.empty();
   }
 
   private static String epoch(GrpcCall call) {
@@ -148,38 +152,42 @@ record NodeCalls(HasMetadata owner, long epoch) {
   }
 
   /** Returns a wait for the first unfinished call, or empty if all have finished. */
-  static Optional<WaitFor> underWay(List<GrpcCall> calls, Instant now) {
-    return calls.stream().filter(call -> !ended(call)).findFirst().map(call -> awaited(call, now));
+  static Optional<WaitFor> waitForUnfinished(List<GrpcCall> calls, Instant now) {
+    return calls.stream()
+        .filter(call -> !isFinished(call))
+        .findFirst()
+        .map(call -> waitFor(call, now));
   }
 
   /** Describes what the topology waits for, given the state of a call. */
-  static WaitFor awaited(GrpcCall call, Instant now) {
+  static WaitFor waitFor(GrpcCall call, Instant now) {
     String name = call.getMetadata().getName();
     GrpcCallSpec spec = call.getSpec();
     GrpcCallStatus status = call.getStatus();
-    String what = "%s of %s".formatted(spec.action(), spec.targetUnit());
-    if (!ended(call)) {
+    String action = "%s of %s".formatted(spec.action(), spec.targetUnit());
+    if (!isFinished(call)) {
       return new WaitFor(
-          "%s has finished (GrpcCall %s)".formatted(what, name),
-          now.plus(LOOK),
+          "%s has finished (GrpcCall %s)".formatted(action, name),
+          now.plus(RECHECK_INTERVAL),
           "wait: " + progress(status));
     }
-    boolean done = status != null && status.result() == GrpcCallStatus.Result.SUCCESS;
-    Optional<Instant> seen = done ? endOf(status).map(end -> end.plus(SEEN)) : Optional.empty();
-    if (seen.filter(now::isBefore).isPresent()) {
+    boolean succeeded = status != null && status.result() == GrpcCallStatus.Result.SUCCESS;
+    Optional<Instant> graceEnd =
+        succeeded ? endOf(status).map(end -> end.plus(EFFECT_GRACE_PERIOD)) : Optional.empty();
+    if (graceEnd.filter(now::isBefore).isPresent()) {
       return new WaitFor(
-          "the effect of %s is visible (GrpcCall %s)".formatted(what, name),
-          seen.get(),
+          "the effect of %s is visible (GrpcCall %s)".formatted(action, name),
+          graceEnd.get(),
           "wait: the call has just finished");
     }
     return new WaitFor(
         "you delete GrpcCall %s, which %s"
             .formatted(
                 name,
-                done
+                succeeded
                     ? "succeeded, but its effect is gone"
                     : "failed: " + (status == null ? "" : status.message())),
-        now.plus(LOOK),
+        now.plus(RECHECK_INTERVAL),
         "find the cause, then run the action again: kubectl delete grpccall " + name);
   }
 
@@ -187,11 +195,11 @@ record NodeCalls(HasMetadata owner, long epoch) {
     return Optional.ofNullable(status.completionTime()).map(Instant::parse);
   }
 
-  private static boolean begun(GrpcCall call) {
+  private static boolean isRunning(GrpcCall call) {
     return call.getStatus() != null && call.getStatus().phase() == GrpcCallStatus.Phase.RUNNING;
   }
 
-  private static boolean ended(GrpcCall call) {
+  private static boolean isFinished(GrpcCall call) {
     return call.getStatus() != null && call.getStatus().ended();
   }
 

@@ -27,11 +27,11 @@ public enum NodeFitness {
   private static final String NO_ROLE = "None";
 
   static NodeFitness of(NodeReport node, TopologyReport report) {
-    List<NodeReport> writers =
+    List<NodeReport> primaries =
         report.nodes().stream()
             .filter(one -> one.route().equals(Optional.of(Route.READWRITE)))
             .toList();
-    if (writers.equals(List.of(node))) {
+    if (primaries.equals(List.of(node))) {
       return PRIMARY;
     }
     // A plugin need not route clients at all.

@@ -42,30 +42,32 @@ final class StatusDocument {
 
   /** Converts a status from the API server to a tree. A missing status becomes an empty object. */
   static JsonNode of(@Nullable Object status) {
-    return status == null ? MAPPER.createObjectNode() : normal(MAPPER.valueToTree(status));
+    return status == null ? MAPPER.createObjectNode() : normalize(MAPPER.valueToTree(status));
   }
 
   /** Renders the whole status after a reconciliation. */
-  static JsonNode render(Look look, JsonNode previous, Instant now) {
+  static JsonNode render(TopologyStatus desired, JsonNode previous, Instant now) {
     ObjectNode status = MAPPER.createObjectNode();
-    status.put("ready", look.ready());
-    status.put("message", look.message());
-    status.put("observedGeneration", look.generation());
-    MemoryFields.write(look.memory(), status);
-    if (look.observation().isPresent()) {
-      write(look.observation().get(), status);
+    status.put("ready", desired.ready());
+    status.put("message", desired.message());
+    status.put("observedGeneration", desired.generation());
+    MemoryFields.write(desired.memory(), status);
+    if (desired.observation().isPresent()) {
+      write(desired.observation().get(), status);
     } else {
       status.set(
           TOPOLOGY,
           previous.path(TOPOLOGY).isObject() ? previous.path(TOPOLOGY) : MAPPER.createObjectNode());
-      keep(previous, status, "readwriteService");
-      keep(previous, status, "readonlyService");
+      copyField(previous, status, "readwriteService");
+      copyField(previous, status, "readonlyService");
     }
-    look.awaited().ifPresent(awaited -> write(awaited, previous, now, status.putObject(WAITING)));
+    desired
+        .awaited()
+        .ifPresent(awaited -> write(awaited, previous, now, status.putObject(WAITING)));
     var conditions =
-        Conditions.merge(conditions(previous), look.conditions(), look.generation(), now);
+        Conditions.merge(conditions(previous), desired.conditions(), desired.generation(), now);
     status.set("conditions", MAPPER.valueToTree(conditions));
-    return normal(status);
+    return normalize(status);
   }
 
   static List<Condition> conditions(JsonNode status) {
@@ -78,7 +80,7 @@ final class StatusDocument {
    *
    * @param age the time since the last status write
    */
-  static boolean worthWriting(JsonNode written, JsonNode next, Duration age) {
+  static boolean needsWrite(JsonNode written, JsonNode next, Duration age) {
     if (next.equals(written)) {
       return false;
     }
@@ -86,7 +88,7 @@ final class StatusDocument {
         || !withoutGauges(next).equals(withoutGauges(written));
   }
 
-  private static void write(Look.Observation observation, ObjectNode status) {
+  private static void write(TopologyStatus.Observation observation, ObjectNode status) {
     var reports =
         observation.report().nodes().stream()
             .collect(Collectors.toMap(NodeReport::name, Function.identity(), (one, other) -> one));
@@ -95,7 +97,7 @@ final class StatusDocument {
       write(
           endpoint,
           Optional.ofNullable(reports.get(endpoint.name())),
-          observation.unread().contains(endpoint.name()),
+          observation.unreachable().contains(endpoint.name()),
           nodes.putObject(endpoint.name()));
     }
     if (!observation.services().readwrite().isEmpty()) {
@@ -105,7 +107,7 @@ final class StatusDocument {
   }
 
   private static void write(
-      Endpoint endpoint, Optional<NodeReport> report, boolean unread, ObjectNode node) {
+      Endpoint endpoint, Optional<NodeReport> report, boolean unreachable, ObjectNode node) {
     report.ifPresent(known ->
         new TreeMap<>(known.details())
             .forEach((name, value) -> node.set(name, MAPPER.valueToTree(value))));
@@ -114,7 +116,7 @@ final class StatusDocument {
     node.put("role", report.map(NodeReport::role).orElse("None"));
     boolean ready = report.map(NodeReport::ready).orElse(false);
     node.put("ready", ready);
-    node.put("status", ready ? "Healthy" : unread ? "Unknown" : "Failed");
+    node.put("status", ready ? "Healthy" : unreachable ? "Unknown" : "Failed");
     report
         .map(NodeReport::problem)
         .filter(text -> !text.isEmpty())
@@ -136,7 +138,7 @@ final class StatusDocument {
     fields.put("unblock", awaited.unblock());
   }
 
-  private static void keep(JsonNode previous, ObjectNode status, String field) {
+  private static void copyField(JsonNode previous, ObjectNode status, String field) {
     if (previous.has(field)) {
       status.set(field, previous.get(field));
     }
@@ -160,7 +162,7 @@ final class StatusDocument {
   }
 
   /** Parses the tree again, so that an int and a long of the same value are equal. */
-  private static JsonNode normal(JsonNode tree) {
+  private static JsonNode normalize(JsonNode tree) {
     try {
       return MAPPER.readTree(tree.toString());
     } catch (JsonProcessingException e) {

@@ -6,7 +6,10 @@ import io.upm.runtime.agent.Agents;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.kube.Events;
-import io.upm.runtime.lease.Term;
+import io.upm.runtime.lease.LeaderTerm;
+import io.upm.runtime.topology.catalog.ObjectKey;
+import io.upm.runtime.topology.catalog.TopologyCatalog;
+import io.upm.runtime.topology.routing.HostAddresses;
 import io.upm.spi.Problem;
 import io.upm.spi.topology.FollowedTopology;
 import java.time.InstantSource;
@@ -26,16 +29,16 @@ public final class TopologyLoops implements AutoCloseable {
   private final Agents agents;
   private final InstantSource clock;
   private final String instance;
-  private final Term term;
-  private final Attendants attendants;
+  private final LeaderTerm term;
+  private final AttendantReader attendants;
   private final HostAddresses addresses;
-  private final LoopMeters meters = new LoopMeters();
-  private final ReportBoard reports;
+  private final TopologyMetrics metrics = new TopologyMetrics();
+  private final ReportRegistry reports;
   private final TopologyCatalog catalog;
   private final AppliedTopologyObjects objects;
   private final Evictions evictions;
-  private final ReentrantLock leading = new ReentrantLock();
-  private volatile @Nullable ManagedKinds kinds;
+  private final ReentrantLock lock = new ReentrantLock();
+  private volatile @Nullable TopologyControllers controllers;
 
   /**
    * Creates the loops without starting them.
@@ -49,26 +52,26 @@ public final class TopologyLoops implements AutoCloseable {
       Agents agents,
       InstantSource clock,
       String instance,
-      Term term) {
+      LeaderTerm term) {
     this.term = term;
     this.client = client;
     this.agents = agents;
     this.clock = clock;
     this.instance = instance;
-    this.attendants = new Attendants(client, plugins);
+    this.attendants = new AttendantReader(client, plugins);
     this.addresses = HostAddresses.system();
-    this.reports = new ReportBoard(clock);
+    this.reports = new ReportRegistry(clock);
     this.catalog = new TopologyCatalog(plugins, clock);
-    this.objects = new AppliedTopologyObjects(client, catalog, new Managed());
+    this.objects = new AppliedTopologyObjects(client, catalog, new LeaderCache());
     this.evictions =
         new Evictions(client, catalog, new Events(client, "eviction", instance), clock);
     catalog.onChange(() -> {
-      ManagedKinds current = kinds;
+      TopologyControllers current = controllers;
       if (current != null) {
         current.refresh();
       }
     });
-    agents.onChange(this::wake);
+    agents.onChange(this::requestReconcile);
   }
 
   /**
@@ -76,28 +79,29 @@ public final class TopologyLoops implements AutoCloseable {
    * leader.
    */
   public void prepare() {
-    watched();
+    ensureWatching();
   }
 
   /**
    * Starts reconciling in the background. Called when this process becomes the leader. Idempotent.
    */
   public void start() {
-    watched().lead();
+    ensureWatching().lead();
   }
 
-  private ManagedKinds watched() {
-    leading.lock();
+  private TopologyControllers ensureWatching() {
+    lock.lock();
     try {
-      ManagedKinds current = kinds;
+      TopologyControllers current = controllers;
       if (current == null) {
-        current = new ManagedKinds(catalog, this::tools, objects::changed);
-        kinds = current;
+        current =
+            new TopologyControllers(catalog, this::createDependencies, objects::notifyListeners);
+        controllers = current;
         current.start();
       }
       return current;
     } finally {
-      leading.unlock();
+      lock.unlock();
     }
   }
 
@@ -107,21 +111,21 @@ public final class TopologyLoops implements AutoCloseable {
    */
   @Override
   public void close() {
-    leading.lock();
+    lock.lock();
     try {
-      ManagedKinds last = kinds;
-      kinds = null;
+      TopologyControllers last = controllers;
+      controllers = null;
       if (last != null) {
         last.close();
       }
     } finally {
-      leading.unlock();
+      lock.unlock();
     }
   }
 
   /** Registers the metrics {@code upm_topology_look} and {@code upm_topology_steps}. */
-  public void measure(MeterRegistry registry) {
-    meters.add(registry);
+  public void registerMetrics(MeterRegistry registry) {
+    metrics.add(registry);
   }
 
   /** Returns access to the topology objects that the runtime creates for UnitSets. */
@@ -148,55 +152,55 @@ public final class TopologyLoops implements AutoCloseable {
     return evictions.refusal(namespace, pod);
   }
 
-  private Tools tools() {
+  private TopologyDependencies createDependencies() {
     var caches =
         new ClusterCaches(
             client,
             new ClusterCaches.Listener(
-                this::wake,
+                this::requestReconcile,
                 child -> {
-                  ManagedKinds current = kinds;
+                  TopologyControllers current = controllers;
                   if (current != null) {
-                    current.wakeOwner(child);
+                    current.requestReconcileOfOwner(child);
                   }
                 }));
-    return new Tools(
+    return new TopologyDependencies(
         client,
         caches,
         agents,
         attendants,
-        new Publisher(client, caches, addresses),
+        new ServiceRouter(client, caches, addresses),
         new Events(client, "topology", instance),
-        meters,
+        metrics,
         reports,
         clock,
         term);
   }
 
-  private void wake(UnitKey unit) {
-    ManagedKinds current = kinds;
+  private void requestReconcile(UnitKey unit) {
+    TopologyControllers current = controllers;
     if (current != null) {
-      current.wake(unit);
+      current.requestReconcile(unit);
     }
   }
 
   /** Finds objects only while this process is the leader. */
-  private final class Managed implements AppliedTopologyObjects.Known {
+  private final class LeaderCache implements AppliedTopologyObjects.TopologyCache {
     @Override
     public Optional<TopologyResource> find(String kind, ObjectKey key) {
-      ManagedKinds current = kinds;
-      return current == null || !current.leads() ? Optional.empty() : current.find(kind, key);
+      TopologyControllers current = controllers;
+      return current == null || !current.isLeader() ? Optional.empty() : current.find(kind, key);
     }
 
     @Override
-    public boolean hasSeen(String kind, ObjectKey key, String node) {
-      ManagedKinds current = kinds;
-      return current != null && current.hasSeen(kind, key, node);
+    public boolean hasObservedEngine(String kind, ObjectKey key, String node) {
+      TopologyControllers current = controllers;
+      return current != null && current.hasObservedEngine(kind, key, node);
     }
 
     @Override
     public Map<ObjectKey, List<FollowedTopology>> reports(String namespace) {
-      return reports.in(namespace);
+      return reports.reportsIn(namespace);
     }
   }
 }

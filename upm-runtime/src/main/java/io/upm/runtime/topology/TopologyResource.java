@@ -2,6 +2,7 @@ package io.upm.runtime.topology;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.upm.runtime.topology.catalog.ObjectKey;
 import io.upm.spi.topology.NodeReport;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ record TopologyResource(GenericKubernetesResource raw) {
    * The annotations that pause reconciliation: the one that compose-operator implemented, and the
    * one that it documented.
    */
-  private static final List<String> SKIP =
+  private static final List<String> PAUSE_ANNOTATIONS =
       List.of("compose-operator/skip.reconcile", "compose-operator/skip-reconcile");
 
   ObjectKey key() {
@@ -34,7 +35,7 @@ record TopologyResource(GenericKubernetesResource raw) {
     return raw.getMetadata().getUid();
   }
 
-  String version() {
+  String resourceVersion() {
     return raw.getMetadata().getResourceVersion();
   }
 
@@ -48,12 +49,12 @@ record TopologyResource(GenericKubernetesResource raw) {
   }
 
   /** Returns the annotation that pauses reconciliation. A paused topology is still observed. */
-  Optional<String> paused() {
+  Optional<String> pauseAnnotation() {
     Map<String, String> annotations = raw.getMetadata().getAnnotations();
     if (annotations == null) {
       return Optional.empty();
     }
-    return SKIP.stream()
+    return PAUSE_ANNOTATIONS.stream()
         .filter(annotations::containsKey)
         .filter(annotation -> !"false".equals(annotations.get(annotation)))
         .findFirst();
@@ -81,11 +82,13 @@ record TopologyResource(GenericKubernetesResource raw) {
    * Returns the newer of two states of one object. The resource versions of one resource are
    * increasing numbers. Kubernetes guarantees that since 1.35, and it was true before.
    */
-  static TopologyResource younger(TopologyResource one, TopologyResource other) {
-    return number(one.version()) >= number(other.version()) ? one : other;
+  static TopologyResource newer(TopologyResource one, TopologyResource other) {
+    return parseVersion(one.resourceVersion()) >= parseVersion(other.resourceVersion())
+        ? one
+        : other;
   }
 
-  private static long number(String version) {
+  private static long parseVersion(String version) {
     try {
       return Long.parseLong(version);
     } catch (NumberFormatException e) {
@@ -94,7 +97,7 @@ record TopologyResource(GenericKubernetesResource raw) {
   }
 
   /** Returns each node's {@link NodeReport#NEEDED} detail from status, if it has one. */
-  Map<String, String> needed() {
+  Map<String, String> neededNodes() {
     return status().path("topology").properties().stream()
         .filter(node -> node.getValue().has(NodeReport.NEEDED))
         .collect(

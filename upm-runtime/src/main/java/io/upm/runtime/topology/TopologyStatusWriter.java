@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.MixedOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.upm.runtime.topology.catalog.ObjectKey;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TopologyStatusWriter {
   /** Thrown if someone else has changed or deleted the object. */
-  static final class ChangedMeanwhile extends Exception {
+  static final class StatusConflictException extends Exception {
     private static final long serialVersionUID = 1L;
   }
 
@@ -36,7 +37,7 @@ final class TopologyStatusWriter {
   private static final JsonMapper MAPPER = new JsonMapper();
 
   /** Shorter than the time for which any leader may act without renewing its lease. */
-  private static final Duration MOMENT = Duration.ofSeconds(3);
+  private static final Duration RECENT_WRITE = Duration.ofSeconds(3);
 
   private static final int CONFLICT = 409;
   private static final int NOT_FOUND = 404;
@@ -45,7 +46,7 @@ final class TopologyStatusWriter {
       objects;
   private final ObjectKey key;
   private final Supplier<Optional<TopologyResource>> cache;
-  private @Nullable TopologyResource fresh;
+  private @Nullable TopologyResource latest;
   private volatile @Nullable Written written;
 
   TopologyStatusWriter(
@@ -62,26 +63,26 @@ final class TopologyStatusWriter {
    * after {@link #invalidate}. Otherwise returns the newer of the cached object and the last write.
    */
   Optional<TopologyResource> current() {
-    TopologyResource known = fresh;
+    TopologyResource known = latest;
     if (known == null) {
       var read =
           Optional.ofNullable(objects.inNamespace(key.namespace()).withName(key.name()).get())
               .map(TopologyResource::new);
-      fresh = read.orElse(null);
+      latest = read.orElse(null);
       return read;
     }
-    return cache.get().map(cached -> TopologyResource.younger(known, cached));
+    return cache.get().map(cached -> TopologyResource.newer(known, cached));
   }
 
   /** Makes the next {@link #current} read from the API server. */
-  void forget() {
-    fresh = null;
+  void invalidate() {
+    latest = null;
   }
 
   /** Whether this state of the object is the result of this writer's last write. */
-  boolean wrote(TopologyResource object) {
+  boolean isOwnWrite(TopologyResource object) {
     Written last = written;
-    return last != null && last.result().version().equals(object.version());
+    return last != null && last.result().resourceVersion().equals(object.resourceVersion());
   }
 
   /**
@@ -91,8 +92,8 @@ final class TopologyStatusWriter {
   boolean hasJustWritten(TopologyResource object) {
     Written last = written;
     return last != null
-        && last.result().version().equals(object.version())
-        && System.nanoTime() - last.nanoTime() < MOMENT.toNanos();
+        && last.result().resourceVersion().equals(object.resourceVersion())
+        && System.nanoTime() - last.nanoTime() < RECENT_WRITE.toNanos();
   }
 
   /**
@@ -102,7 +103,7 @@ final class TopologyStatusWriter {
    * @return whether it was written
    * @throws StatusConflictException if the object has changed since that state
    */
-  boolean write(TopologyResource base, JsonNode desired) throws ChangedMeanwhile {
+  boolean write(TopologyResource base, JsonNode desired) throws StatusConflictException {
     Written last = written;
     JsonNode baseline = base.status();
     Duration age = StatusDocument.GAUGE_INTERVAL;
@@ -111,17 +112,17 @@ final class TopologyStatusWriter {
       baseline = ours ? last.desired() : baseline;
       age = Duration.ofNanos(System.nanoTime() - last.nanoTime());
     }
-    if (!StatusDocument.worthWriting(baseline, desired, age)) {
+    if (!StatusDocument.needsWrite(baseline, desired, age)) {
       return false;
     }
     var result = new TopologyResource(replace(base, desired));
-    fresh = result;
+    latest = result;
     written = new Written(desired, result, System.nanoTime());
     return true;
   }
 
   private GenericKubernetesResource replace(TopologyResource base, JsonNode desired)
-      throws ChangedMeanwhile {
+      throws StatusConflictException {
     GenericKubernetesResource next =
         new GenericKubernetesResourceBuilder(base.raw())
             .addToAdditionalProperties("status", MAPPER.convertValue(desired, Map.class))
@@ -130,8 +131,8 @@ final class TopologyStatusWriter {
       return objects.inNamespace(key.namespace()).resource(next).updateStatus();
     } catch (KubernetesClientException e) {
       if (e.getCode() == CONFLICT || e.getCode() == NOT_FOUND) {
-        forget();
-        throw new ChangedMeanwhile();
+        invalidate();
+        throw new StatusConflictException();
       }
       throw e;
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param deadline when its eviction is allowed even if it is the primary; empty if no eviction was
  *     delayed
  */
-record UnitPod(String name, boolean ready, boolean staying, Optional<Instant> deadline) {
+record UnitPod(String name, boolean ready, boolean nodeInService, Optional<Instant> deadline) {
   /**
    * Reads the state of a Pod.
    *
@@ -27,7 +27,7 @@ record UnitPod(String name, boolean ready, boolean staying, Optional<Instant> de
     return new UnitPod(
         pod.getMetadata().getName(),
         isReady(pod),
-        node.filter(one -> !isEmptied(one, pod)).isPresent(),
+        node.filter(one -> !isDraining(one, pod)).isPresent(),
         EvictionDeadline.of(pod));
   }
 
@@ -42,7 +42,7 @@ record UnitPod(String name, boolean ready, boolean staying, Optional<Instant> de
    * A node is cordoned before it is drained, and each autoscaler uses its own taint for that. A
    * taint that the Pod doesn't tolerate must have been added after the Pod was scheduled.
    */
-  private static boolean isEmptied(Node node, Pod pod) {
+  private static boolean isDraining(Node node, Pod pod) {
     return Boolean.TRUE.equals(node.getSpec().getUnschedulable())
         || node.getSpec().getTaints().stream()
             .filter(taint -> !"PreferNoSchedule".equals(taint.getEffect()))

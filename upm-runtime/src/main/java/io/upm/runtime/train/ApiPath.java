@@ -11,25 +11,26 @@ import java.util.List;
  * @param name empty for the whole collection
  * @param subresource empty for the object itself
  */
-record ApiPath(String version, String namespace, String plural, String name, String part) {
+record ApiPath(String version, String namespace, String plural, String name, String subresource) {
   private static final String NAMESPACES = "namespaces";
 
   static ApiPath parse(String path) {
-    List<String> words = List.of(path.substring(1).split("/", -1));
-    int head = Math.min(words.get(0).equals("api") ? 2 : 3, words.size());
-    String version = "/" + String.join("/", words.subList(0, head));
-    List<String> rest = words.subList(head, words.size());
+    List<String> segments = List.of(path.substring(1).split("/", -1));
+    int head = Math.min(segments.get(0).equals("api") ? 2 : 3, segments.size());
+    String version = "/" + String.join("/", segments.subList(0, head));
+    List<String> rest = segments.subList(head, segments.size());
     // A Namespace's own subresource is at the position where other paths have their resource.
-    boolean within =
+    boolean namespaced =
         rest.size() > 2 && rest.get(0).equals(NAMESPACES) && !rest.get(2).equals("status");
-    if (within) {
-      return new ApiPath(version, rest.get(1), word(rest, 2), word(rest, 3), word(rest, 4));
+    if (namespaced) {
+      return new ApiPath(
+          version, rest.get(1), segment(rest, 2), segment(rest, 3), segment(rest, 4));
     }
-    return new ApiPath(version, "", word(rest, 0), word(rest, 1), word(rest, 2));
+    return new ApiPath(version, "", segment(rest, 0), segment(rest, 1), segment(rest, 2));
   }
 
-  private static String word(List<String> words, int index) {
-    return index < words.size() ? words.get(index) : "";
+  private static String segment(List<String> segments, int index) {
+    return index < segments.size() ? segments.get(index) : "";
   }
 
   /** Returns the group and version in the format of {@code apiVersion}. */
@@ -37,12 +38,12 @@ record ApiPath(String version, String namespace, String plural, String name, Str
     return version.replaceFirst("^/apis?/", "");
   }
 
-  ApiPath named(String other) {
-    return new ApiPath(version, namespace, plural, other, part);
+  ApiPath withName(String other) {
+    return new ApiPath(version, namespace, plural, other, subresource);
   }
 
   /** Whether this path selects the object. */
-  boolean covers(ApiPath object) {
+  boolean matches(ApiPath object) {
     return version.equals(object.version)
         && plural.equals(object.plural)
         && (namespace.isEmpty() || namespace.equals(object.namespace))

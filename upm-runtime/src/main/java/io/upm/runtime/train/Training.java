@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.upm.runtime.admission.ServingCertificate;
 import io.upm.runtime.pki.CertificateAuthority;
-import io.upm.runtime.pki.KeyPairAuthority;
+import io.upm.runtime.pki.InMemoryCa;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,13 +23,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class Training {
   private static final Logger LOG = LoggerFactory.getLogger(Training.class);
-  private static final Duration LIMIT = Duration.ofMinutes(2);
-  private static final Duration QUIET = Duration.ofSeconds(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration IDLE_PERIOD = Duration.ofSeconds(4);
 
   /** The runtime's JVM and a child process write the cache after the runtime has shut down. */
-  private static final Duration WRITING = Duration.ofMinutes(5);
+  private static final Duration CACHE_WRITE_TIMEOUT = Duration.ofMinutes(5);
 
-  private static final int ENDED_BY_SIGNAL = 128 + 15;
+  private static final int SIGTERM_EXIT_CODE = 128 + 15;
 
   private final TrainingServer server;
   private final Path directory;
@@ -51,14 +51,14 @@ public final class Training {
       throw new IllegalArgumentException("usage: Training MANIFEST… -- COMMAND…");
     }
     Clock clock = Clock.systemUTC();
-    CertificateAuthority authority = KeyPairAuthority.fresh(clock);
+    CertificateAuthority authority = InMemoryCa.ephemeral(clock);
     Path directory = Files.createTempDirectory("training");
-    Files.writeString(directory.resolve("ca.crt"), authority.authorityPem());
+    Files.writeString(directory.resolve("ca.crt"), authority.caCertificatePem());
     try (var server =
         new TrainingServer(new ServingCertificate(authority, clock, "localhost").context())) {
       var training = new Training(server, directory);
       for (String manifest : words.subList(0, end)) {
-        training.put(Files.readString(Path.of(manifest)));
+        training.applyManifest(Files.readString(Path.of(manifest)));
       }
       training.run(words.subList(end + 1, words.size()));
     }
@@ -66,7 +66,7 @@ public final class Training {
   }
 
   /** Stores all documents of a manifest, as if a user had applied them. */
-  private void put(String manifest) {
+  private void applyManifest(String manifest) {
     var yaml = new KubernetesSerialization();
     for (String document : manifest.split("(?m)^---\\s*$", -1)) {
       if (document.lines().anyMatch(line -> line.startsWith("kind:"))) {
@@ -79,10 +79,10 @@ public final class Training {
   private static ApiPath path(ObjectNode object) {
     String version = object.path("apiVersion").asText();
     String kind = object.path("kind").asText().toLowerCase(Locale.ROOT) + "s";
-    boolean alone = kind.equals("customresourcedefinitions") || kind.equals("projects");
+    boolean clusterScoped = kind.equals("customresourcedefinitions") || kind.equals("projects");
     return new ApiPath(
         (version.contains("/") ? "/apis/" : "/api/") + version,
-        alone ? "" : object.at("/metadata/namespace").asText("default"),
+        clusterScoped ? "" : object.at("/metadata/namespace").asText("default"),
         kind,
         object.at("/metadata/name").asText(),
         "");
@@ -117,10 +117,10 @@ public final class Training {
                 "0"));
     Process runtime = builder.start();
     try {
-      awaitQuiet(runtime);
+      awaitIdle(runtime);
       runtime.destroy();
-      if (!runtime.waitFor(WRITING.toSeconds(), TimeUnit.SECONDS)
-          || runtime.exitValue() != ENDED_BY_SIGNAL) {
+      if (!runtime.waitFor(CACHE_WRITE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+          || runtime.exitValue() != SIGTERM_EXIT_CODE) {
         throw new IllegalStateException("the runtime did not shut down gracefully");
       }
     } finally {
@@ -128,16 +128,16 @@ public final class Training {
     }
   }
 
-  private void awaitQuiet(Process runtime) throws InterruptedException {
-    long end = System.nanoTime() + LIMIT.toNanos();
+  private void awaitIdle(Process runtime) throws InterruptedException {
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     long seen = -1;
     while (System.nanoTime() < end) {
-      long work = server.objects().led() ? server.objects().work() : -1;
+      long work = server.objects().hasLeader() ? server.objects().nonLeaseChanges() : -1;
       if (work >= 0 && work == seen) {
         return;
       }
       seen = work;
-      if (runtime.waitFor(QUIET.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (runtime.waitFor(IDLE_PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new IllegalStateException("the runtime exited with code " + runtime.exitValue());
       }
     }

@@ -16,24 +16,24 @@ import java.util.UUID;
 /** The in-memory object store of the fake API server. It validates nothing. */
 final class TrainingObjects {
   private static final String LEASES = "leases";
-  private static final long MOMENT_NANOS = 500_000_000;
+  private static final long POLL_TIMEOUT_NANOS = 500_000_000;
 
-  private final Map<String, Kept> objects = new TreeMap<>();
+  private final Map<String, Stored> objects = new TreeMap<>();
   private final List<Change> changes = new ArrayList<>();
 
-  private record Kept(ApiPath path, ObjectNode object) {}
+  private record Stored(ApiPath path, ObjectNode object) {}
 
   /** A watch event. */
   record Change(String type, ApiPath path, ObjectNode object) {}
 
   synchronized Optional<ObjectNode> find(ApiPath path) {
-    return Optional.ofNullable(objects.get(key(path))).map(Kept::object);
+    return Optional.ofNullable(objects.get(key(path))).map(Stored::object);
   }
 
   synchronized List<ObjectNode> list(ApiPath path) {
     return objects.values().stream()
-        .filter(kept -> path.covers(kept.path()))
-        .map(Kept::object)
+        .filter(stored -> path.matches(stored.path()))
+        .map(Stored::object)
         .toList();
   }
 
@@ -43,62 +43,62 @@ final class TrainingObjects {
   }
 
   /** Counts the changes except Lease renewals, which never stop. */
-  synchronized long work() {
+  synchronized long nonLeaseChanges() {
     return changes.stream().filter(change -> !change.path().plural().equals(LEASES)).count();
   }
 
   /** Whether a runtime has acquired the Lease. */
-  synchronized boolean led() {
+  synchronized boolean hasLeader() {
     return changes.stream().anyMatch(change -> change.path().plural().equals(LEASES));
   }
 
   /** Creates or replaces an object, and returns the stored version. */
   synchronized ObjectNode put(ApiPath path, ObjectNode written) {
     ObjectNode object = written.deepCopy();
-    Optional<ObjectNode> former = find(path);
-    complete(path, object, former);
+    Optional<ObjectNode> previous = find(path);
+    fillMetadata(path, object, previous);
     // A write that changes nothing emits no event, or a controller would repeat it forever.
-    if (former.filter(object::equals).isPresent()) {
+    if (previous.filter(object::equals).isPresent()) {
       return object;
     }
     version(object, changes.size() + 1);
-    objects.put(key(path), new Kept(path, object));
-    tell(former.isPresent() ? "MODIFIED" : "ADDED", path, object);
+    objects.put(key(path), new Stored(path, object));
+    recordChange(previous.isPresent() ? "MODIFIED" : "ADDED", path, object);
     return object;
   }
 
   synchronized Optional<ObjectNode> remove(ApiPath path) {
-    Kept gone = objects.remove(key(path));
-    if (gone == null) {
+    Stored removed = objects.remove(key(path));
+    if (removed == null) {
       return Optional.empty();
     }
-    ObjectNode object = gone.object().deepCopy();
+    ObjectNode object = removed.object().deepCopy();
     version(object, changes.size() + 1);
-    tell("DELETED", path, object);
+    recordChange("DELETED", path, object);
     return Optional.of(object);
   }
 
   /** Waits briefly for changes after the given version. */
-  synchronized List<Change> after(int version) throws InterruptedException {
-    long end = System.nanoTime() + MOMENT_NANOS;
+  synchronized List<Change> awaitChangesAfter(int version) throws InterruptedException {
+    long end = System.nanoTime() + POLL_TIMEOUT_NANOS;
     while (changes.size() <= version && System.nanoTime() < end) {
       wait(100);
     }
     return List.copyOf(changes.subList(Math.min(version, changes.size()), changes.size()));
   }
 
-  private void tell(String type, ApiPath path, ObjectNode object) {
+  private void recordChange(String type, ApiPath path, ObjectNode object) {
     changes.add(new Change(type, path, object));
     notifyAll();
   }
 
-  private static void complete(ApiPath path, ObjectNode object, Optional<ObjectNode> former) {
+  private static void fillMetadata(ApiPath path, ObjectNode object, Optional<ObjectNode> previous) {
     ObjectNode metadata = object.withObject("/metadata");
     metadata.put("name", path.name());
     if (!path.namespace().isEmpty()) {
       metadata.put("namespace", path.namespace());
     }
-    JsonNode known = former.map(one -> one.path("metadata")).orElse(object.missingNode());
+    JsonNode known = previous.map(one -> one.path("metadata")).orElse(object.missingNode());
     metadata.put("uid", known.path("uid").asText(UUID.randomUUID().toString()));
     metadata.put(
         "creationTimestamp",

@@ -44,7 +44,7 @@ final class TrainingServer implements AutoCloseable {
    * @param list whether to answer with a list, even for one object
    * @param dryRun whether to skip storing the object
    */
-  private record Manner(boolean list, boolean trial) {}
+  private record RequestOptions(boolean list, boolean dryRun) {}
 
   TrainingServer(SSLContext tls) {
     try {
@@ -79,7 +79,7 @@ final class TrainingServer implements AutoCloseable {
       Map<String, String> query = query(exchange.getRequestURI());
       String selected = query.getOrDefault("fieldSelector", "");
       if (selected.startsWith(NAME_SELECTOR)) {
-        path = path.named(selected.substring(NAME_SELECTOR.length()));
+        path = path.withName(selected.substring(NAME_SELECTOR.length()));
       }
       if (exchange.getRequestHeaders().containsKey("Upgrade")) {
         // WebSockets are not supported. The client falls back to an HTTP stream.
@@ -87,7 +87,8 @@ final class TrainingServer implements AutoCloseable {
       } else if ("true".equals(query.get("watch"))) {
         watch(exchange, path, Integer.parseInt(query.getOrDefault("resourceVersion", "0")));
       } else {
-        answer(exchange, path, new Manner(!selected.isEmpty(), query.containsKey("dryRun")));
+        answer(
+            exchange, path, new RequestOptions(!selected.isEmpty(), query.containsKey("dryRun")));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -101,39 +102,40 @@ final class TrainingServer implements AutoCloseable {
             Collectors.toMap(words -> words[0], words -> words[words.length - 1], (a, b) -> a));
   }
 
-  private void answer(HttpExchange exchange, ApiPath path, Manner manner) throws IOException {
+  private void answer(HttpExchange exchange, ApiPath path, RequestOptions options)
+      throws IOException {
     switch (exchange.getRequestMethod()) {
       case "GET" -> {
         if (path.plural().isEmpty()) {
           send(exchange, OK, kinds(path));
-        } else if (manner.list() || path.name().isEmpty()) {
+        } else if (options.list() || path.name().isEmpty()) {
           send(exchange, OK, list(path));
         } else {
           send(exchange, objects.find(path));
         }
       }
       case "DELETE" -> send(exchange, objects.remove(path));
-      case "POST" -> create(exchange, path, manner.trial());
+      case "POST" -> create(exchange, path, options.dryRun());
       default -> {
         JsonNode change = mapper.readTree(exchange.getRequestBody());
-        boolean whole = exchange.getRequestMethod().equals("PUT") && path.part().isEmpty();
-        ObjectNode present = objects.find(path).orElseGet(mapper::createObjectNode);
-        ObjectNode wanted = whole ? (ObjectNode) change : merge(present, change);
-        send(exchange, OK, manner.trial() ? wanted : objects.put(path, wanted));
+        boolean whole = exchange.getRequestMethod().equals("PUT") && path.subresource().isEmpty();
+        ObjectNode current = objects.find(path).orElseGet(mapper::createObjectNode);
+        ObjectNode updated = whole ? (ObjectNode) change : merge(current, change);
+        send(exchange, OK, options.dryRun() ? updated : objects.put(path, updated));
       }
     }
   }
 
-  private void create(HttpExchange exchange, ApiPath path, boolean trial) throws IOException {
+  private void create(HttpExchange exchange, ApiPath path, boolean dryRun) throws IOException {
     var object = (ObjectNode) mapper.readTree(exchange.getRequestBody());
     JsonNode metadata = object.path("metadata");
     String name =
         metadata.path("name").asText(metadata.path("generateName").asText() + objects.version());
-    ApiPath named = path.named(name);
+    ApiPath named = path.withName(name);
     if (objects.find(named).isPresent()) {
       send(exchange, CONFLICT, status(CONFLICT));
     } else {
-      send(exchange, OK, trial ? object : objects.put(named, object));
+      send(exchange, OK, dryRun ? object : objects.put(named, object));
     }
   }
 
@@ -141,14 +143,14 @@ final class TrainingServer implements AutoCloseable {
    * Applies every patch type as a merge patch, except that a JSON patch leaves the object
    * unchanged.
    */
-  private static ObjectNode merge(ObjectNode present, JsonNode change) {
-    ObjectNode merged = present.deepCopy();
+  private static ObjectNode merge(ObjectNode current, JsonNode change) {
+    ObjectNode merged = current.deepCopy();
     if (change instanceof ObjectNode fields) {
       for (Map.Entry<String, JsonNode> field : fields.properties()) {
-        JsonNode former = merged.get(field.getKey());
+        JsonNode previous = merged.get(field.getKey());
         if (field.getValue().isNull()) {
           merged.remove(field.getKey());
-        } else if (former instanceof ObjectNode object && field.getValue().isObject()) {
+        } else if (previous instanceof ObjectNode object && field.getValue().isObject()) {
           merged.set(field.getKey(), merge(object, field.getValue()));
         } else {
           merged.set(field.getKey(), field.getValue());
@@ -165,10 +167,10 @@ final class TrainingServer implements AutoCloseable {
     int seen = since;
     try (OutputStream out = exchange.getResponseBody()) {
       while (!closing) {
-        List<Change> news = objects.after(seen);
-        seen += news.size();
-        for (Change change : news) {
-          if (path.covers(change.path())) {
+        List<Change> events = objects.awaitChangesAfter(seen);
+        seen += events.size();
+        for (Change change : events) {
+          if (path.matches(change.path())) {
             ObjectNode line = mapper.createObjectNode().put("type", change.type());
             line.set("object", change.object());
             out.write(mapper.writeValueAsBytes(line));

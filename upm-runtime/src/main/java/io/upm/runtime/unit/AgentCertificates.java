@@ -10,6 +10,7 @@ import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.pki.IssuedCertificate;
+import io.upm.runtime.unit.pod.InheritedMetadata;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,56 +31,56 @@ final class AgentCertificates {
   private static final Logger LOG = LoggerFactory.getLogger(AgentCertificates.class);
 
   /** A certificate is valid for 90 days and is renewed after 60. */
-  private static final Duration LOOK_AGAIN = Duration.ofHours(6);
+  private static final Duration RECHECK_INTERVAL = Duration.ofHours(6);
 
   /** A Unit's first Pod is created shortly after its Secret, once its volumes exist. */
-  private static final Duration JUST_NOW = Duration.ofMinutes(1);
+  private static final Duration FRESH_PERIOD = Duration.ofMinutes(1);
 
   /**
    * When a Secret was last found valid.
    *
    * @param unused whether it was created then, and no Pod has been created since
    */
-  private record Found(Instant at, boolean unused) {
-    boolean spares(Look look, Instant now) {
-      return switch (look) {
-        case NOW_AND_THEN -> now.isBefore(at.plus(LOOK_AGAIN));
-        case NOW -> unused && now.isBefore(at.plus(JUST_NOW));
-        case LATER -> false;
+  private record Verified(Instant at, boolean unused) {
+    boolean canSkipCheck(Check check, Instant now) {
+      return switch (check) {
+        case PERIODIC -> now.isBefore(at.plus(RECHECK_INTERVAL));
+        case BEFORE_POD -> unused && now.isBefore(at.plus(FRESH_PERIOD));
+        case CREATE_FIRST -> false;
       };
     }
   }
 
   private final KubernetesClient client;
   private final Applier applier;
-  private final CertificateAuthority authority;
-  private final Map<UnitKey, Found> inOrder = new ConcurrentHashMap<>();
+  private final CertificateAuthority ca;
+  private final Map<UnitKey, Verified> verified = new ConcurrentHashMap<>();
 
-  AgentCertificates(KubernetesClient client, Applier applier, CertificateAuthority authority) {
+  AgentCertificates(KubernetesClient client, Applier applier, CertificateAuthority ca) {
     this.client = client;
     this.applier = applier;
-    this.authority = authority;
+    this.ca = ca;
   }
 
   /** When to read the Secret. */
-  enum Look {
+  enum Check {
     /** Read it if it hasn't been read for a while. */
-    NOW_AND_THEN,
+    PERIODIC,
     /** Read it before a Pod is created, unless it was just created for that Pod. */
-    NOW,
+    BEFORE_POD,
     /** Try to create it, as it shouldn't exist, and read it only if that fails. */
-    LATER
+    CREATE_FIRST
   }
 
   /** Ensures that a Unit's agent has a certificate that isn't due for renewal. */
-  void ensure(Unit unit, Instant now, Look look) {
+  void ensure(Unit unit, Instant now, Check check) {
     UnitKey key = UnitActor.key(unit);
-    Found last = inOrder.get(key);
-    if (last != null && last.spares(look, now)) {
+    Verified last = verified.get(key);
+    if (last != null && last.canSkipCheck(check, now)) {
       return;
     }
-    if (look == Look.LATER && applier.create(issue(unit, key))) {
-      inOrder.put(key, new Found(now, true));
+    if (check == Check.CREATE_FIRST && applier.create(issue(unit, key))) {
+      verified.put(key, new Verified(now, true));
       return;
     }
     String secretName = Names.agentSecret(key.name());
@@ -89,27 +90,27 @@ final class AgentCertificates {
     boolean current =
         live.filter(secret -> Owners.controls(unit, secret))
             .map(AgentCertificates::certificate)
-            .filter(certificate -> authority.isCurrent(certificate, key.namespace(), key.name()))
+            .filter(certificate -> ca.isCurrent(certificate, key.namespace(), key.name()))
             .isPresent();
     if (!current) {
       applier.applyTo(issue(unit, key), live);
     }
-    inOrder.put(key, new Found(now, false));
+    verified.put(key, new Verified(now, false));
   }
 
   private Secret issue(Unit unit, UnitKey key) {
     LOG.info("issuing a certificate for the agent of {}", key);
-    return secret(unit, authority.forUnit(key.namespace(), key.name()));
+    return secret(unit, ca.forUnit(key.namespace(), key.name()));
   }
 
   /** Records that a Pod is being created, so the Secret has to be read before the next one. */
-  void used(UnitKey key) {
-    inOrder.computeIfPresent(key, (unit, found) -> new Found(found.at(), false));
+  void markUsed(UnitKey key) {
+    verified.computeIfPresent(key, (unit, found) -> new Verified(found.at(), false));
   }
 
   /** Forgets a deleted Unit. */
   void forget(UnitKey key) {
-    inOrder.remove(key);
+    verified.remove(key);
   }
 
   private static Secret secret(Unit unit, IssuedCertificate issued) {
@@ -126,7 +127,7 @@ final class AgentCertificates {
                 Map.of(
                     Names.KEY_CERTIFICATE, encoded(issued.certificate()),
                     Names.KEY_PRIVATE_KEY, encoded(issued.privateKey()),
-                    Names.KEY_AUTHORITY, encoded(issued.authority()))))
+                    Names.KEY_CA_CERTIFICATE, encoded(issued.caCertificate()))))
         .build();
   }
 

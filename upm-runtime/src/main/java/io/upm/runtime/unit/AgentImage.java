@@ -1,6 +1,6 @@
 package io.upm.runtime.unit;
 
-import io.upm.runtime.kube.Canonical;
+import io.upm.runtime.kube.CanonicalJson;
 
 /**
  * The image that agents are installed from.
@@ -23,11 +23,11 @@ public record AgentImage(String reference, boolean inPlace, String architecture)
    * Returns the id of the agent installation (tree) from an image, in lower-case letters and
    * digits.
    */
-  static String tree(String reference) {
-    return Canonical.hash(reference).substring(0, LENGTH);
+  static String installationId(String reference) {
+    return CanonicalJson.hash(reference).substring(0, LENGTH);
   }
 
-  String tree() {
-    return tree(reference);
+  String installationId() {
+    return installationId(reference);
   }
 }

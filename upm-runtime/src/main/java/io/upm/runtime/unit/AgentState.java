@@ -13,40 +13,42 @@ enum AgentState {
    * The runtime has just attached and has no report yet. The previous status still holds, so a
    * restart of the runtime changes no status.
    */
-  AWAITED,
+  CONNECTING,
   /** The agent doesn't answer. */
-  SILENT,
+  UNREACHABLE,
   /** There is no Pod with an IP address. */
   ABSENT;
 
   /** How long the runtime waits for an agent's first report. */
-  static final Duration PATIENCE = Duration.ofSeconds(15);
+  static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
 
   static AgentState of(UnitView view) {
     if (view.children().pod().filter(AgentState::hasAddress).isEmpty()) {
       return ABSENT;
     }
     if (view.agent().isEmpty()) {
-      return AWAITED;
+      return CONNECTING;
     }
     AgentView agent = view.agent().get();
     if (agent.connected()) {
       return REPORTING;
     }
-    boolean first = agent.report().isEmpty();
-    return first && view.now().isBefore(agent.since().plus(PATIENCE)) ? AWAITED : SILENT;
+    boolean neverReported = agent.report().isEmpty();
+    return neverReported && view.now().isBefore(agent.since().plus(CONNECT_TIMEOUT))
+        ? CONNECTING
+        : UNREACHABLE;
   }
 
   /** Returns the time until a connecting agent counts as unreachable. */
-  static Optional<Duration> patience(UnitView view) {
-    if (of(view) != AWAITED) {
+  static Optional<Duration> remainingConnectTime(UnitView view) {
+    if (of(view) != CONNECTING) {
       return Optional.empty();
     }
     return Optional.of(
         view.agent()
-            .map(agent -> Duration.between(view.now(), agent.since().plus(PATIENCE)))
+            .map(agent -> Duration.between(view.now(), agent.since().plus(CONNECT_TIMEOUT)))
             .filter(Duration::isPositive)
-            .orElse(PATIENCE));
+            .orElse(CONNECT_TIMEOUT));
   }
 
   private static boolean hasAddress(Pod pod) {

@@ -12,7 +12,7 @@ public sealed interface AgentStep {
   String message();
 
   /** Do nothing. The agent is upgraded when its Pod is replaced. */
-  record Leave(String message) implements AgentStep {}
+  record KeepUntilPodReplaced(String message) implements AgentStep {}
 
   /** Install the new agent with this ephemeral container, once the Unit gets an upgrade slot. */
   record Install(EphemeralContainer container, String message) implements AgentStep {}

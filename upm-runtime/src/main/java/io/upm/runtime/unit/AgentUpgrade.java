@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.api.model.EphemeralContainerBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.api.VolumeNames;
 import io.upm.runtime.agent.AgentView;
+import io.upm.runtime.unit.pod.PodObjects;
+import io.upm.runtime.unit.pod.PodSecurity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -32,16 +34,16 @@ final class AgentUpgrade {
   private static final Pattern NAME = Pattern.compile(PREFIX + "[a-z0-9]+-\\d{1,6}");
 
   /** How often the installation of one image is attempted in a Pod. */
-  static final int TRIES = 3;
+  static final int MAX_ATTEMPTS = 3;
 
   private final UnitView view;
   private final Pod pod;
-  private final AgentImage wanted;
+  private final AgentImage desired;
 
   private AgentUpgrade(UnitView view, Pod pod) {
     this.view = view;
     this.pod = pod;
-    this.wanted = view.agentImage();
+    this.desired = view.agentImage();
   }
 
   /**
@@ -58,15 +60,15 @@ final class AgentUpgrade {
   static Optional<String> image(Pod pod, AgentView.Report report) {
     String tree = report.tree().map(AgentView.Tree::running).orElse("");
     return tree.isEmpty()
-        ? first(pod)
-        : brought(pod)
+        ? initialImage(pod)
+        : installContainers(pod)
             .map(EphemeralContainer::getImage)
-            .filter(image -> AgentImage.tree(image).equals(tree))
+            .filter(image -> AgentImage.installationId(image).equals(tree))
             .findFirst();
   }
 
   /** Sorts by sequence number, because a patch may put new containers first. */
-  private static Stream<EphemeralContainer> brought(Pod pod) {
+  private static Stream<EphemeralContainer> installContainers(Pod pod) {
     return pod.getSpec().getEphemeralContainers().stream()
         .filter(container -> NAME.matcher(container.getName()).matches())
         .sorted(Comparator.comparingInt(AgentUpgrade::number));
@@ -78,66 +80,74 @@ final class AgentUpgrade {
   }
 
   private Optional<AgentStep> decide() {
-    List<EphemeralContainer> tries = brought(pod).toList();
+    List<EphemeralContainer> attempts = installContainers(pod).toList();
     Optional<EphemeralContainer> last =
-        tries.isEmpty() ? Optional.empty() : Optional.of(tries.getLast()).filter(this::isOfWanted);
+        attempts.isEmpty()
+            ? Optional.empty()
+            : Optional.of(attempts.getLast()).filter(this::installsDesiredImage);
     Optional<AgentView.Report> report =
         AgentState.of(view) == AgentState.REPORTING
             ? view.agent().flatMap(AgentView::report)
             : Optional.empty();
     if (report.isEmpty()) {
-      return last.map(one -> new AgentStep.Await(sentence("the agent is not reporting yet")));
+      return last.map(one -> new AgentStep.Await(message("the agent is not reporting yet")));
     }
     if (report.get().tree().isEmpty()) {
-      return wanted.reference().equals(first())
+      return desired.reference().equals(initialImage())
           ? Optional.empty()
           : Optional.of(
-              new AgentStep.Leave(
+              new AgentStep.KeepUntilPodReplaced(
                   ("the agent is from %s and can't be upgraded in place; it is upgraded when"
                           + " the Pod is replaced")
-                      .formatted(first())));
+                      .formatted(initialImage())));
     }
     AgentView.Tree tree = report.get().tree().get();
-    if (wanted
-        .tree()
-        .equals(tree.running().isEmpty() ? AgentImage.tree(first()) : tree.running())) {
+    if (desired
+        .installationId()
+        .equals(
+            tree.running().isEmpty()
+                ? AgentImage.installationId(initialImage())
+                : tree.running())) {
       return Optional.empty();
     }
-    if (tree.refused().contains(wanted.tree())) {
+    if (tree.refused().contains(desired.installationId())) {
       return Optional.of(
           new AgentStep.Refused(
-              sentence("the new agent failed, so the old one is running: check the Pod's log")));
+              message("the new agent failed, so the old one is running: check the Pod's log")));
     }
-    return Optional.of(last.map(one -> follow(one, tries)).orElseGet(() -> install(tries)));
+    return Optional.of(
+        last.map(one -> trackInstall(one, attempts)).orElseGet(() -> install(attempts)));
   }
 
-  private AgentStep follow(EphemeralContainer last, List<EphemeralContainer> tries) {
+  private AgentStep trackInstall(EphemeralContainer last, List<EphemeralContainer> attempts) {
     Optional<ContainerState> state = state(last.getName());
-    ContainerStateTerminated ended = state.map(ContainerState::getTerminated).orElse(null);
-    if (ended == null) {
+    ContainerStateTerminated terminated = state.map(ContainerState::getTerminated).orElse(null);
+    if (terminated == null) {
       return new AgentStep.Await(
-          sentence(
-              state.flatMap(AgentUpgrade::waiting).orElse("the new agent is being installed")));
+          message(
+              state
+                  .flatMap(AgentUpgrade::waitingMessage)
+                  .orElse("the new agent is being installed")));
     }
-    if (ended.getExitCode() == 0) {
+    if (terminated.getExitCode() == 0) {
       return new AgentStep.Await(
-          sentence("the new agent takes over as soon as no action is running"));
+          message("the new agent takes over as soon as no action is running"));
     }
-    long failed = tries.stream().filter(this::isOfWanted).count();
-    String why = "the installation failed: " + why(ended);
-    return failed < TRIES ? install(tries) : new AgentStep.Refused(sentence(why));
+    long failed = attempts.stream().filter(this::installsDesiredImage).count();
+    String failure = "the installation failed: " + describeFailure(terminated);
+    return failed < MAX_ATTEMPTS ? install(attempts) : new AgentStep.Refused(message(failure));
   }
 
-  private AgentStep install(List<EphemeralContainer> tries) {
+  private AgentStep install(List<EphemeralContainer> attempts) {
     EphemeralContainer container =
         new EphemeralContainerBuilder()
-            .withName(name() + (tries.isEmpty() ? 1 : number(tries.getLast()) + 1))
-            .withImage(wanted.reference())
+            .withName(containerPrefix() + (attempts.isEmpty() ? 1 : number(attempts.getLast()) + 1))
+            .withImage(desired.reference())
             .withImagePullPolicy("IfNotPresent")
             .withCommand(
                 "/install",
                 "--tree",
-                wanted.tree(),
+                desired.installationId(),
                 VolumeNames.AGENT_TARGET,
                 VolumeNames.AGENT_PATH)
             .withTerminationMessagePolicy("FallbackToLogsOnError")
@@ -148,27 +158,27 @@ final class AgentUpgrade {
             .endVolumeMount()
             .build();
     return new AgentStep.Install(
-        container, sentence("the upgrade starts when it is this Unit's turn"));
+        container, message("the upgrade starts when it is this Unit's turn"));
   }
 
-  private String sentence(String how) {
-    return "upgrading the agent to %s: %s".formatted(wanted.reference(), how);
+  private String message(String progress) {
+    return "upgrading the agent to %s: %s".formatted(desired.reference(), progress);
   }
 
-  private boolean isOfWanted(EphemeralContainer container) {
-    return container.getName().startsWith(name());
+  private boolean installsDesiredImage(EphemeralContainer container) {
+    return container.getName().startsWith(containerPrefix());
   }
 
-  private String name() {
-    return PREFIX + wanted.tree() + "-";
+  private String containerPrefix() {
+    return PREFIX + desired.installationId() + "-";
   }
 
   /** Returns the image of the agent that the Pod started with. */
-  private String first() {
-    return first(pod).orElse("");
+  private String initialImage() {
+    return initialImage(pod).orElse("");
   }
 
-  private static Optional<String> first(Pod pod) {
+  private static Optional<String> initialImage(Pod pod) {
     return pod.getSpec().getInitContainers().stream()
         .filter(container -> PodObjects.AGENT_CONTAINER.equals(container.getName()))
         .map(Container::getImage)
@@ -190,16 +200,16 @@ final class AgentUpgrade {
     return last != null && last.getTerminated() != null ? last : status.getState();
   }
 
-  private static Optional<String> waiting(ContainerState state) {
+  private static Optional<String> waitingMessage(ContainerState state) {
     return Optional.ofNullable(state.getWaiting())
         .filter(reason -> reason.getMessage() != null)
         .map(reason -> "%s: %s".formatted(reason.getReason(), reason.getMessage()));
   }
 
-  private static String why(ContainerStateTerminated ended) {
-    @Nullable String message = ended.getMessage();
+  private static String describeFailure(ContainerStateTerminated terminated) {
+    @Nullable String message = terminated.getMessage();
     return message == null || message.isBlank()
-        ? "%s, exit code %d".formatted(ended.getReason(), ended.getExitCode())
+        ? "%s, exit code %d".formatted(terminated.getReason(), terminated.getExitCode())
         : message.strip();
   }
 }

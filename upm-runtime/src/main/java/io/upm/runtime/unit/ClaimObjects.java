@@ -10,6 +10,7 @@ import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.Unit;
 import io.upm.api.VolumeClaimTemplate;
+import io.upm.runtime.unit.pod.InheritedMetadata;
 import io.upm.runtime.validation.Sizes;
 import java.math.BigDecimal;
 import java.util.List;
@@ -32,11 +33,11 @@ final class ClaimObjects {
    * @param notExpandable the names of the PVCs that can't be expanded, and keep their size
    */
   static List<PersistentVolumeClaim> claims(
-      Unit unit, Map<String, PersistentVolumeClaim> live, Set<String> fixed) {
+      Unit unit, Map<String, PersistentVolumeClaim> live, Set<String> notExpandable) {
     return unit.getSpec().volumeClaimTemplates().stream()
         .map(template -> {
           String name = name(unit, template);
-          return claim(unit, template, live.get(name), fixed.contains(name));
+          return claim(unit, template, live.get(name), notExpandable.contains(name));
         })
         .toList();
   }
@@ -57,16 +58,16 @@ final class ClaimObjects {
   /**
    * Describes the first bound PVC whose capacity is below its template's request, if there is one.
    */
-  static Optional<String> lacking(Unit unit, Map<String, PersistentVolumeClaim> live) {
+  static Optional<String> findUndersized(Unit unit, Map<String, PersistentVolumeClaim> live) {
     return unit.getSpec().volumeClaimTemplates().stream()
         .flatMap(template ->
             Optional.ofNullable(live.get(name(unit, template)))
-                .flatMap(claim -> lacking(template, claim))
+                .flatMap(claim -> findUndersized(template, claim))
                 .stream())
         .findFirst();
   }
 
-  private static Optional<String> lacking(
+  private static Optional<String> findUndersized(
       VolumeClaimTemplate template, PersistentVolumeClaim claim) {
     Quantity size = request(template.spec());
     Quantity capacity = capacity(claim);
@@ -79,7 +80,7 @@ final class ClaimObjects {
                 claim.getMetadata().getName(),
                 Sizes.text(capacity),
                 Sizes.text(size),
-                told(claim)));
+                resizeStatus(claim)));
   }
 
   private static @Nullable Quantity capacity(PersistentVolumeClaim claim) {
@@ -89,7 +90,7 @@ final class ClaimObjects {
   }
 
   /** Returns the resizer's condition, as a suffix for a message. */
-  private static String told(PersistentVolumeClaim claim) {
+  private static String resizeStatus(PersistentVolumeClaim claim) {
     return claim.getStatus().getConditions().stream()
         .filter(condition -> "True".equals(condition.getStatus()))
         .map(condition ->
@@ -108,7 +109,7 @@ final class ClaimObjects {
       Unit unit,
       VolumeClaimTemplate template,
       @Nullable PersistentVolumeClaim live,
-      boolean fixed) {
+      boolean notExpandable) {
     var labels = new TreeMap<String, String>(template.metadata().labels());
     labels.putAll(InheritedMetadata.inheritedByClaims(unit));
     return new PersistentVolumeClaimBuilder()
@@ -119,7 +120,10 @@ final class ClaimObjects {
         .withAnnotations(new TreeMap<>(template.metadata().annotations()))
         .withOwnerReferences(owners(unit))
         .endMetadata()
-        .withSpec(live == null ? template.spec() : grown(template.spec(), live.getSpec(), fixed))
+        .withSpec(
+            live == null
+                ? template.spec()
+                : withoutShrinking(template.spec(), live.getSpec(), notExpandable))
         .build();
   }
 
@@ -137,27 +141,27 @@ final class ClaimObjects {
   }
 
   /** Keeps the live size if someone expanded the PVC by hand, or if it can't be expanded. */
-  private static PersistentVolumeClaimSpec grown(
-      PersistentVolumeClaimSpec template, PersistentVolumeClaimSpec live, boolean fixed) {
-    Quantity present = request(live);
-    if (request(template) == null || present == null || (grows(template, live) && !fixed)) {
+  private static PersistentVolumeClaimSpec withoutShrinking(
+      PersistentVolumeClaimSpec template, PersistentVolumeClaimSpec live, boolean notExpandable) {
+    Quantity current = request(live);
+    if (request(template) == null || current == null || (grows(template, live) && !notExpandable)) {
       return template;
     }
     return new PersistentVolumeClaimSpecBuilder(template)
         .editResources()
-        .addToRequests(STORAGE, present)
+        .addToRequests(STORAGE, current)
         .endResources()
         .build();
   }
 
   private static boolean grows(PersistentVolumeClaimSpec template, PersistentVolumeClaimSpec live) {
     Quantity size = request(template);
-    Quantity present = request(live);
-    return size != null && present != null && bytes(present).compareTo(bytes(size)) < 0;
+    Quantity current = request(live);
+    return size != null && current != null && bytes(current).compareTo(bytes(size)) < 0;
   }
 
   /** Returns the bytes that a PVC requests, or 0 if it has no request. */
-  static BigDecimal size(PersistentVolumeClaimSpec spec) {
+  static BigDecimal requestedBytes(PersistentVolumeClaimSpec spec) {
     Quantity size = request(spec);
     return size == null ? BigDecimal.ZERO : bytes(size);
   }

@@ -29,7 +29,7 @@ final class ClusterNodes {
         new InformerEventSource<>(
             InformerEventSourceConfiguration.from(Node.class, Unit.class)
                 .withWatchAllNamespaces()
-                .withItemStore(new Reduced())
+                .withItemStore(new TrimmingStore())
                 .withOnUpdateFilter((now, before) -> !state(now).equals(state(before)))
                 .withSecondaryToPrimaryMapper(node -> unitsOn(units, node))
                 .build(),
@@ -60,8 +60,8 @@ final class ClusterNodes {
   }
 
   /** Keeps only the fields that are used, because a node's status lists all of its images. */
-  private static final class Reduced extends BasicItemStore<Node> {
-    Reduced() {
+  private static final class TrimmingStore extends BasicItemStore<Node> {
+    TrimmingStore() {
       super(Cache::metaNamespaceKeyFunc);
     }
 

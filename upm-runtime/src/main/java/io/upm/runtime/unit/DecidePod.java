@@ -13,6 +13,10 @@ import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.kube.PodMetadata;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import io.upm.runtime.unit.UnitDecision.PodStep;
+import io.upm.runtime.unit.pod.NodeBinding;
+import io.upm.runtime.unit.pod.PodIds;
+import io.upm.runtime.unit.pod.PodObjects;
+import io.upm.runtime.unit.pod.PodSettings;
 import io.upm.spi.instance.Health;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,10 +41,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class DecidePod {
   /** Keeps a Pod that fails immediately from being recreated in a tight loop. */
-  private static final Duration STEP = Duration.ofSeconds(10);
+  private static final Duration RECREATE_DELAY = Duration.ofSeconds(10);
 
   /** If the storage is still unavailable, the next Pod would have the same problem. */
-  private static final Duration REMOUNT = Duration.ofMinutes(2);
+  private static final Duration REMOUNT_DELAY = Duration.ofMinutes(2);
 
   private final UnitView view;
   private final UnitSubject subject;
@@ -61,7 +65,7 @@ final class DecidePod {
 
     static Verdict await(Awaited awaited) {
       return new Verdict(
-          new PodStep.Wait(awaited.sentence()), Optional.of(awaited), Optional.empty(), false);
+          new PodStep.Wait(awaited.message()), Optional.of(awaited), Optional.empty(), false);
     }
   }
 
@@ -72,38 +76,39 @@ final class DecidePod {
   }
 
   static Verdict decide(UnitView view, UnitSubject subject) {
-    return LeavingClaims.spare(view, new DecidePod(view, subject).decide());
+    return TerminatingClaims.protectVolumes(view, new DecidePod(view, subject).decide());
   }
 
   private Verdict decide() {
     if (view.children().pod().isEmpty()) {
-      return absent();
+      return onMissing();
     }
     Pod live = view.children().pod().get();
-    boolean ending = live.getMetadata().getDeletionTimestamp() != null;
+    boolean terminating = live.getMetadata().getDeletionTimestamp() != null;
     if (!Owners.controls(unit, live)) {
       return Verdict.await(
-          ending
+          terminating
               ? Awaited.of("a Pod of this name that doesn't belong to this Unit is terminating")
               : new Awaited(
                   "a Pod of this name exists and doesn't belong to this Unit", "delete that Pod"));
     }
-    LostNode.Verdict place = LostNode.judge(view, live);
-    if (ending) {
-      return ending(live, place);
+    LostNode.Verdict nodeVerdict = LostNode.judge(view, live);
+    if (terminating) {
+      return ending(live, nodeVerdict);
     }
-    if (hasEnded(live)) {
-      return ended(live);
+    if (hasTerminated(live)) {
+      return onTerminated(live);
     }
-    return switch (place) {
-      case LostNode.Verdict.Replaceable dead -> Verdict.of(PodStep.Delete.dead(live, dead.why()));
+    return switch (nodeVerdict) {
+      case LostNode.Verdict.Replaceable dead ->
+          Verdict.of(PodStep.Delete.forced(live, dead.reason()));
       case LostNode.Verdict.Lost lost ->
           new Verdict(
               new PodStep.Keep(live, Optional.empty(), isCurrent(unit, live)),
               Optional.of(lost.awaited()),
               Optional.empty(),
               false);
-      case LostNode.Verdict.Fine fine -> remount(live).orElseGet(() -> living(live));
+      case LostNode.Verdict.Healthy fine -> remount(live).orElseGet(() -> onRunning(live));
     };
   }
 
@@ -115,23 +120,24 @@ final class DecidePod {
         .map(volume -> remount(live, "volume %s is read-only".formatted(volume)));
   }
 
-  private Verdict remount(Pod live, String why) {
+  private Verdict remount(Pod live, String reason) {
     Duration left =
         Duration.between(
-            view.now(), Instant.parse(live.getMetadata().getCreationTimestamp()).plus(REMOUNT));
+            view.now(),
+            Instant.parse(live.getMetadata().getCreationTimestamp()).plus(REMOUNT_DELAY));
     if (!left.isPositive()) {
-      return Verdict.of(PodStep.Delete.of(live, why));
+      return Verdict.of(PodStep.Delete.of(live, reason));
     }
     var awaited =
         new Awaited(
-            why + "; the Pod will be recreated shortly", "if this persists, check the storage");
-    return new Verdict(living(live).step(), Optional.of(awaited), Optional.of(left), false);
+            reason + "; the Pod will be recreated shortly", "if this persists, check the storage");
+    return new Verdict(onRunning(live).step(), Optional.of(awaited), Optional.of(left), false);
   }
 
-  private Verdict absent() {
-    List<String> unbound = view.place().unboundClaims();
+  private Verdict onMissing() {
+    List<String> unbound = view.placement().unboundClaims();
     if (unbound.isEmpty()) {
-      return Verdict.of(new PodStep.Create(next()));
+      return Verdict.of(new PodStep.Create(desiredPod()));
     }
     String claim = unbound.getFirst();
     return Verdict.await(
@@ -140,19 +146,20 @@ final class DecidePod {
             "if this persists, run: kubectl describe pvc " + claim));
   }
 
-  private static Verdict ending(Pod live, LostNode.Verdict place) {
-    return switch (place) {
-      case LostNode.Verdict.Replaceable dead -> Verdict.of(PodStep.Delete.dead(live, dead.why()));
+  private static Verdict ending(Pod live, LostNode.Verdict nodeVerdict) {
+    return switch (nodeVerdict) {
+      case LostNode.Verdict.Replaceable dead ->
+          Verdict.of(PodStep.Delete.forced(live, dead.reason()));
       case LostNode.Verdict.Lost lost ->
           Verdict.await(
               new Awaited(
                   "the Pod is terminating, and " + lost.awaited().predicate(),
                   lost.awaited().unblock()));
-      case LostNode.Verdict.Fine fine -> Verdict.await(Awaited.of("the Pod is terminating"));
+      case LostNode.Verdict.Healthy fine -> Verdict.await(Awaited.of("the Pod is terminating"));
     };
   }
 
-  private Verdict ended(Pod live) {
+  private Verdict onTerminated(Pod live) {
     if (!unit.getSpec().replacesEndedPod()) {
       return Verdict.await(
           new Awaited(
@@ -160,51 +167,51 @@ final class DecidePod {
                   .formatted(ending(live)),
               "delete it to have it recreated"));
     }
-    Duration left = Duration.between(view.now(), since(live).plus(keptFor()));
+    Duration left = Duration.between(view.now(), retentionStart(live).plus(retention()));
     if (!left.isPositive()) {
       return Verdict.of(PodStep.Delete.of(live, "it has terminated: " + ending(live)));
     }
     Awaited awaited = Awaited.of("the Pod has terminated and will be recreated shortly");
     return new Verdict(
-        new PodStep.Wait(awaited.sentence()), Optional.of(awaited), Optional.of(left), false);
+        new PodStep.Wait(awaited.message()), Optional.of(awaited), Optional.of(left), false);
   }
 
-  private Duration keptFor() {
-    return STEP.multipliedBy(unit.getSpec().endedPodSteps());
+  private Duration retention() {
+    return RECREATE_DELAY.multipliedBy(unit.getSpec().failedPodDelaySteps());
   }
 
   /**
    * Returns the Pod's creation time by default, or its termination time if the spec asks for a
    * longer delay.
    */
-  private Instant since(Pod live) {
-    Instant made = Instant.parse(live.getMetadata().getCreationTimestamp());
-    return unit.getSpec().endedPodSteps() == 1
-        ? made
+  private Instant retentionStart(Pod live) {
+    Instant created = Instant.parse(live.getMetadata().getCreationTimestamp());
+    return unit.getSpec().failedPodDelaySteps() == 1
+        ? created
         : live.getStatus().getContainerStatuses().stream()
             .filter(status -> status.getState() != null)
             .map(status -> status.getState().getTerminated())
             .filter(ended -> ended != null && ended.getFinishedAt() != null)
             .map(ended -> Instant.parse(ended.getFinishedAt()))
             .max(Instant::compareTo)
-            .orElse(made);
+            .orElse(created);
   }
 
-  private Verdict living(Pod live) {
-    Optional<String> strayed = strayed(live);
-    if (strayed.isPresent()) {
+  private Verdict onRunning(Pod live) {
+    Optional<String> wrongNode = wronglyPinnedNode(live);
+    if (wrongNode.isPresent()) {
       return Verdict.of(
           PodStep.Delete.of(
               live,
               "it is waiting for node %s, to which the Unit is not bound"
-                  .formatted(strayed.get())));
+                  .formatted(wrongNode.get())));
     }
     if (isCurrent(unit, live)) {
-      return Verdict.of(new PodStep.Keep(live, metadata(live, hash(live)), true));
+      return Verdict.of(new PodStep.Keep(live, metadataPatch(live, templateHashOf(live)), true));
     }
     if (!unit.getSpec().replacesPod()) {
       return new Verdict(
-          new PodStep.Keep(live, metadata(live, hash(live)), false),
+          new PodStep.Keep(live, metadataPatch(live, templateHashOf(live)), false),
           Optional.of(
               new Awaited(
                   "the Pod will be updated when you delete it",
@@ -216,18 +223,19 @@ final class DecidePod {
         PodObjects.baseHash(unit, subject.container())
             .equals(annotation(live, Names.ANNOTATION_BASE));
     return resourcesOnly
-        ? new Resizing(view, subject, live, next()).decide()
-        : Verdict.of(new PodStep.Delete(live, "the template changed", false, Optional.of(next())));
+        ? new PodResize(view, subject, live, desiredPod()).decide()
+        : Verdict.of(
+            new PodStep.Delete(live, "the template changed", false, Optional.of(desiredPod())));
   }
 
-  private Pod next() {
+  private Pod desiredPod() {
     return PodObjects.pod(unit, subject.container(), settings());
   }
 
   /**
    * Returns the node that an unscheduled Pod is pinned to, if its Unit is no longer bound to it.
    */
-  private Optional<String> strayed(Pod live) {
+  private Optional<String> wronglyPinnedNode(Pod live) {
     boolean scheduled = live.getSpec() != null && live.getSpec().getNodeName() != null;
     return scheduled
         ? Optional.empty()
@@ -243,25 +251,25 @@ final class DecidePod {
             : Optional.ofNullable(status.nodeName());
     return new PodSettings(
         view.agentImage().reference(),
-        PodIds.of(view).orElseGet(() -> new PodIds(descriptor.userId(), descriptor.userId())),
+        UnitIds.of(view).orElseGet(() -> new PodIds(descriptor.userId(), descriptor.userId())),
         subject.container().mount(descriptor.dataVolume().name()).orElseThrow(),
         node,
         view.agentImage().architecture());
   }
 
-  private Optional<String> metadata(Pod live, String hash) {
-    return metadata(unit, subject.container(), live, hash);
+  private Optional<String> metadataPatch(Pod live, String hash) {
+    return metadataPatch(unit, subject.container(), live, hash);
   }
 
   /**
    * The template hash stays that of the template that the Pod was created from or last resized to.
    */
-  static Optional<String> metadata(Unit unit, EngineContainer engine, Pod live, String hash) {
+  static Optional<String> metadataPatch(Unit unit, EngineContainer engine, Pod live, String hash) {
     Pod desired = new Pod();
     desired.setMetadata(new ObjectMeta());
     desired.getMetadata().setLabels(PodObjects.labels(unit));
     var annotations = PodObjects.annotations(unit, engine, hash);
-    for (String kept : PodObjects.MADE_FROM) {
+    for (String kept : PodObjects.ORIGIN_ANNOTATIONS) {
       String value = annotation(live, kept);
       if (value.isEmpty()) {
         annotations.remove(kept);
@@ -275,10 +283,10 @@ final class DecidePod {
   }
 
   static boolean isCurrent(Unit unit, Pod pod) {
-    return PodObjects.templateHash(unit).equals(hash(pod));
+    return PodObjects.templateHash(unit).equals(templateHashOf(pod));
   }
 
-  static String hash(Pod pod) {
+  static String templateHashOf(Pod pod) {
     return annotation(pod, Names.ANNOTATION_TEMPLATE);
   }
 
@@ -287,7 +295,7 @@ final class DecidePod {
     return annotations == null ? "" : annotations.getOrDefault(key, "");
   }
 
-  private static boolean hasEnded(Pod pod) {
+  private static boolean hasTerminated(Pod pod) {
     String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
     return "Failed".equals(phase) || "Succeeded".equals(phase);
   }

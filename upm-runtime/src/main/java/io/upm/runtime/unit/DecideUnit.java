@@ -18,6 +18,8 @@ import io.upm.runtime.unit.UnitDecision.Attachment;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import io.upm.runtime.unit.UnitDecision.RestoreStep;
+import io.upm.runtime.unit.pod.InheritedMetadata;
+import io.upm.runtime.unit.pod.PodResources;
 import io.upm.spi.Problem;
 import java.time.Duration;
 import java.util.Comparator;
@@ -45,7 +47,7 @@ public final class DecideUnit {
   static final String FIELD_MANAGER = "upm-unit";
 
   /** A change of a Backup triggers no reconciliation of a Unit. */
-  private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
+  private static final Duration BACKUP_POLL_INTERVAL = Duration.ofSeconds(5);
 
   private final UnitView view;
   private final Unit unit;
@@ -60,78 +62,80 @@ public final class DecideUnit {
   }
 
   private UnitDecision decide() {
-    if (isMaintained(unit)) {
-      return leaveAlone();
+    if (isInMaintenance(unit)) {
+      return onMaintenance();
     }
     Optional<EngineContainer> container = EngineContainer.of(unit);
     if (container.isEmpty()) {
-      return standStill(List.of(UnitRules.noContainer()));
+      return onInvalidSpecOrMissingPlugin(List.of(UnitRules.noContainer()));
     }
     if (view.engine().isEmpty()) {
-      return standStill(List.of());
+      return onInvalidSpecOrMissingPlugin(List.of());
     }
-    return switch (UnitRules.judge(unit, container.get(), view.engine().get(), view.sources())) {
-      case UnitRules.Verdict.Wrong wrong -> standStill(wrong.problems());
-      case UnitRules.Verdict.Fine fine -> goOn(fine);
+    return switch (UnitRules.validate(unit, container.get(), view.engine().get(), view.sources())) {
+      case UnitRules.Verdict.Invalid invalid -> onInvalidSpecOrMissingPlugin(invalid.problems());
+      case UnitRules.Verdict.Valid valid -> onValidSpec(valid);
     };
   }
 
   /** Whether the user has asked UPM not to change the Unit. */
-  static boolean isMaintained(Unit unit) {
+  static boolean isInMaintenance(Unit unit) {
     Map<String, String> annotations = unit.getMetadata().getAnnotations();
     return Boolean.TRUE.equals(unit.getSpec().maintenance())
         || (annotations != null && "true".equals(annotations.get(Names.ANNOTATION_MAINTENANCE)));
   }
 
-  private UnitDecision leaveAlone() {
+  private UnitDecision onMaintenance() {
     var awaited =
         new Awaited(
             "the Unit is in maintenance, so nothing is created, changed or replaced",
             "set spec.maintenance to false, and remove the annotation "
                 + Names.ANNOTATION_MAINTENANCE);
-    return still(List.of(), "no Pod is created: the Unit is in maintenance", Optional.of(awaited));
+    return changeNothing(
+        List.of(), "no Pod is created: the Unit is in maintenance", Optional.of(awaited));
   }
 
   /** Creates and changes nothing. A running engine keeps its configuration. */
-  private UnitDecision standStill(List<Problem> problems) {
-    String why =
+  private UnitDecision onInvalidSpecOrMissingPlugin(List<Problem> problems) {
+    String reason =
         problems.isEmpty()
             ? "no Pod is created: no plugin for this engine is installed"
             : "no Pod is created: the spec is invalid";
-    return still(problems, why, Optional.empty());
+    return changeNothing(problems, reason, Optional.empty());
   }
 
-  private UnitDecision still(List<Problem> problems, String why, Optional<Awaited> awaited) {
+  private UnitDecision changeNothing(
+      List<Problem> problems, String reason, Optional<Awaited> awaited) {
     PodStep step =
         pod()
             .<PodStep>map(
                 pod -> new PodStep.Keep(pod, Optional.empty(), DecidePod.isCurrent(unit, pod)))
-            .orElseGet(() -> new PodStep.Wait(why));
+            .orElseGet(() -> new PodStep.Wait(reason));
     Optional<Engine> engine = awaited.isPresent() ? Optional.empty() : view.engine();
     return UnitDecision.hold(
         problems,
         step,
-        Documents.held(view)
+        UnitDocuments.stored(view)
             .flatMap(document -> attachment(document, step, new Extras(engine, false))),
         awaited);
   }
 
-  private UnitDecision goOn(UnitRules.Verdict.Fine fine) {
-    DecidePod.Verdict verdict = DecidePod.decide(view, fine.subject());
-    Optional<InstanceDocument> held = Documents.held(view);
-    boolean hadData = LostData.wouldBeLost(view, fine);
-    InstanceDocument wanted = wanted(fine, verdict.step(), held);
+  private UnitDecision onValidSpec(UnitRules.Verdict.Valid valid) {
+    DecidePod.Verdict verdict = DecidePod.decide(view, valid.subject());
+    Optional<InstanceDocument> stored = UnitDocuments.stored(view);
+    boolean hadData = LostData.mustNotStartEmpty(view, valid);
+    InstanceDocument desired = desiredDocument(valid, verdict.step(), stored);
     InstanceDocument document =
-        Documents.revised(
-            hadData ? wanted.awaitingRestore() : wanted,
+        UnitDocuments.withRevision(
+            hadData ? desired.awaitingRestore() : desired,
             hadData,
-            held,
-            atAgent(),
+            stored,
+            agentRevision(),
             view.now().getEpochSecond());
-    Optional<RestoreStep> restore = RestoreCalls.decide(view, fine.subject().engine(), hadData);
+    Optional<RestoreStep> restore = RestoreCalls.decide(view, valid.subject().engine(), hadData);
     return UnitDecision.apply(
-        PodIds.note(view, configMap(document)),
-        claims(),
+        UnitIds.annotate(view, configMap(document)),
+        desiredClaims(),
         verdict.step(),
         attachment(document, verdict.step(), new Extras(view.engine(), verdict.restart())),
         agentStep(verdict.step()),
@@ -139,27 +143,29 @@ public final class DecideUnit {
         verdict
             .awaited()
             .or(() -> restore.flatMap(RestoreStep::awaited))
-            .or(() -> LateEviction.awaited(view)),
+            .or(() -> DelayedEviction.awaited(view)),
         Stream.of(
-                verdict.recheck().or(() -> AgentState.patience(view)),
-                restore.filter(RestoreStep.Lack.class::isInstance).map(lack -> LOOK_AGAIN),
-                LateEviction.recheck(view))
+                verdict.recheck().or(() -> AgentState.remainingConnectTime(view)),
+                restore
+                    .filter(RestoreStep.AwaitBackup.class::isInstance)
+                    .map(lack -> BACKUP_POLL_INTERVAL),
+                DelayedEviction.recheck(view))
             .flatMap(Optional::stream)
             .min(Comparator.naturalOrder()));
   }
 
   /** Ignores the PVCs that are about to be replaced. */
-  private List<PersistentVolumeClaim> claims() {
+  private List<PersistentVolumeClaim> desiredClaims() {
     var live = new TreeMap<>(view.children().claims());
     live.keySet().removeAll(UnboundClaims.obsolete(view));
-    return ClaimObjects.claims(unit, live, view.place().fixedClaims().keySet()).stream()
-        .map(claim -> PodIds.note(view, claim))
+    return ClaimObjects.claims(unit, live, view.placement().notExpandableClaims().keySet()).stream()
+        .map(claim -> UnitIds.annotate(view, claim))
         .toList();
   }
 
-  private InstanceDocument wanted(
-      UnitRules.Verdict.Fine fine, PodStep step, Optional<InstanceDocument> held) {
-    boolean older =
+  private InstanceDocument desiredDocument(
+      UnitRules.Verdict.Valid valid, PodStep step, Optional<InstanceDocument> stored) {
+    boolean podIsOutdated =
         switch (step) {
           case PodStep.Keep keep -> !keep.current();
           case PodStep.Delete delete -> !DecidePod.isCurrent(unit, delete.pod());
@@ -168,15 +174,15 @@ public final class DecideUnit {
           case PodStep.Resize resize -> false;
           case PodStep.Create create -> false;
         };
-    if (older && held.isPresent()) {
-      return Documents.forOlderPod(held.get(), fine.document());
+    if (podIsOutdated && stored.isPresent()) {
+      return UnitDocuments.forOutdatedPod(stored.get(), valid.document());
     }
-    boolean made = !(step instanceof PodStep.Create);
+    boolean podExists = !(step instanceof PodStep.Create);
     return pod()
-        .filter(pod -> made)
-        .map(pod -> PodResources.limits(pod, fine.subject().container().type()))
-        .map(limits -> fine.document().withLimits(Documents.bounds(limits)))
-        .orElse(fine.document());
+        .filter(pod -> podExists)
+        .map(pod -> PodResources.limits(pod, valid.subject().container().type()))
+        .map(limits -> valid.document().withLimits(UnitDocuments.documentLimits(limits)))
+        .orElse(valid.document());
   }
 
   private Optional<AgentStep> agentStep(PodStep step) {
@@ -224,7 +230,7 @@ public final class DecideUnit {
         .build();
   }
 
-  private long atAgent() {
+  private long agentRevision() {
     return view.agent().flatMap(AgentView::report).map(AgentView.Report::revision).orElse(0L);
   }
 

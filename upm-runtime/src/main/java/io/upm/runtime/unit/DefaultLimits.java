@@ -3,9 +3,10 @@ package io.upm.runtime.unit;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.upm.api.ConditionTypes;
-import io.upm.api.Conditions.Wanted;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.EngineContainer;
 import io.upm.runtime.agent.AgentView;
+import io.upm.runtime.unit.pod.PodResources;
 import io.upm.spi.engine.Limits;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ final class DefaultLimits {
   private static final String LIMIT_RANGER = "kubernetes.io/limit-ranger";
 
   /** The conditions, with their reasons, that quote the agent's refusal. */
-  private static final Set<List<String>> QUOTING_REFUSAL =
+  private static final Set<List<String>> CONDITIONS_QUOTING_REFUSAL =
       Set.of(
           List.of(ConditionTypes.CONFIG_APPLIED, "Refused"),
           List.of(ConditionTypes.ENGINE_RUNNING, "Blocked"),
@@ -49,21 +50,22 @@ final class DefaultLimits {
 
   /** Whether the agent refuses its configuration, and a default limit is below the minimum. */
   static boolean areTooLow(UnitView view) {
-    return behindRefusal(view).stream().anyMatch(DefaultLimit::isTooLow);
+    return defaultLimitsIfRefused(view).stream().anyMatch(DefaultLimit::isTooLow);
   }
 
   /** Returns the conditions, with the LimitRange named where it may have caused the refusal. */
-  static List<Wanted> explain(UnitView view, List<Wanted> conditions) {
-    List<DefaultLimit> limits = behindRefusal(view);
+  static List<DesiredCondition> explain(UnitView view, List<DesiredCondition> conditions) {
+    List<DefaultLimit> limits = defaultLimitsIfRefused(view);
     return conditions.stream()
         .map(one ->
-            !limits.isEmpty() && QUOTING_REFUSAL.contains(List.of(one.type(), one.reason()))
-                ? new Wanted(one.type(), one.status(), one.reason(), message(one, limits))
+            !limits.isEmpty()
+                    && CONDITIONS_QUOTING_REFUSAL.contains(List.of(one.type(), one.reason()))
+                ? new DesiredCondition(one.type(), one.status(), one.reason(), message(one, limits))
                 : one)
         .toList();
   }
 
-  private static String message(Wanted condition, List<DefaultLimit> limits) {
+  private static String message(DesiredCondition condition, List<DefaultLimit> limits) {
     String shortage =
         limits.stream()
             .filter(DefaultLimit::isTooLow)
@@ -81,7 +83,7 @@ final class DefaultLimits {
   }
 
   /** Returns the default limits of the engine's container, if its configuration is refused. */
-  private static List<DefaultLimit> behindRefusal(UnitView view) {
+  private static List<DefaultLimit> defaultLimitsIfRefused(UnitView view) {
     boolean refused =
         AgentState.of(view) == AgentState.REPORTING
             && view.agent()

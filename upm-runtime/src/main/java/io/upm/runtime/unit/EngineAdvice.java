@@ -1,7 +1,7 @@
 package io.upm.runtime.unit;
 
 import io.upm.api.ConditionTypes;
-import io.upm.api.Conditions.Wanted;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.runtime.agent.AgentView;
 import io.upm.spi.instance.Health;
 import java.util.Optional;
@@ -17,20 +17,20 @@ public final class EngineAdvice {
   private EngineAdvice() {}
 
   /** Returns the condition only while it is false. */
-  static Optional<Wanted> condition(UnitView view) {
+  static Optional<DesiredCondition> condition(UnitView view) {
     return view.agent()
         .filter(_ -> AgentState.of(view) == AgentState.REPORTING)
         .flatMap(AgentView::report)
-        .map(report -> sentences(report.health()).replace(Health.NODE_NAME, nodeName(view)))
-        .filter(sentences -> !sentences.isEmpty())
-        .map(sentences -> Wanted.not(ConditionTypes.HEALTHY, "NeedsAttention", sentences));
+        .map(report -> joinAdvice(report.health()).replace(Health.NODE_NAME, nodeName(view)))
+        .filter(advice -> !advice.isEmpty())
+        .map(advice -> DesiredCondition.not(ConditionTypes.HEALTHY, "NeedsAttention", advice));
   }
 
   private static String nodeName(UnitView view) {
     return view.children().pod().map(pod -> pod.getSpec().getNodeName()).orElse("(unknown)");
   }
 
-  private static String sentences(Health health) {
+  private static String joinAdvice(Health health) {
     return new TreeMap<>(health.facts())
         .entrySet().stream()
             .filter(fact -> fact.getKey().startsWith(Health.ADVICE))

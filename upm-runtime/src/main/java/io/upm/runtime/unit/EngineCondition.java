@@ -3,7 +3,7 @@ package io.upm.runtime.unit;
 import static io.upm.api.ConditionTypes.ENGINE_RUNNING;
 
 import io.upm.api.Conditions;
-import io.upm.api.Conditions.Wanted;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.Reasons;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.unit.UnitDecision.Awaited;
@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class EngineCondition {
   private EngineCondition() {}
 
-  static Wanted of(Optional<AgentView.Report> report, Optional<RestoreStep> restore) {
+  static DesiredCondition of(Optional<AgentView.Report> report, Optional<RestoreStep> restore) {
     if (report.isEmpty()) {
-      return new Wanted(
+      return new DesiredCondition(
           ENGINE_RUNNING, Conditions.UNKNOWN, "AgentNotConnected", "the agent is not connected");
     }
     AgentView.Process process = report.get().process();
@@ -32,18 +32,18 @@ final class EngineCondition {
     if (awaited.isPresent()) {
       String reason =
           switch (restore.orElseThrow()) {
-            case RestoreStep.Ask _ -> Reasons.DATA_LOST;
+            case RestoreStep.AskUser _ -> Reasons.DATA_LOST;
             case RestoreStep.Failed _ -> "RestoreFailed";
             default -> reason(process);
           };
-      return Wanted.not(ENGINE_RUNNING, reason, awaited.get().sentence());
+      return DesiredCondition.not(ENGINE_RUNNING, reason, awaited.get().message());
     }
     return process == AgentView.Process.RUNNING
-        ? Wanted.is(ENGINE_RUNNING, "Running", "the engine's process is running")
-        : Wanted.not(ENGINE_RUNNING, reason(process), why(report.get()));
+        ? DesiredCondition.is(ENGINE_RUNNING, "Running", "the engine's process is running")
+        : DesiredCondition.not(ENGINE_RUNNING, reason(process), explain(report.get()));
   }
 
-  static String why(AgentView.@Nullable Report report) {
+  static String explain(AgentView.@Nullable Report report) {
     if (report == null) {
       return "the agent has not reported yet";
     }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LostData {
   /** Separates the PVC's UID from the number of times that the unit has started empty on it. */
-  private static final String AGAIN = "/";
+  private static final String GENERATION_SEPARATOR = "/";
 
   private LostData() {}
 
@@ -33,7 +33,7 @@ final class LostData {
    * Returns the id of the data that the unit last had: the UID of its PVC, followed by a number if
    * a loss was accepted on that PVC before. Returns null if there is nothing to remember.
    */
-  static @Nullable String claim(UnitView view) {
+  static @Nullable String dataId(UnitView view) {
     Unit unit = view.unit();
     String last = unit.getStatus() == null ? null : unit.getStatus().dataClaim();
     Optional<EngineContainer> container = EngineContainer.of(unit);
@@ -43,52 +43,52 @@ final class LostData {
     EngineDescriptor engine = view.engine().get().descriptor();
     Optional<Pod> pod = view.children().pod();
     if (name(unit, engine).isEmpty()
-        || hasTopology(engine, Documents.mode(unit, container.get()))
+        || hasTopology(engine, UnitDocuments.mode(unit, container.get()))
         || pod.filter(LostData::hasRole).isPresent()) {
       return null;
     }
-    return pod.filter(UnitConditions::podReady)
+    return pod.filter(UnitConditions::isPodReady)
         .filter(ready -> isRunning(view))
-        .flatMap(ready -> live(view, engine).filter(claim -> isOf(ready, claim)))
-        .map(claim -> name(claim, last, givenUp(unit)))
+        .flatMap(ready -> liveDataClaim(view, engine).filter(claim -> isMountedBy(ready, claim)))
+        .map(claim -> name(claim, last, acceptedLoss(unit)))
         .orElse(last);
   }
 
   /** A loss is accepted only once, so the data that is created afterwards gets a new id. */
   private static String name(
-      PersistentVolumeClaim claim, @Nullable String last, @Nullable String givenUp) {
+      PersistentVolumeClaim claim, @Nullable String last, @Nullable String acceptedLoss) {
     String uid = claim.getMetadata().getUid();
     if (last == null || !isOn(claim, last)) {
       return uid;
     }
-    return last.equals(givenUp) ? uid + AGAIN + (times(last) + 1) : last;
+    return last.equals(acceptedLoss) ? uid + GENERATION_SEPARATOR + (generation(last) + 1) : last;
   }
 
   private static boolean isOn(PersistentVolumeClaim claim, String data) {
-    return data.split(AGAIN, 2)[0].equals(claim.getMetadata().getUid());
+    return data.split(GENERATION_SEPARATOR, 2)[0].equals(claim.getMetadata().getUid());
   }
 
-  private static int times(String data) {
-    int end = data.indexOf(AGAIN);
+  private static int generation(String data) {
+    int end = data.indexOf(GENERATION_SEPARATOR);
     return end < 0 ? 1 : Integer.parseInt(data.substring(end + 1));
   }
 
   /** Whether the engine must not start on an empty volume. */
-  static boolean wouldBeLost(UnitView view, UnitRules.Verdict.Fine fine) {
-    String had = claim(view);
-    Engine engine = fine.subject().engine();
-    return had != null
-        && !had.equals(givenUp(view.unit()))
-        && engine.keepsData(UnitRules.input(engine, fine.document()));
+  static boolean mustNotStartEmpty(UnitView view, UnitRules.Verdict.Valid valid) {
+    String previousData = dataId(view);
+    Engine engine = valid.subject().engine();
+    return previousData != null
+        && !previousData.equals(acceptedLoss(view.unit()))
+        && engine.keepsData(UnitRules.configInput(engine, valid.document()));
   }
 
   /** Describes the loss, and the choices that the user has. */
-  static Awaited ask(UnitView view, Engine engine) {
+  static Awaited askUser(UnitView view, Engine engine) {
     Unit unit = view.unit();
-    Optional<PersistentVolumeClaim> live = live(view, engine.descriptor());
-    String had = claim(view);
+    Optional<PersistentVolumeClaim> live = liveDataClaim(view, engine.descriptor());
+    String previousData = dataId(view);
     String volume =
-        live.filter(claim -> had != null && isOn(claim, had)).isPresent()
+        live.filter(claim -> previousData != null && isOn(claim, previousData)).isPresent()
             ? "had it before, and is now empty"
             : "is new%s and empty"
                 .formatted(
@@ -100,7 +100,7 @@ final class LostData {
             ? ""
             : "restore a backup with a GrpcCall with action %s, or "
                 .formatted(String.join(" or ", engine.restorers().keySet()));
-    String begin =
+    String startOver =
         unit.getSpec().restoreFrom() == null
             ? "start without data"
             : "start from spec.restoreFrom, which is older than the lost data";
@@ -108,10 +108,10 @@ final class LostData {
         "the unit's data is missing: the volume of PVC %s %s"
             .formatted(name(unit, engine.descriptor()).orElseThrow(), volume),
         "%s%s: upm start unit/%s --accept-data-loss"
-            .formatted(restore, begin, unit.getMetadata().getName()));
+            .formatted(restore, startOver, unit.getMetadata().getName()));
   }
 
-  private static @Nullable String givenUp(Unit unit) {
+  private static @Nullable String acceptedLoss(Unit unit) {
     Map<String, String> annotations = unit.getMetadata().getAnnotations();
     return annotations == null ? null : annotations.get(Names.ANNOTATION_GIVEN_UP);
   }
@@ -128,7 +128,7 @@ final class LostData {
   /** Detects a Pod that belongs to a user-created topology object, whatever its mode is. */
   private static boolean hasRole(Pod pod) {
     Map<String, String> labels = pod.getMetadata().getLabels();
-    return labels != null && labels.keySet().stream().anyMatch(LateEviction::isRole);
+    return labels != null && labels.keySet().stream().anyMatch(DelayedEviction::isRoleLabel);
   }
 
   private static boolean isRunning(UnitView view) {
@@ -140,14 +140,15 @@ final class LostData {
   }
 
   /** A PVC that was created while the Pod ran is for the next Pod. This one has the old volume. */
-  private static boolean isOf(Pod pod, PersistentVolumeClaim claim) {
-    String made = Objects.requireNonNullElse(claim.getMetadata().getCreationTimestamp(), "");
+  private static boolean isMountedBy(Pod pod, PersistentVolumeClaim claim) {
+    String created = Objects.requireNonNullElse(claim.getMetadata().getCreationTimestamp(), "");
     String started = pod.getStatus().getStartTime();
-    return made.compareTo(pod.getMetadata().getCreationTimestamp()) <= 0
-        || (started != null && made.compareTo(started) <= 0);
+    return created.compareTo(pod.getMetadata().getCreationTimestamp()) <= 0
+        || (started != null && created.compareTo(started) <= 0);
   }
 
-  private static Optional<PersistentVolumeClaim> live(UnitView view, EngineDescriptor engine) {
+  private static Optional<PersistentVolumeClaim> liveDataClaim(
+      UnitView view, EngineDescriptor engine) {
     return name(view.unit(), engine).map(view.children().claims()::get);
   }
 

@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
 
 /** Builds the restore call for the Backup that {@code restoreFrom} names. Pure. */
 final class NamedBackup {
-  private static final String MEND = "name another Backup in spec.restoreFrom of the UnitSet";
+  private static final String CHOOSE_ANOTHER =
+      "name another Backup in spec.restoreFrom of the UnitSet";
 
   private final RestoreFromSpec from;
   private final Engine engine;
@@ -34,9 +35,9 @@ final class NamedBackup {
 
   /** The restore call for a Unit, or the reason why there is none. */
   sealed interface Verdict {
-    record Known(GrpcCallSpec call) implements Verdict {}
+    record Restorable(GrpcCallSpec call) implements Verdict {}
 
-    record Lacking(Awaited awaited) implements Verdict {}
+    record Blocked(Awaited awaited) implements Verdict {}
   }
 
   static Verdict judge(RestoreFromSpec from, Optional<Backup> backup, Engine engine, String unit) {
@@ -44,39 +45,42 @@ final class NamedBackup {
     return backup
         .map(found -> named.judge(found, unit))
         .orElseGet(() ->
-            lacking("Backup %s doesn't exist".formatted(from.backup()), "create it, or " + MEND));
+            blocked(
+                "Backup %s doesn't exist".formatted(from.backup()),
+                "create it, or " + CHOOSE_ANOTHER));
   }
 
   private Verdict judge(Backup backup, String unit) {
     BackupSpec spec = backup.getSpec();
     String type = engine.descriptor().engine();
     if (!spec.type().equals(type)) {
-      return never("is for engine \"%s\", but this Unit runs \"%s\"".formatted(spec.type(), type));
+      return unusable(
+          "is for engine \"%s\", but this Unit runs \"%s\"".formatted(spec.type(), type));
     }
     BackupStatus status = backup.getStatus();
     if (spec.discarded()
         || backup.getMetadata().getDeletionTimestamp() != null
         || (status != null && status.phase() == Phase.DISCARDING)) {
-      return never("is being deleted");
+      return unusable("is being deleted");
     }
-    if (status == null || !status.over()) {
+    if (status == null || !status.finished()) {
       String message = status == null || status.message() == null ? "" : ": " + status.message();
-      return lacking("waiting for Backup %s to finish%s".formatted(from.backup(), message), "");
+      return blocked("waiting for Backup %s to finish%s".formatted(from.backup(), message), "");
     }
     if (status.phase() != Phase.SUCCEEDED || status.location() == null) {
-      return never("did not succeed: " + status.message());
+      return unusable("did not succeed: " + status.message());
     }
     String base = status.values().get(BackupDescriptor.BASE);
     // A plugin that supports test restores assembles a chain of incremental backups itself.
     if (base != null && !engine.checks().containsKey(spec.action())) {
-      return never(
+      return unusable(
           "is incremental and can't be restored by itself; its base is at %s".formatted(base));
     }
     GrpcCallSpec call = call(spec, status.location(), unit);
     List<Problem> problems = ActionRules.check(engine, call);
     return problems.isEmpty()
-        ? new Verdict.Known(call)
-        : never(
+        ? new Verdict.Restorable(call)
+        : unusable(
             "and spec.restoreFrom don't form a valid restore: "
                 + problems.stream().map(Problem::sentence).collect(Collectors.joining("; ")));
   }
@@ -85,12 +89,12 @@ final class NamedBackup {
   private GrpcCallSpec call(BackupSpec spec, String location, String unit) {
     Map<String, Set<String>> restorers = engine.restorers();
     String action = from.actionName(restorers.keySet());
-    Set<String> taken = restorers.getOrDefault(action, Set.of());
+    Set<String> accepted = restorers.getOrDefault(action, Set.of());
     ObjectNode parameters = JsonNodeFactory.instance.objectNode();
-    JsonNode made = spec.parameters();
-    if (made != null) {
-      made.properties().stream()
-          .filter(one -> taken.contains(one.getKey()))
+    JsonNode backupParameters = spec.parameters();
+    if (backupParameters != null) {
+      backupParameters.properties().stream()
+          .filter(one -> accepted.contains(one.getKey()))
           .forEach(one -> parameters.set(one.getKey(), one.getValue()));
     }
     from.parameterTree().properties().forEach(one -> parameters.set(one.getKey(), one.getValue()));
@@ -98,11 +102,11 @@ final class NamedBackup {
     return from.call(unit, spec, action, parameters);
   }
 
-  private Verdict never(String why) {
-    return lacking("can't restore: Backup %s %s".formatted(from.backup(), why), MEND);
+  private Verdict unusable(String reason) {
+    return blocked("can't restore: Backup %s %s".formatted(from.backup(), reason), CHOOSE_ANOTHER);
   }
 
-  private static Verdict lacking(String predicate, String unblock) {
-    return new Verdict.Lacking(new Awaited(predicate, unblock));
+  private static Verdict blocked(String predicate, String unblock) {
+    return new Verdict.Blocked(new Awaited(predicate, unblock));
   }
 }

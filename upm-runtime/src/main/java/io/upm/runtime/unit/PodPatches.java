@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PodPatches {
   private static final Logger LOG = LoggerFactory.getLogger(PodPatches.class);
-  private static final Duration AGAIN = Duration.ofMinutes(10);
+  private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(10);
 
   private record Written(String podUid, String patch, Instant at) {}
 
@@ -38,7 +38,7 @@ final class PodPatches {
     if (last != null
         && last.podUid().equals(pod.getMetadata().getUid())
         && last.patch().equals(patch)
-        && now.isBefore(last.at().plus(AGAIN))) {
+        && now.isBefore(last.at().plus(REPEAT_INTERVAL))) {
       LOG.debug(
           "not patching Pod {}, because the same patch was recently applied and" + " reverted: {}",
           key,
@@ -53,7 +53,7 @@ final class PodPatches {
    * Restores the labels of a Pod that exists but is missing from the cache, because it lost the
    * label that the informer selects by. Writes nothing if the cache is only stale.
    */
-  void show(Pod live, Pod desired) {
+  void restoreLabels(Pod live, Pod desired) {
     Pod labels = new Pod();
     labels.setMetadata(
         new ObjectMetaBuilder()

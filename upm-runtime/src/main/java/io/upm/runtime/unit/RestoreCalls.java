@@ -12,7 +12,7 @@ import io.upm.api.RestoreFromSpec;
 import io.upm.api.Unit;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.engine.Engine;
-import io.upm.runtime.kube.Canonical;
+import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import io.upm.runtime.unit.UnitDecision.RestoreStep;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.Optional;
  * when the agent reports that the volume is empty, so existing data is never overwritten.
  */
 final class RestoreCalls {
-  private static final int DIGITS = 8;
+  private static final int HASH_LENGTH = 8;
 
   private RestoreCalls() {}
 
@@ -45,9 +45,11 @@ final class RestoreCalls {
             switch (report.process()) {
               case AWAITING_RESTORE ->
                   hadData
-                      ? Optional.of(new RestoreStep.Ask(Optional.of(LostData.ask(view, engine))))
-                      : Optional.ofNullable(from).map(wish -> fill(calls, view, wish, engine));
-              case STARTING, RUNNING -> cancelLate(calls);
+                      ? Optional.of(
+                          new RestoreStep.AskUser(Optional.of(LostData.askUser(view, engine))))
+                      : Optional.ofNullable(from)
+                          .map(source -> restoreEmptyVolume(calls, view, source, engine));
+              case STARTING, RUNNING -> cancelPending(calls);
               case WAITING, INITIALIZING, STOPPING, STOPPED, CRASHED, BLOCKED -> Optional.empty();
             });
   }
@@ -63,8 +65,8 @@ final class RestoreCalls {
             .filter(report -> report.process() == AgentView.Process.AWAITING_RESTORE)
             .isPresent()
         && EngineContainer.of(unit)
-            .map(container -> name(unit, children, from, container.type()))
-            .filter(name -> named(calls(unit, children), name).isEmpty())
+            .map(container -> callName(unit, children, from, container.type()))
+            .filter(name -> findByName(calls(unit, children), name).isEmpty())
             .isPresent();
   }
 
@@ -75,10 +77,10 @@ final class RestoreCalls {
         .toList();
   }
 
-  private static RestoreStep fill(
+  private static RestoreStep restoreEmptyVolume(
       List<GrpcCall> calls, UnitView view, RestoreFromSpec from, Engine engine) {
     String type = engine.descriptor().engine();
-    String name = name(view.unit(), view.children(), from, type);
+    String name = callName(view.unit(), view.children(), from, type);
     Optional<GrpcCall> other =
         calls.stream()
             .filter(call -> !call.getMetadata().getName().equals(name))
@@ -92,37 +94,37 @@ final class RestoreCalls {
                   "waiting for GrpcCall %s to end, which restores from a previous spec.restoreFrom"
                       .formatted(other.get().getMetadata().getName()))));
     }
-    return named(calls, name)
-        .map(RestoreCalls::follow)
-        .orElseGet(() -> begin(view, from, engine, name));
+    return findByName(calls, name)
+        .map(RestoreCalls::track)
+        .orElseGet(() -> start(view, from, engine, name));
   }
 
-  private static RestoreStep begin(
+  private static RestoreStep start(
       UnitView view, RestoreFromSpec from, Engine engine, String name) {
     Unit unit = view.unit();
     String target = unit.getMetadata().getName();
     return from.backup() == null
-        ? make(unit, name, from.call(target, engine.descriptor().engine()))
+        ? create(unit, name, from.call(target, engine.descriptor().engine()))
         : switch (NamedBackup.judge(from, view.backup(), engine, target)) {
-          case NamedBackup.Verdict.Known known -> make(unit, name, known.call());
-          case NamedBackup.Verdict.Lacking lacking ->
-              new RestoreStep.Lack(Optional.of(lacking.awaited()));
+          case NamedBackup.Verdict.Restorable restorable -> create(unit, name, restorable.call());
+          case NamedBackup.Verdict.Blocked blocked ->
+              new RestoreStep.AwaitBackup(Optional.of(blocked.awaited()));
         };
   }
 
-  private static Optional<GrpcCall> named(List<GrpcCall> calls, String name) {
+  private static Optional<GrpcCall> findByName(List<GrpcCall> calls, String name) {
     return calls.stream().filter(call -> call.getMetadata().getName().equals(name)).findFirst();
   }
 
   /** Once there is data, a pending call must not start the next time that the engine is stopped. */
-  private static Optional<RestoreStep> cancelLate(List<GrpcCall> calls) {
+  private static Optional<RestoreStep> cancelPending(List<GrpcCall> calls) {
     return calls.stream()
         .filter(call -> call.getStatus() == null || call.getStatus().phase() == Phase.PENDING)
         .findFirst()
         .map(call -> new RestoreStep.Cancel(call, Optional.empty()));
   }
 
-  private static RestoreStep follow(GrpcCall call) {
+  private static RestoreStep track(GrpcCall call) {
     GrpcCallStatus status = call.getStatus();
     return status != null && status.ended() && status.phase() != Phase.SUCCEEDED
         ? new RestoreStep.Failed(Optional.of(awaited(call)))
@@ -151,22 +153,22 @@ final class RestoreCalls {
    * The name differs for a recreated Unit, a new volume or a changed {@code restoreFrom}. It
    * doesn't depend on the Backup's content, so a change of the Backup creates no second call.
    */
-  private static String name(
+  private static String callName(
       Unit unit, UnitView.Children children, RestoreFromSpec from, String type) {
     List<String> volumes =
         children.claims().values().stream()
             .map(claim -> claim.getMetadata().getUid())
             .sorted()
             .toList();
-    Object wish = from.backup() == null ? from.call("", type) : from;
+    Object source = from.backup() == null ? from.call("", type) : from;
     String hash =
-        Canonical.hash(
-                Map.of("unit", unit.getMetadata().getUid(), "volumes", volumes, "from", wish))
-            .substring(0, DIGITS);
+        CanonicalJson.hash(
+                Map.of("unit", unit.getMetadata().getUid(), "volumes", volumes, "from", source))
+            .substring(0, HASH_LENGTH);
     return "%s-restore-%s".formatted(unit.getMetadata().getName(), hash);
   }
 
-  private static RestoreStep make(Unit unit, String name, GrpcCallSpec spec) {
+  private static RestoreStep create(Unit unit, String name, GrpcCallSpec spec) {
     var call = new GrpcCall();
     call.setMetadata(
         new ObjectMetaBuilder()
@@ -176,7 +178,7 @@ final class RestoreCalls {
             .withOwnerReferences(Owners.controller(unit))
             .build());
     call.setSpec(spec);
-    return new RestoreStep.Make(
+    return new RestoreStep.Create(
         call,
         Optional.of(Awaited.of("waiting for GrpcCall %s to restore the data".formatted(name))));
   }

@@ -50,7 +50,7 @@ final class StorageClasses {
   /**
    * Whether a PVC needs a StorageClass that doesn't exist. An empty name means that it needs none.
    */
-  boolean lacks(PersistentVolumeClaimSpec claim) {
+  boolean isClassMissing(PersistentVolumeClaimSpec claim) {
     return !"".equals(claim.getStorageClassName()) && of(claim).isEmpty();
   }
 

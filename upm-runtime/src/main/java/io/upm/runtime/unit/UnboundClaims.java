@@ -49,11 +49,13 @@ final class UnboundClaims {
         || (pod.getSpec() != null && pod.getSpec().getNodeName() != null);
   }
 
-  private static boolean isObsolete(PersistentVolumeClaimSpec wanted, PersistentVolumeClaim live) {
+  private static boolean isObsolete(PersistentVolumeClaimSpec desired, PersistentVolumeClaim live) {
     return isUnbound(live)
         && isOurs(live)
-        && (isElsewhere(wanted, live)
-            || ClaimObjects.size(wanted).compareTo(ClaimObjects.size(live.getSpec())) != 0);
+        && (hasOtherStorageClass(desired, live)
+            || ClaimObjects.requestedBytes(desired)
+                    .compareTo(ClaimObjects.requestedBytes(live.getSpec()))
+                != 0);
   }
 
   private static boolean isUnbound(PersistentVolumeClaim live) {
@@ -63,20 +65,21 @@ final class UnboundClaims {
   }
 
   private static boolean isOurs(PersistentVolumeClaim live) {
-    List<String> authors =
+    List<String> managers =
         live.getMetadata().getManagedFields().stream()
             .filter(entry -> !spec(entry).isMissingNode())
             .map(ManagedFieldsEntry::getManager)
             .toList();
-    return authors.contains(DecideUnit.FIELD_MANAGER)
-        && Set.of(DecideUnit.FIELD_MANAGER, BINDER).containsAll(authors);
+    return managers.contains(DecideUnit.FIELD_MANAGER)
+        && Set.of(DecideUnit.FIELD_MANAGER, BINDER).containsAll(managers);
   }
 
   /**
    * A class that UPM never set is the cluster's default, which is still what the template wants.
    */
-  private static boolean isElsewhere(PersistentVolumeClaimSpec wanted, PersistentVolumeClaim live) {
-    String name = wanted.getStorageClassName();
+  private static boolean hasOtherStorageClass(
+      PersistentVolumeClaimSpec desired, PersistentVolumeClaim live) {
+    String name = desired.getStorageClassName();
     return name == null
         ? live.getMetadata().getManagedFields().stream()
             .filter(entry -> "Apply".equals(entry.getOperation()))

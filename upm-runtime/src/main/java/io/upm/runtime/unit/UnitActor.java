@@ -19,7 +19,7 @@ import io.upm.api.UnitLabels;
 import io.upm.runtime.agent.Agents;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.kube.Applier;
-import io.upm.runtime.kube.Attempts;
+import io.upm.runtime.kube.RefusableWrites;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import io.upm.runtime.unit.UnitDecision.RestoreStep;
@@ -41,14 +41,14 @@ final class UnitActor {
   private static final int NOT_FOUND = 404;
 
   /** Errors that a retry won't fix: the request is refused, or the API isn't served. */
-  private static final Set<Integer> FINAL = Set.of(400, 403, 404, 405, 422);
+  private static final Set<Integer> PERMANENT_ERRORS = Set.of(400, 403, 404, 405, 422);
 
   private final KubernetesClient client;
   private final Applier applier;
   private final Agents agents;
   private final AgentCertificates certificates;
   private final PodPatches patches;
-  private final AgentTurns turns;
+  private final AgentUpgradeLimiter upgradeLimiter;
 
   /**
    * Creates an actor.
@@ -56,12 +56,15 @@ final class UnitActor {
    * @param upgradeLimiter limits how many agents are upgraded at once
    */
   UnitActor(
-      KubernetesClient client, Agents agents, CertificateAuthority authority, AgentTurns turns) {
-    this.turns = turns;
+      KubernetesClient client,
+      Agents agents,
+      CertificateAuthority ca,
+      AgentUpgradeLimiter upgradeLimiter) {
+    this.upgradeLimiter = upgradeLimiter;
     this.client = client;
     this.applier = new Applier(client, DecideUnit.FIELD_MANAGER);
     this.agents = agents;
-    this.certificates = new AgentCertificates(client, applier, authority);
+    this.certificates = new AgentCertificates(client, applier, ca);
     this.patches = new PodPatches(client);
   }
 
@@ -71,44 +74,44 @@ final class UnitActor {
    * @return a message for each write that was refused
    */
   List<String> act(UnitView view, UnitDecision decision) {
-    var attempts = new Attempts();
-    decision.configMap().ifPresent(desired -> configMap(view, desired, attempts));
+    var writes = new RefusableWrites();
+    decision.configMap().ifPresent(desired -> applyConfigMap(view, desired, writes));
     if (decision.configMap().isPresent()) {
-      attempts.run(
+      writes.run(
           "the Secret with the agent's certificate",
-          () -> certificates.ensure(view.unit(), view.now(), look(view, decision)));
+          () -> certificates.ensure(view.unit(), view.now(), certificateCheck(view, decision)));
     }
     // Create no PVC before the instance document says how to treat an empty volume, because a Pod
     // may already be waiting for that PVC.
-    boolean told = attempts.failures().isEmpty();
+    boolean documentWritten = writes.failures().isEmpty();
     decision.claims().stream()
-        .filter(
-            claim -> told || view.children().claims().containsKey(claim.getMetadata().getName()))
-        .forEach(claim -> claim(claim, view, attempts));
-    pod(decision.pod(), view.now(), attempts);
-    decision.restore().ifPresent(step -> attempts.run("the restore", () -> restore(step)));
+        .filter(claim ->
+            documentWritten || view.children().claims().containsKey(claim.getMetadata().getName()))
+        .forEach(claim -> applyClaim(claim, view, writes));
+    actOnPod(decision.pod(), view.now(), writes);
+    decision.restore().ifPresent(step -> writes.run("the restore", () -> actOnRestore(step)));
     var key = key(view.unit());
     decision
         .agent()
         .ifPresentOrElse(
             attachment -> agents.attach(key, attachment.target(), attachment.desired()),
             () -> agents.detach(key));
-    return attempts.failures();
+    return writes.failures();
   }
 
-  private static AgentCertificates.Look look(UnitView view, UnitDecision decision) {
+  private static AgentCertificates.Check certificateCheck(UnitView view, UnitDecision decision) {
     if (view.isNew()) {
-      return AgentCertificates.Look.LATER;
+      return AgentCertificates.Check.CREATE_FIRST;
     }
     return decision.pod() instanceof PodStep.Create
-        ? AgentCertificates.Look.NOW
-        : AgentCertificates.Look.NOW_AND_THEN;
+        ? AgentCertificates.Check.BEFORE_POD
+        : AgentCertificates.Check.PERIODIC;
   }
 
   /** Forgets a deleted Unit. */
   void forget(Unit unit) {
     agents.detach(key(unit));
-    turns.release(key(unit));
+    upgradeLimiter.release(key(unit));
     certificates.forget(key(unit));
     patches.forget(key(unit));
   }
@@ -118,26 +121,27 @@ final class UnitActor {
    *
    * @return a message for each write that was refused
    */
-  List<String> changeAgent(Unit unit, UnitDecision decision) {
-    var attempts = new Attempts();
+  List<String> upgradeAgent(Unit unit, UnitDecision decision) {
+    var writes = new RefusableWrites();
     UnitKey key = key(unit);
     UnitKey set = new UnitKey(key.namespace(), UnitLabels.set(unit).orElse(key.name()));
     switch (decision.agentStep().orElse(null)) {
       case AgentStep.Install install -> {
-        if (decision.pod() instanceof PodStep.Keep keep && turns.take(set, key)) {
-          attempts.run("the agent upgrade", () -> add(keep.pod(), install.container()));
+        if (decision.pod() instanceof PodStep.Keep keep && upgradeLimiter.tryAcquire(set, key)) {
+          writes.run(
+              "the agent upgrade", () -> addEphemeralContainer(keep.pod(), install.container()));
         }
       }
-      case AgentStep.Await await -> turns.hold(set, key);
-      case AgentStep.Refused refused -> turns.hold(set, key);
-      case AgentStep.Leave leave -> turns.release(key);
-      case null -> turns.release(key);
+      case AgentStep.Await await -> upgradeLimiter.hold(set, key);
+      case AgentStep.Refused refused -> upgradeLimiter.hold(set, key);
+      case AgentStep.KeepUntilPodReplaced leave -> upgradeLimiter.release(key);
+      case null -> upgradeLimiter.release(key);
     }
-    return attempts.failures();
+    return writes.failures();
   }
 
   /** Adding the same container again changes nothing. */
-  private void add(Pod pod, EphemeralContainer container) {
+  private void addEphemeralContainer(Pod pod, EphemeralContainer container) {
     LOG.info("upgrading the agent of Pod {} to {}", name(pod), container.getImage());
     client
         .pods()
@@ -154,20 +158,22 @@ final class UnitActor {
   }
 
   /** No Pod is created or deleted while another write of this decision is refused. */
-  private void pod(PodStep step, Instant now, Attempts attempts) {
-    boolean complete = attempts.failures().isEmpty();
+  private void actOnPod(PodStep step, Instant now, RefusableWrites writes) {
+    boolean noFailures = writes.failures().isEmpty();
     switch (step) {
       case PodStep.Keep keep ->
           keep.patch().ifPresent(patch -> patches.patch(keep.pod(), patch, now));
       case PodStep.Resize resize -> resize(resize, now);
       case PodStep.Create create -> {
-        if (complete) {
-          attempts.run("the Pod", () -> create(create.pod()));
+        if (noFailures) {
+          writes.run("the Pod", () -> create(create.pod()));
         }
       }
       case PodStep.Delete delete -> {
-        delete.next().ifPresent(next -> attempts.run("the replacement Pod", () -> trial(next)));
-        if (complete && attempts.failures().isEmpty()) {
+        delete
+            .replacement()
+            .ifPresent(next -> writes.run("the replacement Pod", () -> dryRun(next)));
+        if (noFailures && writes.failures().isEmpty()) {
           delete(delete);
         }
       }
@@ -175,8 +181,8 @@ final class UnitActor {
     }
   }
 
-  private void configMap(UnitView view, ConfigMap desired, Attempts attempts) {
-    attempts.run(
+  private void applyConfigMap(UnitView view, ConfigMap desired, RefusableWrites writes) {
+    writes.run(
         "the ConfigMap \"%s\"".formatted(desired.getMetadata().getName()),
         () -> {
           if (!view.isNew()) {
@@ -192,17 +198,17 @@ final class UnitActor {
         });
   }
 
-  private void claim(PersistentVolumeClaim desired, UnitView view, Attempts attempts) {
+  private void applyClaim(PersistentVolumeClaim desired, UnitView view, RefusableWrites writes) {
     String name = desired.getMetadata().getName();
     PersistentVolumeClaim live = view.children().claims().get(name);
     if (live != null && live.getMetadata().getDeletionTimestamp() != null) {
       return;
     }
-    attempts.run(
+    writes.run(
         "the PVC \"%s\"".formatted(name),
         () -> {
           if (live != null
-              && !Applier.isAsBefore(desired, live)
+              && !Applier.matchesLastApplied(desired, live)
               && UnboundClaims.obsolete(view).contains(name)) {
             LOG.info("deleting unbound PVC {} to recreate it", name);
             // Its deletion triggers the reconciliation that recreates it.
@@ -215,7 +221,8 @@ final class UnitActor {
 
   private void create(Pod pod) {
     LOG.info("creating Pod {}", name(pod));
-    certificates.used(new UnitKey(pod.getMetadata().getNamespace(), pod.getMetadata().getName()));
+    certificates.markUsed(
+        new UnitKey(pod.getMetadata().getNamespace(), pod.getMetadata().getName()));
     try {
       // Server-side apply would change an existing Pod of this name, and the client's create method
       // sets no field manager.
@@ -224,12 +231,12 @@ final class UnitActor {
       if (e.getCode() != CONFLICT) {
         throw e;
       }
-      applier.find(pod).ifPresent(live -> patches.show(live, pod));
+      applier.find(pod).ifPresent(live -> patches.restoreLabels(live, pod));
     }
   }
 
   /** Checks by a dry run under another name that Kubernetes would accept the Pod. */
-  private void trial(Pod next) {
+  private void dryRun(Pod next) {
     Pod other =
         new PodBuilder(next)
             .editMetadata()
@@ -240,10 +247,11 @@ final class UnitActor {
       client.raw(
           path(next) + "?dryRun=All&fieldManager=" + DecideUnit.FIELD_MANAGER, "POST", other);
     } catch (KubernetesClientException e) {
-      String why = e.getStatus() == null ? null : e.getStatus().getMessage();
+      String message = e.getStatus() == null ? null : e.getStatus().getMessage();
       // The Pod that is being replaced still counts against the quota, and a webhook may not
       // support dry runs.
-      if (why == null || !(why.contains("exceeded quota") || why.contains("support dry run"))) {
+      if (message == null
+          || !(message.contains("exceeded quota") || message.contains("support dry run"))) {
         throw e;
       }
     }
@@ -251,7 +259,7 @@ final class UnitActor {
 
   private void delete(PodStep.Delete step) {
     LOG.info("deleting Pod {}: {}", name(step.pod()), step.reason());
-    delete(step.pod(), "pods", step.dead() ? 0L : null);
+    delete(step.pod(), "pods", step.force() ? 0L : null);
   }
 
   /**
@@ -295,22 +303,23 @@ final class UnitActor {
           .subresource("resize")
           .patch(PodPatches.context(PatchType.STRATEGIC_MERGE), step.resources().get());
     } catch (KubernetesClientException e) {
-      if (!FINAL.contains(e.getCode())) {
+      if (!PERMANENT_ERRORS.contains(e.getCode())) {
         throw e;
       }
-      String why = e.getStatus() == null ? null : e.getStatus().getMessage();
-      LOG.info("Pod {} can't be resized: {}", name(step.pod()), why);
-      var note = JsonNodeFactory.instance.objectNode();
-      note.putObject("metadata")
+      String message = e.getStatus() == null ? null : e.getStatus().getMessage();
+      LOG.info("Pod {} can't be resized: {}", name(step.pod()), message);
+      var annotation = JsonNodeFactory.instance.objectNode();
+      annotation
+          .putObject("metadata")
           .putObject("annotations")
-          .put(Names.ANNOTATION_RESIZE_REFUSED, step.hash() + " " + why);
-      patches.patch(step.pod(), note.toString(), now);
+          .put(Names.ANNOTATION_RESIZE_REFUSED, step.hash() + " " + message);
+      patches.patch(step.pod(), annotation.toString(), now);
     }
   }
 
-  private void restore(RestoreStep step) {
+  private void actOnRestore(RestoreStep step) {
     switch (step) {
-      case RestoreStep.Make make -> {
+      case RestoreStep.Create make -> {
         LOG.info("creating GrpcCall {}", make.call().getMetadata().getName());
         applier.create(make.call());
       }
@@ -321,10 +330,10 @@ final class UnitActor {
               .patch(PodPatches.context(PatchType.JSON_MERGE), "{\"spec\":{\"cancel\":true}}");
         }
       }
-      case RestoreStep.Lack lack -> {
+      case RestoreStep.AwaitBackup lack -> {
         // The Backup isn't usable yet.
       }
-      case RestoreStep.Ask ask -> {
+      case RestoreStep.AskUser ask -> {
         // The user has to decide.
       }
       case RestoreStep.Await _, RestoreStep.Failed _ -> {

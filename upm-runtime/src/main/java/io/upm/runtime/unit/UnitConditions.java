@@ -19,13 +19,14 @@ import static io.upm.api.Reasons.RESTART_NEEDED;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.api.Conditions;
-import io.upm.api.Conditions.Wanted;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.EngineContainer;
 import io.upm.api.UnitStatus;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.unit.UnitDecision.Awaited;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import io.upm.runtime.unit.UnitDecision.RestoreStep;
+import io.upm.runtime.unit.pod.ManualPodEdits;
 import io.upm.spi.Problem;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,7 @@ import java.util.stream.Collectors;
 public final class UnitConditions {
 
   /** The maximum number of items that a message lists. */
-  private static final int NAMED = 3;
+  private static final int MAX_LISTED = 3;
 
   private final UnitView view;
   private final UnitDecision decision;
@@ -50,9 +51,9 @@ public final class UnitConditions {
     this.agent = agent;
   }
 
-  List<Wanted> wanted(List<String> failures) {
-    var wanted =
-        new ArrayList<Wanted>(
+  List<DesiredCondition> desired(List<String> failures) {
+    var desired =
+        new ArrayList<DesiredCondition>(
             List.of(
                 ready(failures),
                 kept(ENGINE_RUNNING, this::engineRunning),
@@ -62,140 +63,147 @@ public final class UnitConditions {
                 kept(CREDENTIALS_APPLIED, this::credentialsApplied),
                 updated(failures),
                 kept(VOLUMES_SIZED, this::volumesSized)));
-    LeavingClaims.condition(view).ifPresent(wanted::add);
-    agentCurrent().ifPresent(wanted::add);
-    return wanted;
+    TerminatingClaims.condition(view).ifPresent(desired::add);
+    agentCurrent().ifPresent(desired::add);
+    return desired;
   }
 
   /** Returns the condition only while the agent is outdated. */
-  private Optional<Wanted> agentCurrent() {
+  private Optional<DesiredCondition> agentCurrent() {
     UnitStatus last = view.unit().getStatus();
-    return isAwaited() && last != null
-        ? Conditions.find(last.conditions(), AGENT_CURRENT).map(UnitConditions::again)
+    return isReconnecting() && last != null
+        ? Conditions.find(last.conditions(), AGENT_CURRENT).map(UnitConditions::unchanged)
         : decision.agentStep().map(UnitConditions::agentCurrent);
   }
 
-  private static Wanted agentCurrent(AgentStep step) {
+  private static DesiredCondition agentCurrent(AgentStep step) {
     String reason =
         switch (step) {
-          case AgentStep.Leave leave -> "ChangesWithPod";
+          case AgentStep.KeepUntilPodReplaced leave -> "ChangesWithPod";
           case AgentStep.Install install -> "Due";
           case AgentStep.Await await -> "Changing";
           case AgentStep.Refused refused -> "Refused";
         };
-    return Wanted.not(AGENT_CURRENT, reason, step.message());
+    return DesiredCondition.not(AGENT_CURRENT, reason, step.message());
   }
 
-  private Wanted ready(List<String> failures) {
+  private DesiredCondition ready(List<String> failures) {
     if (!decision.problems().isEmpty()) {
-      return Wanted.not(READY, "InvalidSpec", sentences(decision.problems()));
+      return DesiredCondition.not(READY, "InvalidSpec", describe(decision.problems()));
     }
     // A Pod that is kept stays ready even if another write is refused.
     if (!failures.isEmpty() && kept().isEmpty()) {
-      return Wanted.not(READY, "Failed", String.join(" ", failures));
+      return DesiredCondition.not(READY, "Failed", String.join(" ", failures));
     }
     if (!view.unit().getSpec().running()) {
-      return Wanted.not(READY, "Stopped", "spec.startup is false: set it to true to start");
+      return DesiredCondition.not(
+          READY, "Stopped", "spec.startup is false: set it to true to start");
     }
-    return kept(READY, this::serving);
+    return kept(READY, this::readiness);
   }
 
-  private Wanted serving() {
+  private DesiredCondition readiness() {
     Optional<Pod> pod = view.children().pod();
     if (pod.isEmpty() || decision.pod() instanceof PodStep.Delete) {
-      return Wanted.not(READY, "NoPod", waiting("the Pod is being created"));
+      return DesiredCondition.not(READY, "NoPod", awaitedOr("the Pod is being created"));
     }
     if (agent != AgentState.REPORTING) {
       return isNodeLost()
-          ? Wanted.not(READY, "NodeNotReady", waiting("its node is not ready"))
-          : Wanted.not(READY, "AgentNotConnected", podTrouble(pod.get()));
+          ? DesiredCondition.not(READY, "NodeNotReady", awaitedOr("its node is not ready"))
+          : DesiredCondition.not(READY, "AgentNotConnected", whyAgentIsUnavailable(pod.get()));
     }
     AgentView.Report report = view.agent().orElseThrow().report().orElse(null);
     Optional<Awaited> dataLost =
-        decision.restore().filter(RestoreStep.Ask.class::isInstance).flatMap(RestoreStep::awaited);
+        decision
+            .restore()
+            .filter(RestoreStep.AskUser.class::isInstance)
+            .flatMap(RestoreStep::awaited);
     if (dataLost.isPresent()) {
-      return Wanted.not(READY, DATA_LOST, dataLost.get().sentence());
+      return DesiredCondition.not(READY, DATA_LOST, dataLost.get().message());
     }
     if (decision.restore().flatMap(RestoreStep::awaited).isPresent()) {
-      return Wanted.not(READY, "Restoring", waiting("the data is being restored"));
+      return DesiredCondition.not(READY, "Restoring", awaitedOr("the data is being restored"));
     }
     if (report == null || !view.agent().get().ready()) {
-      return Wanted.not(READY, "EngineNotReady", EngineCondition.why(report));
+      return DesiredCondition.not(READY, "EngineNotReady", EngineCondition.explain(report));
     }
-    return podReady(pod.get())
-        ? Wanted.is(READY, "Serving", "the engine is serving clients")
-        : Wanted.not(
+    return isPodReady(pod.get())
+        ? DesiredCondition.is(READY, "Serving", "the engine is serving clients")
+        : DesiredCondition.not(
             READY, "PodNotReady", "the engine is ready; waiting for the kubelet's readiness probe");
   }
 
-  private Wanted engineRunning() {
+  private DesiredCondition engineRunning() {
     return EngineCondition.of(report(), decision.restore());
   }
 
-  private Wanted agentConnected() {
-    Optional<String> trouble =
-        agent == AgentState.REPORTING ? Optional.empty() : PodTrouble.of(view);
-    if (trouble.isPresent()) {
-      return Wanted.not(AGENT_CONNECTED, "PodNotRunning", trouble.get());
+  private DesiredCondition agentConnected() {
+    Optional<String> problem =
+        agent == AgentState.REPORTING ? Optional.empty() : PodStartupProblem.of(view);
+    if (problem.isPresent()) {
+      return DesiredCondition.not(AGENT_CONNECTED, "PodNotRunning", problem.get());
     }
     return switch (agent) {
-      case REPORTING -> Wanted.is(AGENT_CONNECTED, "Reporting", "the agent is connected");
-      case ABSENT -> Wanted.not(AGENT_CONNECTED, "NoPod", waiting("the Pod has no IP address yet"));
-      case AWAITED ->
-          Wanted.not(AGENT_CONNECTED, "Connecting", "waiting for the agent's first report");
-      case SILENT ->
-          PodTrouble.isStarting(view)
-              ? Wanted.not(AGENT_CONNECTED, "Connecting", "the Pod is starting")
-              : Wanted.not(AGENT_CONNECTED, "Silent", silence());
+      case REPORTING -> DesiredCondition.is(AGENT_CONNECTED, "Reporting", "the agent is connected");
+      case ABSENT ->
+          DesiredCondition.not(
+              AGENT_CONNECTED, "NoPod", awaitedOr("the Pod has no IP address yet"));
+      case CONNECTING ->
+          DesiredCondition.not(
+              AGENT_CONNECTED, "Connecting", "waiting for the agent's first report");
+      case UNREACHABLE ->
+          PodStartupProblem.isStarting(view)
+              ? DesiredCondition.not(AGENT_CONNECTED, "Connecting", "the Pod is starting")
+              : DesiredCondition.not(AGENT_CONNECTED, "Silent", unreachableMessage());
     };
   }
 
-  private Wanted pluginAvailable() {
+  private DesiredCondition pluginAvailable() {
     String type = EngineContainer.of(view.unit()).map(EngineContainer::type).orElse("the engine");
     return view.engine()
         .map(engine ->
-            Wanted.is(
+            DesiredCondition.is(
                 PLUGIN_AVAILABLE,
                 "Available",
                 "%s@%s serves %s".formatted(engine.plugin().id(), engine.plugin().version(), type)))
         .orElseGet(() ->
-            Wanted.not(
+            DesiredCondition.not(
                 PLUGIN_AVAILABLE,
                 "NotInstalled",
                 "no plugin is installed for \"%s\": install one; a running engine keeps running"
                     .formatted(type)));
   }
 
-  private Wanted configApplied() {
+  private DesiredCondition configApplied() {
     Optional<AgentView.Report> report = report();
     if (report.isEmpty()) {
-      return new Wanted(
+      return new DesiredCondition(
           CONFIG_APPLIED, Conditions.UNKNOWN, "AgentNotConnected", "the agent is not connected");
     }
     if (!report.get().config().refused().isEmpty()) {
       AgentView.Config config = report.get().config();
       String kept =
           config.digest().isEmpty() ? "" : "the last valid configuration stays in effect: ";
-      return Wanted.not(CONFIG_APPLIED, "Refused", kept + config.refused());
+      return DesiredCondition.not(CONFIG_APPLIED, "Refused", kept + config.refused());
     }
-    boolean handedOver =
+    boolean agentHasDocument =
         decision
             .agent()
             .map(attachment -> attachment.desired().revision() == report.get().revision())
             .orElse(false);
     String missing = missingSources();
-    if (!handedOver) {
-      return Wanted.not(
+    if (!agentHasDocument) {
+      return DesiredCondition.not(
           CONFIG_APPLIED,
           HANDING_OVER,
           "the agent has not received the latest configuration yet" + missing);
     }
-    if (isUnchecked(report.get())) {
-      return Wanted.not(
+    if (isConfigReportStale(report.get())) {
+      return DesiredCondition.not(
           CONFIG_APPLIED, HANDING_OVER, "the agent has not applied the configuration yet");
     }
     if (report.get().config().pendingRestart()) {
-      return Wanted.not(
+      return DesiredCondition.not(
           CONFIG_APPLIED,
           RESTART_NEEDED,
           restartFor(report.get().config().restartFor())
@@ -204,9 +212,10 @@ public final class UnitConditions {
               + ", or its UnitSet for all of its units");
     }
     if (!report.get().config().drift().isEmpty()) {
-      return Wanted.not(CONFIG_APPLIED, DRIFTED, named(report.get().config().drift(), "; "));
+      return DesiredCondition.not(
+          CONFIG_APPLIED, DRIFTED, abbreviate(report.get().config().drift(), "; "));
     }
-    return Wanted.is(CONFIG_APPLIED, APPLIED, "the configuration is in effect" + missing);
+    return DesiredCondition.is(CONFIG_APPLIED, APPLIED, "the configuration is in effect" + missing);
   }
 
   /**
@@ -214,63 +223,67 @@ public final class UnitConditions {
    * document at once, and has the engine validate the resulting configuration afterwards. Nothing
    * is validated for an engine that is to be stopped.
    */
-  private boolean isUnchecked(AgentView.Report report) {
+  private boolean isConfigReportStale(AgentView.Report report) {
     return view.unit().getSpec().running() && report.config().revision() < report.revision();
   }
 
-  private Wanted credentialsApplied() {
-    return CredentialsApplied.of(report().map(AgentView.Report::accounts));
+  private DesiredCondition credentialsApplied() {
+    return CredentialsCondition.of(report().map(AgentView.Report::accounts));
   }
 
   private static String restartFor(List<String> parameters) {
     return switch (parameters.size()) {
       case 0 -> "some parameters need a restart";
       case 1 -> parameters.getFirst() + " needs a restart";
-      default -> named(parameters, ", ") + " need a restart";
+      default -> abbreviate(parameters, ", ") + " need a restart";
     };
   }
 
-  private static String named(List<String> all, String between) {
-    String first = all.stream().limit(NAMED).collect(Collectors.joining(between));
-    return all.size() <= NAMED
+  private static String abbreviate(List<String> all, String separator) {
+    String first = all.stream().limit(MAX_LISTED).collect(Collectors.joining(separator));
+    return all.size() <= MAX_LISTED
         ? first
-        : "%s%sand %d more".formatted(first, between, all.size() - NAMED);
+        : "%s%sand %d more".formatted(first, separator, all.size() - MAX_LISTED);
   }
 
-  private Wanted updated(List<String> failures) {
+  private DesiredCondition updated(List<String> failures) {
     if (!failures.isEmpty()) {
-      return Wanted.not(UPDATED, "Failed", String.join(" ", failures));
+      return DesiredCondition.not(UPDATED, "Failed", String.join(" ", failures));
     }
     return switch (decision.pod()) {
-      case PodStep.Keep keep when keep.current() -> current(keep.pod());
+      case PodStep.Keep keep when keep.current() -> upToDate(keep.pod());
       case PodStep.Keep keep ->
-          Wanted.not(UPDATED, "OlderTemplate", waiting("the Pod is from an older template"));
+          DesiredCondition.not(
+              UPDATED, "OlderTemplate", awaitedOr("the Pod is from an older template"));
       case PodStep.Resize resize ->
-          Wanted.not(UPDATED, "Resizing", waiting("the Pod is being resized"));
-      case PodStep.Create create -> Wanted.not(UPDATED, "Creating", "the Pod is being created");
+          DesiredCondition.not(UPDATED, "Resizing", awaitedOr("the Pod is being resized"));
+      case PodStep.Create create ->
+          DesiredCondition.not(UPDATED, "Creating", "the Pod is being created");
       case PodStep.Delete delete ->
-          Wanted.not(UPDATED, "Replacing", "the Pod is being replaced: " + delete.reason());
-      case PodStep.Wait wait -> Wanted.not(UPDATED, "Waiting", wait.reason());
+          DesiredCondition.not(
+              UPDATED, "Replacing", "the Pod is being replaced: " + delete.reason());
+      case PodStep.Wait wait -> DesiredCondition.not(UPDATED, "Waiting", wait.reason());
     };
   }
 
   /** Manual changes of the Pod are reported, but not reverted. */
-  private static Wanted current(Pod pod) {
-    return HandEdits.find(pod, DecideUnit.FIELD_MANAGER)
+  private static DesiredCondition upToDate(Pod pod) {
+    return ManualPodEdits.find(pod, DecideUnit.FIELD_MANAGER)
         .map(edits ->
-            Wanted.is(
+            DesiredCondition.is(
                 UPDATED,
                 "ChangedByHand",
                 edits + ": delete the Pod to recreate it from the template"))
-        .orElseGet(() -> Wanted.is(UPDATED, "Current", "the Pod matches the template"));
+        .orElseGet(() -> DesiredCondition.is(UPDATED, "Current", "the Pod matches the template"));
   }
 
-  private Wanted volumesSized() {
-    return VolumesSized.of(view, report().map(AgentView.Report::fullVolumes).orElse(List.of()));
+  private DesiredCondition volumesSized() {
+    return VolumeSizeCondition.of(
+        view, report().map(AgentView.Report::fullVolumes).orElse(List.of()));
   }
 
   private boolean isNodeLost() {
-    return view.place().node().filter(node -> !node.isReady()).isPresent();
+    return view.placement().node().filter(node -> !node.isReady()).isPresent();
   }
 
   /** Returns the Pod, unless it is being created, deleted or waited for. */
@@ -285,43 +298,45 @@ public final class UnitConditions {
   }
 
   /** Keeps the previous condition while the runtime is reconnecting to the agent. */
-  private Wanted kept(String type, Supplier<Wanted> fresh) {
+  private DesiredCondition kept(String type, Supplier<DesiredCondition> computed) {
     UnitStatus last = view.unit().getStatus();
-    return isAwaited() && last != null
-        ? Conditions.find(last.conditions(), type).map(UnitConditions::again).orElseGet(fresh)
-        : fresh.get();
+    return isReconnecting() && last != null
+        ? Conditions.find(last.conditions(), type)
+            .map(UnitConditions::unchanged)
+            .orElseGet(computed)
+        : computed.get();
   }
 
-  private boolean isAwaited() {
-    return agent == AgentState.AWAITED && kept().filter(UnitConditions::podReady).isPresent();
+  private boolean isReconnecting() {
+    return agent == AgentState.CONNECTING && kept().filter(UnitConditions::isPodReady).isPresent();
   }
 
-  private static Wanted again(Condition condition) {
-    return new Wanted(
+  private static DesiredCondition unchanged(Condition condition) {
+    return new DesiredCondition(
         condition.getType(), condition.getStatus(), condition.getReason(), condition.getMessage());
   }
 
-  private String silence() {
+  private String unreachableMessage() {
     String problem = view.agent().map(AgentView::problem).orElse("");
     return "the agent doesn't answer"
         + (problem.isEmpty() ? "" : ": " + problem)
         + "; check the Pod's log, its node, and network policies for port 2214";
   }
 
-  private String waiting(String otherwise) {
+  private String awaitedOr(String otherwise) {
     return decision
         .awaited()
-        .map(Awaited::sentence)
+        .map(Awaited::message)
         .orElseGet(() -> decision.pod() instanceof PodStep.Wait wait ? wait.reason() : otherwise);
   }
 
-  private String podTrouble(Pod pod) {
-    boolean begun = pod.getStatus() == null || "Running".equals(pod.getStatus().getPhase());
-    return PodTrouble.of(view)
-        .orElseGet(() -> begun ? agentConnected().message() : "the Pod is starting");
+  private String whyAgentIsUnavailable(Pod pod) {
+    boolean started = pod.getStatus() == null || "Running".equals(pod.getStatus().getPhase());
+    return PodStartupProblem.of(view)
+        .orElseGet(() -> started ? agentConnected().message() : "the Pod is starting");
   }
 
-  static boolean podReady(Pod pod) {
+  static boolean isPodReady(Pod pod) {
     return pod.getStatus() != null
         && pod.getStatus().getConditions().stream()
             .anyMatch(condition ->
@@ -345,12 +360,12 @@ public final class UnitConditions {
         : Optional.empty();
   }
 
-  private static String sentences(List<Problem> problems) {
+  private static String describe(List<Problem> problems) {
     return problems.stream().map(Problem::sentence).collect(Collectors.joining("; "));
   }
 
   /** Returns the condition types whose transitions are published as Events. */
-  static Set<String> told() {
+  static Set<String> eventTypes() {
     return Set.of(
         READY, PLUGIN_AVAILABLE, CONFIG_APPLIED, CREDENTIALS_APPLIED, VOLUMES_KEPT, AGENT_CURRENT);
   }

@@ -35,7 +35,7 @@ public record UnitDecision(
     Optional<Awaited> awaited,
     Optional<Duration> recheck) {
 
-  private static final Duration AGENT_AGAIN = Duration.ofMinutes(5);
+  private static final Duration AGENT_UPGRADE_RETRY = Duration.ofMinutes(5);
 
   /**
    * What a Unit is waiting for.
@@ -48,7 +48,7 @@ public record UnitDecision(
       return new Awaited(predicate, "");
     }
 
-    public String sentence() {
+    public String message() {
       return unblock.isEmpty() ? predicate : predicate + "; " + unblock;
     }
   }
@@ -113,8 +113,8 @@ public record UnitDecision(
   }
 
   /** Returns the decision with a refused agent upgrade, which is retried later. */
-  UnitDecision withAgentRefused(List<String> sentences) {
-    return sentences.isEmpty()
+  UnitDecision withAgentRefused(List<String> messages) {
+    return messages.isEmpty()
         ? this
         : new UnitDecision(
             problems,
@@ -122,10 +122,10 @@ public record UnitDecision(
             claims,
             pod,
             agent,
-            Optional.of(new AgentStep.Refused(String.join(" ", sentences))),
+            Optional.of(new AgentStep.Refused(String.join(" ", messages))),
             restore,
             awaited,
-            recheck.or(() -> Optional.of(AGENT_AGAIN)));
+            recheck.or(() -> Optional.of(AGENT_UPGRADE_RETRY)));
   }
 
   /** What to do for an empty data volume that needs a restore. */
@@ -134,16 +134,16 @@ public record UnitDecision(
     Optional<Awaited> awaited();
 
     /** Create this restore call. */
-    record Make(GrpcCall call, Optional<Awaited> awaited) implements RestoreStep {}
+    record Create(GrpcCall call, Optional<Awaited> awaited) implements RestoreStep {}
 
     /** Cancel this call, which is no longer wanted. */
     record Cancel(GrpcCall call, Optional<Awaited> awaited) implements RestoreStep {}
 
     /** No call can be created yet, because the Backup isn't usable. */
-    record Lack(Optional<Awaited> awaited) implements RestoreStep {}
+    record AwaitBackup(Optional<Awaited> awaited) implements RestoreStep {}
 
     /** Create no call. A backup may lack some of the lost data, so the user has to decide. */
-    record Ask(Optional<Awaited> awaited) implements RestoreStep {}
+    record AskUser(Optional<Awaited> awaited) implements RestoreStep {}
 
     /** The call has failed, and stays until the user deletes it or changes the spec. */
     record Failed(Optional<Awaited> awaited) implements RestoreStep {}
@@ -184,12 +184,13 @@ public record UnitDecision(
      * @param replacement the next Pod, if this one could keep running; nothing is deleted if
      *     Kubernetes would refuse the replacement
      */
-    record Delete(Pod pod, String reason, boolean dead, Optional<Pod> next) implements PodStep {
+    record Delete(Pod pod, String reason, boolean force, Optional<Pod> replacement)
+        implements PodStep {
       static Delete of(Pod pod, String reason) {
         return new Delete(pod, reason, false, Optional.empty());
       }
 
-      static Delete dead(Pod pod, String reason) {
+      static Delete forced(Pod pod, String reason) {
         return new Delete(pod, reason, true, Optional.empty());
       }
     }

@@ -37,10 +37,10 @@ final class UnitObserver {
   private final KubernetesClient client;
   private final EngineRegistry engines;
   private final Agents agents;
-  private final Places places;
+  private final PlacementReader placement;
   private final AgentImage agentImage;
   private final InstantSource clock;
-  private final BooleanSupplier calls;
+  private final BooleanSupplier watchesCalls;
 
   /**
    * Creates an observer.
@@ -52,15 +52,15 @@ final class UnitObserver {
       EngineRegistry engines,
       Agents agents,
       AgentImage agentImage,
-      Places places,
-      BooleanSupplier calls) {
+      PlacementReader placement,
+      BooleanSupplier watchesCalls) {
     this.client = environment.client();
     this.engines = engines;
     this.agents = agents;
-    this.places = places;
+    this.placement = placement;
     this.agentImage = agentImage;
     this.clock = environment.clock();
-    this.calls = calls;
+    this.watchesCalls = watchesCalls;
   }
 
   UnitView observe(Unit unit, Context<Unit> context) {
@@ -73,7 +73,7 @@ final class UnitObserver {
         type.flatMap(name -> engines.find(name, UnitLabels.pluginVersion(unit), SetRef.of(unit))),
         sources(unit, type.orElse("")),
         children,
-        places.observe(unit, children),
+        placement.observe(unit, children),
         agent,
         agentImage,
         RestoreCalls.needsBackup(unit, children, agent) ? backup(unit) : Optional.empty(),
@@ -86,18 +86,18 @@ final class UnitObserver {
     // reused. A Unit that was never reconciled is exempt, because its ConfigMap is only created,
     // never updated.
     Optional<ConfigMap> configMap =
-        named(context, ConfigMap.class, Names.instanceConfigMap(name))
+        findSecondary(context, ConfigMap.class, Names.instanceConfigMap(name))
             .or(() ->
                 unit.getStatus() == null
                     ? Optional.empty()
                     : configMap(unit, Names.instanceConfigMap(name)));
     return new UnitView.Children(
-        named(context, Pod.class, name),
+        findSecondary(context, Pod.class, name),
         configMap,
         context
             .getSecondaryResourcesAsStream(PersistentVolumeClaim.class)
             .collect(Collectors.toMap(claim -> claim.getMetadata().getName(), Function.identity())),
-        calls.getAsBoolean()
+        watchesCalls.getAsBoolean()
             ? context.getSecondaryResourcesAsStream(GrpcCall.class).toList()
             : List.of());
   }
@@ -140,7 +140,7 @@ final class UnitObserver {
         client.configMaps().inNamespace(unit.getMetadata().getNamespace()).withName(name).get());
   }
 
-  private static <T extends HasMetadata> Optional<T> named(
+  private static <T extends HasMetadata> Optional<T> findSecondary(
       Context<Unit> context, Class<T> type, String name) {
     return context
         .getSecondaryResourcesAsStream(type)

@@ -11,12 +11,12 @@ import java.util.List;
 
 /** The informer for the Units' Pods. It reports when the last one in a namespace is deleted. */
 final class UnitPods extends InformerEventSource<Pod, Unit> {
-  private final LeavingNamespaces namespaces;
+  private final TerminatingNamespaces namespaces;
 
   UnitPods(
       InformerEventSourceConfiguration<Pod> configuration,
       EventSourceContext<Unit> context,
-      LeavingNamespaces namespaces) {
+      TerminatingNamespaces namespaces) {
     super(configuration, context);
     this.namespaces = namespaces;
   }
@@ -28,7 +28,7 @@ final class UnitPods extends InformerEventSource<Pod, Unit> {
     boolean last =
         list(other -> namespace.equals(other.getMetadata().getNamespace())).findAny().isEmpty();
     if (last) {
-      namespaces.emptied(namespace);
+      namespaces.onLastPodDeleted(namespace);
     }
   }
 

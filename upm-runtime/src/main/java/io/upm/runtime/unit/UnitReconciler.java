@@ -24,12 +24,12 @@ import io.upm.api.Unit;
 import io.upm.api.UnitStatus;
 import io.upm.runtime.agent.Agents;
 import io.upm.runtime.engine.EngineRegistry;
+import io.upm.runtime.kube.DeletedResources;
+import io.upm.runtime.kube.ErrorBarrier;
 import io.upm.runtime.kube.Events;
-import io.upm.runtime.kube.FormerOperator;
-import io.upm.runtime.kube.Gone;
-import io.upm.runtime.kube.Guard;
 import io.upm.runtime.kube.LeanStore;
-import io.upm.runtime.kube.Nudges;
+import io.upm.runtime.kube.LegacyOperator;
+import io.upm.runtime.kube.ReconcileTrigger;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.ServedKinds;
 import io.upm.runtime.kube.StatusWriter;
@@ -61,20 +61,20 @@ public final class UnitReconciler implements Reconciler<Unit> {
 
   private final KubernetesClient client;
   private final UnitObserver observer;
-  private final Places places;
+  private final PlacementReader placement;
   private final UnitActor actor;
   private final Agents agents;
-  private final StatusWriter<UnitStatus, Unit> statuses;
+  private final StatusWriter<UnitStatus, Unit> statusWriter;
   private final RuntimeMetrics metrics;
   private final EngineRegistry engines;
-  private final LeavingNamespaces leaving;
+  private final TerminatingNamespaces terminatingNamespaces;
   private final Events events;
   private final InstantSource clock;
-  private final FormerOperator former = new FormerOperator();
+  private final LegacyOperator legacyOperator = new LegacyOperator();
   private final UnitIndex index;
   private volatile boolean stopping;
-  private volatile boolean followsCalls;
-  private final Nudges<Unit> nudges = new Nudges<>("unit-nudges");
+  private volatile boolean watchesCalls;
+  private final ReconcileTrigger<Unit> trigger = new ReconcileTrigger<>("unit-nudges");
 
   /**
    * @param agentImage where agents come from
@@ -85,28 +85,28 @@ public final class UnitReconciler implements Reconciler<Unit> {
       Agents agents,
       CertificateAuthority authority,
       AgentImage agentImage) {
-    this.places = new Places(environment.client());
+    this.placement = new PlacementReader(environment.client());
     this.client = environment.client();
     this.observer =
-        new UnitObserver(environment, engines, agents, agentImage, places, () -> followsCalls);
+        new UnitObserver(environment, engines, agents, agentImage, placement, () -> watchesCalls);
     this.actor =
         new UnitActor(
             environment.client(),
             agents,
             authority,
-            new AgentTurns(key -> nudges.nudge(key.namespace(), key.name())));
+            new AgentUpgradeLimiter(key -> trigger.requestReconcile(key.namespace(), key.name())));
     this.agents = agents;
-    this.statuses =
+    this.statusWriter =
         new StatusWriter<UnitStatus, Unit>(
                 environment.events(),
                 environment.clock(),
                 Unit::new,
                 UnitStatus::conditions,
-                UnitConditions.told())
-            .inCrowds(true);
+                UnitConditions.eventTypes())
+            .throttled(true);
     this.metrics = environment.metrics();
     this.engines = engines;
-    this.leaving = new LeavingNamespaces(environment.client());
+    this.terminatingNamespaces = new TerminatingNamespaces(environment.client());
     this.events = environment.events();
     this.clock = environment.clock();
     this.index = new UnitIndex(engines);
@@ -117,7 +117,7 @@ public final class UnitReconciler implements Reconciler<Unit> {
     return index;
   }
 
-  private static boolean runs(@Nullable UnitStatus status) {
+  private static boolean isEngineRunning(@Nullable UnitStatus status) {
     return status != null && Conditions.isTrue(status.conditions(), ConditionTypes.ENGINE_RUNNING);
   }
 
@@ -126,32 +126,33 @@ public final class UnitReconciler implements Reconciler<Unit> {
     index.useCache(context.getPrimaryCache());
     var nodes = new ClusterNodes(context);
     var storage = new StorageClasses(context);
-    places.watch(nodes, storage);
-    agents.onChange(key -> nudges.nudge(key.namespace(), key.name()));
+    placement.watch(nodes, storage);
+    agents.onChange(key -> trigger.requestReconcile(key.namespace(), key.name()));
     engines.onChange(type ->
         context
             .getPrimaryCache()
             .list(unit -> EngineContainer.of(unit).filter(is -> is.type().equals(type)).isPresent())
-            .forEach(nudges::nudge));
+            .forEach(trigger::requestReconcile));
     var sources =
         new ArrayList<EventSource<?, Unit>>(
             List.of(
-                new UnitPods(children(Pod.class, context, UnitPods::trim), context, leaving),
+                new UnitPods(
+                    children(Pod.class, context, UnitPods::trim), context, terminatingNamespaces),
                 new InformerEventSource<>(children(ConfigMap.class, context), context),
                 new InformerEventSource<>(children(PersistentVolumeClaim.class, context), context),
-                NamedConfigs.source(context),
+                ReferencedConfigMaps.source(context),
                 nodes.source(),
                 storage.source(),
-                nudges.source()));
-    followsCalls = ServedKinds.has(client, Names.CALL_VERSION, "grpccalls");
-    if (followsCalls) {
-      sources.add(new InformerEventSource<>(restores(), context));
+                trigger.source()));
+    watchesCalls = ServedKinds.isServed(client, Names.CALL_VERSION, "grpccalls");
+    if (watchesCalls) {
+      sources.add(new InformerEventSource<>(restoreCalls(), context));
     }
     return sources;
   }
 
   /** Watches only the calls that restore a Unit's data volume. */
-  private static InformerEventSourceConfiguration<GrpcCall> restores() {
+  private static InformerEventSourceConfiguration<GrpcCall> restoreCalls() {
     return InformerEventSourceConfiguration.from(GrpcCall.class, Unit.class)
         .withLabelSelector(Names.LABEL_RESTORES)
         .withSecondaryToPrimaryMapper(call ->
@@ -164,7 +165,8 @@ public final class UnitReconciler implements Reconciler<Unit> {
 
   @Override
   public UpdateControl<Unit> reconcile(Unit unit, Context<Unit> context) {
-    return metrics.reconciliation("Unit", () -> Guard.contain(unit, () -> look(unit, context)));
+    return metrics.reconciliation(
+        "Unit", () -> ErrorBarrier.wrapErrors(unit, () -> reconcileOnce(unit, context)));
   }
 
   /** Must be called before the informers stop, because existing objects then seem to be missing. */
@@ -175,21 +177,21 @@ public final class UnitReconciler implements Reconciler<Unit> {
   @Override
   public ErrorStatusUpdateControl<Unit> updateErrorStatus(
       Unit unit, Context<Unit> context, Exception failure) {
-    return Gone.orRetry(unit, failure);
+    return DeletedResources.errorControl(unit, failure);
   }
 
-  private UpdateControl<Unit> look(Unit unit, Context<Unit> context) {
+  private UpdateControl<Unit> reconcileOnce(Unit unit, Context<Unit> context) {
     if (context.isPrimaryResourceDeleted()) {
       actor.forget(unit);
-      nudges.afterDeletion(unit, context);
+      trigger.retriggerIfRecreated(unit, context);
       return UpdateControl.noUpdate();
     }
     if (unit.getMetadata().getDeletionTimestamp() != null || unit.getSpec() == null) {
       // The garbage collector deletes its children.
       return UpdateControl.noUpdate();
     }
-    if (FormerOperator.runs(unit)) {
-      events.publish(unit, former.note(unit).stream().toList(), clock.instant());
+    if (LegacyOperator.manages(unit)) {
+      events.publish(unit, legacyOperator.noteOnce(unit).stream().toList(), clock.instant());
       return UpdateControl.noUpdate();
     }
     UnitView view = observer.observe(unit, context);
@@ -198,14 +200,15 @@ public final class UnitReconciler implements Reconciler<Unit> {
     }
     UnitDecision decision = DecideUnit.decide(view);
     List<String> failures = actor.act(view, decision);
-    UnitDecision done =
+    UnitDecision effective =
         (failures.isEmpty() ? decision : decision.withoutDeletion())
-            .withAgentRefused(actor.changeAgent(unit, decision));
-    UnitStatus status = UnitReport.status(view, done, failures);
-    if (runs(status) != runs(unit.getStatus())) {
+            .withAgentRefused(actor.upgradeAgent(unit, decision));
+    UnitStatus status = UnitReport.status(view, effective, failures);
+    if (isEngineRunning(status) != isEngineRunning(unit.getStatus())) {
       index.notifyEngineChange(unit);
     }
-    return statuses.write(unit, status, failures.isEmpty() ? done.recheck() : Optional.of(RETRY));
+    return statusWriter.write(
+        unit, status, failures.isEmpty() ? effective.recheck() : Optional.of(RETRY));
   }
 
   private static <T extends HasMetadata> InformerEventSourceConfiguration<T> children(

@@ -47,39 +47,39 @@ final class UnitReport {
 
   private UnitStatus status(List<String> failures) {
     Long generation = unit.getMetadata().getGeneration();
-    var wanted = new ArrayList<>(new UnitConditions(view, decision, agentState).wanted(failures));
-    Accessible.condition(view).ifPresent(wanted::add);
-    EngineAdvice.condition(view).ifPresent(wanted::add);
+    var desired = new ArrayList<>(new UnitConditions(view, decision, agentState).desired(failures));
+    AccessibleCondition.condition(view).ifPresent(desired::add);
+    EngineAdvice.condition(view).ifPresent(desired::add);
     List<Condition> conditions =
         Conditions.merge(
             last == null ? null : last.conditions(),
-            DefaultLimits.explain(view, wanted),
+            DefaultLimits.explain(view, desired),
             generation,
             view.now());
-    FromAgent said = fromAgent();
+    AgentFields reported = fromAgent();
     return new UnitStatus(
         generation,
         phase(conditions),
-        said.process(),
+        reported.process(),
         failureCause(),
-        said.role(),
-        said.engineStarts(),
+        reported.role(),
+        reported.engineStarts(),
         node(),
-        view.place().node().map(NodeState::ready).orElse(null),
+        view.placement().node().map(NodeState::ready).orElse(null),
         pod().map(pod -> pod.getStatus().getHostIP()).orElse(null),
-        view.place().node().map(NodeState::zone).orElse(null),
+        view.placement().node().map(NodeState::zone).orElse(null),
         addresses(),
         configSync(conditions),
         claims(),
-        LostData.claim(view),
-        said.preparedFor(),
-        said.agent(),
+        LostData.dataId(view),
+        reported.preparedFor(),
+        reported.agent(),
         waitingFor(conditions),
         conditions);
   }
 
   private @Nullable String failureCause() {
-    if (agentState == AgentState.AWAITED && last != null) {
+    if (agentState == AgentState.CONNECTING && last != null) {
       return last.failureCause();
     }
     if (DefaultLimits.areTooLow(view)) {
@@ -92,7 +92,7 @@ final class UnitReport {
         .orElse(null);
   }
 
-  private record FromAgent(
+  private record AgentFields(
       @Nullable String process,
       @Nullable String role,
       @Nullable Integer engineStarts,
@@ -100,13 +100,13 @@ final class UnitReport {
       UnitStatus.@Nullable AgentStatus agent) {}
 
   /** Keeps the previous values while the runtime is connecting to the agent. */
-  private FromAgent fromAgent() {
-    if (agentState == AgentState.AWAITED && last != null) {
-      return new FromAgent(
+  private AgentFields fromAgent() {
+    if (agentState == AgentState.CONNECTING && last != null) {
+      return new AgentFields(
           last.processState(), last.role(), last.engineStarts(), last.preparedFor(), last.agent());
     }
     Optional<AgentView.Report> report = report();
-    return new FromAgent(
+    return new AgentFields(
         process(report),
         report.map(one -> text(one.health().role())).orElse(null),
         report.map(AgentView.Report::engineStarts).orElse(null),
@@ -135,8 +135,8 @@ final class UnitReport {
     if (Conditions.isTrue(conditions, ConditionTypes.READY)) {
       return Phase.READY;
     }
-    boolean heardOnce = view.agent().flatMap(AgentView::report).isPresent();
-    return agentState == AgentState.SILENT && heardOnce ? Phase.UNKNOWN : Phase.RUNNING;
+    boolean hasReported = view.agent().flatMap(AgentView::report).isPresent();
+    return agentState == AgentState.UNREACHABLE && hasReported ? Phase.UNKNOWN : Phase.RUNNING;
   }
 
   private @Nullable String process(Optional<AgentView.Report> report) {

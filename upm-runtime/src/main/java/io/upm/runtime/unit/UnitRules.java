@@ -29,9 +29,9 @@ public final class UnitRules {
 
   /** A valid Unit, or its problems. */
   sealed interface Verdict {
-    record Fine(UnitSubject subject, InstanceDocument document) implements Verdict {}
+    record Valid(UnitSubject subject, InstanceDocument document) implements Verdict {}
 
-    record Wrong(List<Problem> problems) implements Verdict {}
+    record Invalid(List<Problem> problems) implements Verdict {}
   }
 
   /** Returns all problems of a Unit that can be found before it is stored. */
@@ -59,9 +59,9 @@ public final class UnitRules {
           EngineRules.pluginProblem(
               "metadata.annotations." + Names.ANNOTATION_PLUGIN_VERSION, plugin, engine.get()));
     }
-    return switch (judge(unit, container.get(), pinned.get(), UnitView.Sources.NONE)) {
-      case Verdict.Wrong wrong -> wrong.problems();
-      case Verdict.Fine fine -> List.of();
+    return switch (validate(unit, container.get(), pinned.get(), UnitView.Sources.NONE)) {
+      case Verdict.Invalid invalid -> invalid.problems();
+      case Verdict.Valid valid -> List.of();
     };
   }
 
@@ -73,14 +73,14 @@ public final class UnitRules {
             .formatted(Names.ANNOTATION_ENGINE));
   }
 
-  static Verdict judge(
+  static Verdict validate(
       Unit unit, EngineContainer container, Engine engine, UnitView.Sources sources) {
     var problems = new ArrayList<Problem>();
-    name(unit, problems);
+    checkName(unit, problems);
     SortedMap<String, JsonNode> parameters =
         ParameterValues.merged(sources.parameters(), unit.getSpec().parameters());
-    problems.addAll(ParameterValues.shape("spec.parameters", parameters));
-    problems.addAll(volumes(container, engine));
+    problems.addAll(ParameterValues.checkScalars("spec.parameters", parameters));
+    problems.addAll(checkVolumes(container, engine));
     problems.addAll(RestoreRules.check(unit.getSpec().restoreFrom(), engine));
     Optional<EngineVersion> version =
         EngineVersion.tryParse(container.version()).filter(engine.descriptor()::serves);
@@ -90,32 +90,35 @@ public final class UnitRules {
               "metadata.annotations." + Names.ANNOTATION_ENGINE_VERSION,
               container.version(),
               engine.descriptor()));
-      return new Verdict.Wrong(List.copyOf(problems));
+      return new Verdict.Invalid(List.copyOf(problems));
     }
     var subject =
         new UnitSubject(unit, container, engine, version.get(), parameters, sources.ports());
-    InstanceDocument document = Documents.of(subject);
+    InstanceDocument document = UnitDocuments.of(subject);
     problems.addAll(EngineRules.parameters(engine, version.get(), document.parameters()));
-    ParameterValues.without(problems, parameters)
-        .map(rest -> rest.size() == parameters.size() ? document : Documents.of(subject.with(rest)))
-        .ifPresent(sound -> problems.addAll(config(engine, sound)));
+    ParameterValues.withoutRejected(problems, parameters)
+        .map(rest ->
+            rest.size() == parameters.size()
+                ? document
+                : UnitDocuments.of(subject.withParameters(rest)))
+        .ifPresent(validDocument -> problems.addAll(checkConfig(engine, validDocument)));
     return problems.isEmpty()
-        ? new Verdict.Fine(subject, document)
-        : new Verdict.Wrong(List.copyOf(problems));
+        ? new Verdict.Valid(subject, document)
+        : new Verdict.Invalid(List.copyOf(problems));
   }
 
   /** Returns the problems that prevent rendering a document's configuration. */
-  public static List<Problem> config(Engine engine, InstanceDocument document) {
-    return engine.checkConfig(input(engine, document));
+  public static List<Problem> checkConfig(Engine engine, InstanceDocument document) {
+    return engine.checkConfig(configInput(engine, document));
   }
 
   /** Returns warnings about settings that are allowed, but likely to cause an outage. */
   public static List<String> warnings(Engine engine, InstanceDocument document, long volumeBytes) {
-    return engine.configWarnings(input(engine, document), volumeBytes);
+    return engine.configWarnings(configInput(engine, document), volumeBytes);
   }
 
   /** Returns the inputs for rendering a document's configuration. */
-  static ConfigInput input(Engine engine, InstanceDocument document) {
+  static ConfigInput configInput(Engine engine, InstanceDocument document) {
     var instance =
         InstanceDocuments.toInstance(
             document, engine.descriptor().dataVolume().name(), Path.of(VolumeNames.RUN_PATH));
@@ -123,19 +126,19 @@ public final class UnitRules {
     return new ConfigInput(instance, parameters);
   }
 
-  private static void name(Unit unit, List<Problem> problems) {
+  private static void checkName(Unit unit, List<Problem> problems) {
     String name = unit.getMetadata().getName();
-    if (name.length() > Names.LIMIT || name.contains(".")) {
+    if (name.length() > Names.MAX_NAME_LENGTH || name.contains(".")) {
       problems.add(
           new Problem(
               "metadata.name",
               name,
               "at most %d lower-case letters, digits and dashes: it is a host name"
-                  .formatted(Names.LIMIT)));
+                  .formatted(Names.MAX_NAME_LENGTH)));
     }
   }
 
-  private static List<Problem> volumes(EngineContainer container, Engine engine) {
+  private static List<Problem> checkVolumes(EngineContainer container, Engine engine) {
     return engine.descriptor().volumes().stream()
         .filter(volume -> volume.required() && container.mount(volume.name()).isEmpty())
         .map(volume ->

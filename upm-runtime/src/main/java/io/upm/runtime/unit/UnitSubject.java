@@ -25,7 +25,7 @@ public record UnitSubject(
     Map<String, JsonNode> parameters,
     Map<String, Integer> ports) {
 
-  UnitSubject with(Map<String, JsonNode> others) {
+  UnitSubject withParameters(Map<String, JsonNode> others) {
     return new UnitSubject(unit, container, engine, version, others, ports);
   }
 }

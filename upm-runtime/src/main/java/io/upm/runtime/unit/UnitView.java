@@ -9,6 +9,7 @@ import io.upm.api.GrpcCall;
 import io.upm.api.Unit;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.engine.Engine;
+import io.upm.runtime.unit.pod.PodIds;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ public record UnitView(
     Optional<Engine> engine,
     Sources sources,
     Children children,
-    Place place,
+    UnitPlacement placement,
     Optional<AgentView> agent,
     AgentImage agentImage,
     Optional<Backup> backup,
@@ -69,22 +70,23 @@ public record UnitView(
    *     empty string means the default class
    * @param ids the ids that the namespace assigns to Pods; only read while the Unit has none yet
    */
-  public record Place(
+  public record UnitPlacement(
       Optional<NodeState> node,
-      List<String> boundClaims,
-      Map<String, String> fixedClaims,
+      List<String> nodeLocalClaims,
+      Map<String, String> notExpandableClaims,
       List<String> unboundClaims,
-      Map<String, String> classlessClaims,
+      Map<String, String> missingStorageClasses,
       Optional<PodIds> ids) {
-    public static final Place NONE = new Place(Optional.empty(), List.of(), Map.of(), List.of());
+    public static final UnitPlacement NONE =
+        new UnitPlacement(Optional.empty(), List.of(), Map.of(), List.of());
 
     /** Creates a placement in which all requested StorageClasses exist. */
-    public Place(
+    public UnitPlacement(
         Optional<NodeState> node,
-        List<String> boundClaims,
-        Map<String, String> fixedClaims,
+        List<String> nodeLocalClaims,
+        Map<String, String> notExpandableClaims,
         List<String> unboundClaims) {
-      this(node, boundClaims, fixedClaims, unboundClaims, Map.of(), Optional.empty());
+      this(node, nodeLocalClaims, notExpandableClaims, unboundClaims, Map.of(), Optional.empty());
     }
   }
 

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * @param missing the kinds that the spec needs and whose CRDs aren't installed
  */
 public record AddOnDecision(
-    List<GenericKubernetesResource> wanted,
+    List<GenericKubernetesResource> desired,
     List<GenericKubernetesResource> surplus,
     List<AddOnKind> missing) {
   static final AddOnDecision NOTHING = new AddOnDecision(List.of(), List.of(), List.of());
@@ -31,7 +31,7 @@ public record AddOnDecision(
       Set<AddOnKind> available, List<GenericKubernetesResource> objects, String domain) {
     /** Creates a view for a cluster with the default DNS domain. */
     public View(Set<AddOnKind> available, List<GenericKubernetesResource> objects) {
-      this(available, objects, ClusterDomain.USUAL);
+      this(available, objects, ClusterDomain.DEFAULT);
     }
 
     /** The view for callers that only care about the units. */
@@ -45,7 +45,7 @@ public record AddOnDecision(
    */
   static AddOnDecision decide(SetPlan plan, List<String> units, View view) {
     List<AddOnKind> missing =
-        AddOnObjects.needed(plan).stream()
+        AddOnObjects.requiredKinds(plan).stream()
             .filter(kind -> !view.available().contains(kind))
             .toList();
     Set<String> missingKinds = missing.stream().map(AddOnKind::kind).collect(Collectors.toSet());
@@ -61,7 +61,7 @@ public record AddOnDecision(
   }
 
   /** Returns why no certificates can be issued, or an empty string if they can. */
-  String noCertificates() {
+  String certManagerProblem() {
     return missing.contains(AddOnKind.CERTIFICATE) || missing.contains(AddOnKind.ISSUER)
         ? ("spec.certificateProfile needs cert-manager, but the CRDs Issuer and"
                     + " Certificate (%s) are")
@@ -72,7 +72,7 @@ public record AddOnDecision(
   }
 
   /** Returns why the metrics aren't scraped, or an empty string if nothing prevents it. */
-  String noMonitoring() {
+  String monitoringProblem() {
     return missing.contains(AddOnKind.POD_MONITOR)
         ? ("the CRD PodMonitor (%s) is missing, so spec.podMonitor has no effect until"
                     + " the Prometheus")

@@ -9,7 +9,7 @@ import io.upm.api.PodMonitorSpec;
 import io.upm.api.PodMonitorSpec.Endpoint;
 import io.upm.api.PodMonitorSpec.Relabeling;
 import io.upm.runtime.addon.AddOnKind;
-import io.upm.runtime.kube.HandedOn;
+import io.upm.runtime.kube.PropagatedLabels;
 import io.upm.runtime.validation.MonitorRules;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,12 +24,12 @@ final class AddOnObjects {
   /** Engines read their certificate only at startup, so it must outlast any engine process. */
   private static final String LIFETIME = "87600h";
 
-  private static final String RENEWED_BEFORE = "2160h";
+  private static final String RENEW_BEFORE = "2160h";
 
   private AddOnObjects() {}
 
   /** Returns the kinds that a set's spec needs. */
-  static List<AddOnKind> needed(SetPlan plan) {
+  static List<AddOnKind> requiredKinds(SetPlan plan) {
     var kinds = new ArrayList<AddOnKind>();
     if (plan.spec().certificateProfile() != null) {
       kinds.addAll(List.of(AddOnKind.ISSUER, AddOnKind.CERTIFICATE));
@@ -82,7 +82,7 @@ final class AddOnObjects {
 
   private static GenericKubernetesResource object(
       SetPlan plan, AddOnKind kind, String name, Map<String, Object> spec) {
-    Map<String, String> labels = HandedOn.toOwned(plan.set().getMetadata().getLabels());
+    Map<String, String> labels = PropagatedLabels.forOwned(plan.set().getMetadata().getLabels());
     labels.put(Names.LABEL_SET, plan.name());
     return new GenericKubernetesResourceBuilder()
         .withApiVersion(kind.apiVersion())
@@ -102,12 +102,12 @@ final class AddOnObjects {
     var spec = new TreeMap<String, Object>();
     spec.put("secretName", Names.certificateSecret(unit));
     spec.put("commonName", unit);
-    spec.put("dnsNames", List.copyOf(names(plan, unit, domain)));
+    spec.put("dnsNames", List.copyOf(dnsNames(plan, unit, domain)));
     if (!profile.organizations().isEmpty()) {
       spec.put("subject", Map.of("organizations", profile.organizations()));
     }
     spec.put("duration", LIFETIME);
-    spec.put("renewBefore", RENEWED_BEFORE);
+    spec.put("renewBefore", RENEW_BEFORE);
     spec.put("privateKey", Map.of("algorithm", "RSA", "encoding", "PKCS8", "size", 2048));
     spec.put(
         "usages", List.of("digital signature", "key encipherment", "server auth", "client auth"));
@@ -118,7 +118,7 @@ final class AddOnObjects {
   }
 
   /** Returns every name that a client may connect to. */
-  private static Collection<String> names(SetPlan plan, String unit, String domain) {
+  private static Collection<String> dnsNames(SetPlan plan, String unit, String domain) {
     var names = new LinkedHashSet<String>();
     names.add(unit);
     names.add("localhost");

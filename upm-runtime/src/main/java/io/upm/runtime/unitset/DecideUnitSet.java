@@ -68,18 +68,20 @@ public final class DecideUnitSet {
               .formatted(view.set().getSpec().type()));
     }
     SetSubject subject = subject();
-    Conventions conventions = Conventions.of(view, subject);
+    LegacyLabels legacyLabels = LegacyLabels.of(view, subject);
     List<Problem> implied =
-        conventions.problem(view).or(() -> GroupMembership.changeOfGroup(view)).stream().toList();
-    return switch (SetValidation.judge(view.set(), subject, view.references().ports())) {
-      case SetValidation.Verdict.Wrong wrong ->
+        legacyLabels.problem(view).or(() -> GroupMembership.changeOfGroup(view)).stream().toList();
+    return switch (SetValidation.validate(view.set(), subject, view.references().ports())) {
+      case SetValidation.Verdict.Invalid invalid ->
           SetDecision.nothing(
-              Stream.concat(wrong.problems().stream(), implied.stream()).toList(), "");
-      case SetValidation.Verdict.Fine _ when !implied.isEmpty() -> SetDecision.nothing(implied, "");
-      case SetValidation.Verdict.Fine fine ->
+              Stream.concat(invalid.problems().stream(), implied.stream()).toList(), "");
+      case SetValidation.Verdict.Valid _ when !implied.isEmpty() ->
+          SetDecision.nothing(implied, "");
+      case SetValidation.Verdict.Valid valid ->
           view.set().getSpec().pause()
               ? SetDecision.nothing(List.of(), "spec.pause is true: set it to false to resume")
-              : goOn(fine.plan().withHosts(view.references().hosts()).with(conventions));
+              : onValidSpec(
+                  valid.plan().withHosts(view.references().hosts()).withLegacyLabels(legacyLabels));
     };
   }
 
@@ -91,39 +93,39 @@ public final class DecideUnitSet {
         view.set().getSpec(),
         view.engines().types(),
         view.engines().engine(),
-        UnitHoldings.of(view.units(), Optional.of(view.references().secrets())));
+        ExistingUnitState.of(view.units(), Optional.of(view.references().secrets())));
   }
 
-  private SetDecision goOn(SetPlan plan) {
-    ScaleIn removal = ScaleIn.decide(view, plan);
-    int count = removal.count();
-    RollingOrder.Roll roll = roll(plan, count);
-    List<Unit> units = units(plan, removal, roll);
+  private SetDecision onValidSpec(SetPlan plan) {
+    ScaleIn scaleIn = ScaleIn.decide(view, plan);
+    int count = scaleIn.count();
+    RollingOrder.Rollout rollout = planRollout(plan, count);
+    List<Unit> units = desiredUnits(plan, scaleIn, rollout);
     List<String> names =
         IntStream.range(0, count).mapToObj(at -> Names.unit(plan.name(), at)).toList();
-    var outside = new OutsideAddresses(view.services(), view.units(), plan.relays());
-    List<Service> services = ServiceObjects.services(plan, reached(names), outside);
+    var outside = new ExternalAddresses(view.services(), view.units(), plan.needsRelays());
+    List<Service> services = ServiceObjects.services(plan, unitsWithServices(names), outside);
     return new SetDecision(
         List.of(),
         "",
         services,
-        surplus(plan, services),
+        surplusServices(plan, services),
         units,
-        removal.now(),
-        removal.refusal(),
-        Disruptions.decide(plan, view),
+        scaleIn.deleteNow(),
+        scaleIn.refusal(),
+        DisruptionBudgetDecision.decide(plan, view),
         AddOnDecision.decide(plan, names, view.addOns()),
-        topology(plan, names, outside, removal.handingOver().or(roll::handingOver)),
-        roll);
+        topologyStep(plan, names, outside, scaleIn.steppingDown().or(rollout::steppingDown)),
+        rollout);
   }
 
   /**
    * A Service lasts as long as its Unit, because a new one would get other node ports and
    * addresses.
    */
-  private List<String> reached(List<String> staying) {
-    Stream<String> there = view.units().stream().map(unit -> unit.getMetadata().getName());
-    return Stream.concat(staying.stream(), there).distinct().toList();
+  private List<String> unitsWithServices(List<String> staying) {
+    Stream<String> existing = view.units().stream().map(unit -> unit.getMetadata().getName());
+    return Stream.concat(staying.stream(), existing).distinct().toList();
   }
 
   private Map<String, String> zones() {
@@ -135,43 +137,44 @@ public final class DecideUnitSet {
                 unit -> Objects.requireNonNullElse(unit.getStatus().zone(), "")));
   }
 
-  private RollingOrder.Roll roll(SetPlan plan, int count) {
-    Set<String> restarts = ParameterRestart.due(plan, view.units());
+  private RollingOrder.Rollout planRollout(SetPlan plan, int count) {
+    Set<String> restarts = ParameterRestart.unitsToRestart(plan, view.units());
     List<RollingOrder.Candidate> candidates =
         view.units().stream()
             .filter(unit -> UnitLabels.ordinal(unit) < count)
             .map(unit -> candidate(plan, unit, restarts))
             .toList();
     boolean serving = candidates.stream().anyMatch(RollingOrder.Candidate::serving);
-    if (view.isBlind() && serving) {
+    if (view.isTopologyUnknown() && serving) {
       List<String> outdated =
           candidates.stream()
               .filter(RollingOrder.Candidate::outdated)
               .map(RollingOrder.Candidate::name)
               .toList();
-      return new RollingOrder.Roll(Set.of(), outdated, "the state of the topology");
+      return new RollingOrder.Rollout(Set.of(), outdated, "the state of the topology");
     }
     UpdateStrategySpec strategy = UpdateStrategySpec.orDefault(plan.spec().updateStrategy());
-    Optional<RollingOrder.Roll> apart =
-        isPrepared(plan) && !strategy.onDelete() && strategy.partition() == 0
-            ? RollingOrder.apart(candidates, view.source(), replaced())
+    Optional<RollingOrder.Rollout> replicasFirst =
+        isPrimaryPreparedForUpgrade(plan) && !strategy.onDelete() && strategy.partition() == 0
+            ? RollingOrder.replicasFirst(candidates, view.primary(), unitsWithUpdatedPod())
             : Optional.empty();
     Map<String, String> needed =
         new HashMap<>(view.topology().state().map(state -> state.needed()).orElse(Map.of()));
     needed.putAll(holds);
-    return apart.orElseGet(() -> RollingOrder.next(candidates, strategy, source(), needed));
+    return replicasFirst.orElseGet(
+        () -> RollingOrder.nextBatch(candidates, strategy, primary(), needed));
   }
 
   /** Whether the primary's data is prepared for the desired version, which it doesn't run yet. */
-  private boolean isPrepared(SetPlan plan) {
-    String wanted = plan.version().toString();
+  private boolean isPrimaryPreparedForUpgrade(SetPlan plan) {
+    String desired = plan.version().toString();
     return view.units().stream()
-        .filter(unit -> unit.getMetadata().getName().equals(view.source()))
-        .filter(unit -> UnitState.isReady(unit) && !UnitObjects.version(unit).equals(wanted))
-        .anyMatch(unit -> UnitState.preparedFor(unit).equals(Optional.of(wanted)));
+        .filter(unit -> unit.getMetadata().getName().equals(view.primary()))
+        .filter(unit -> UnitState.isReady(unit) && !UnitObjects.version(unit).equals(desired))
+        .anyMatch(unit -> UnitState.preparedFor(unit).equals(Optional.of(desired)));
   }
 
-  private Set<String> replaced() {
+  private Set<String> unitsWithUpdatedPod() {
     return view.units().stream()
         .filter(UnitState::isUpdated)
         .map(unit -> unit.getMetadata().getName())
@@ -179,9 +182,9 @@ public final class DecideUnitSet {
   }
 
   /** The replicas must have everything that the primary acknowledged before it is restarted. */
-  private RollingOrder.Source source() {
-    return new RollingOrder.Source(
-        view.source(),
+  private RollingOrder.Primary primary() {
+    return new RollingOrder.Primary(
+        view.primary(),
         view.topology()
             .state()
             .filter(state -> !state.ready())
@@ -192,15 +195,15 @@ public final class DecideUnitSet {
 
   private RollingOrder.Candidate candidate(SetPlan plan, Unit unit, Set<String> restarts) {
     String name = unit.getMetadata().getName();
-    boolean olderPod = !unit.getSpec().replacesPod() && !UnitState.isUpdated(unit);
-    boolean olderTemplate = !plan.inputsHash(name).equals(UnitObjects.inputs(unit));
+    boolean outdatedPod = !unit.getSpec().replacesPod() && !UnitState.isUpdated(unit);
+    boolean outdatedTemplate = !plan.inputsHash(name).equals(UnitObjects.inputsHash(unit));
     return new RollingOrder.Candidate(
         name,
         UnitLabels.ordinal(unit),
-        olderTemplate || olderPod || restarts.contains(name),
+        outdatedTemplate || outdatedPod || restarts.contains(name),
         UnitState.isReady(unit),
         UnitState.isSettled(unit)
-            && UnitState.hasLasted(unit, plan.spec().minReady(), view.now())
+            && UnitState.isAvailable(unit, plan.spec().minReady(), view.now())
             && !(unit.getSpec().running() && isPending(name)));
   }
 
@@ -211,49 +214,52 @@ public final class DecideUnitSet {
     return view.topology().state().filter(state -> state.pending().contains(unit)).isPresent();
   }
 
-  private List<Unit> units(SetPlan plan, ScaleIn removal, RollingOrder.Roll roll) {
+  private List<Unit> desiredUnits(SetPlan plan, ScaleIn scaleIn, RollingOrder.Rollout rollout) {
     RestoreFromSpec restore = InitialRestore.forUnits(view).orElse(null);
     var units = new ArrayList<Unit>();
-    for (int ordinal = 0; ordinal < removal.count(); ordinal++) {
+    for (int ordinal = 0; ordinal < scaleIn.count(); ordinal++) {
       Optional<Unit> live = view.unit(ordinal);
       if (live.filter(unit -> unit.getMetadata().getDeletionTimestamp() != null).isEmpty()) {
         units.add(
             UnitObjects.unit(
                 plan,
-                new UnitObjects.Wish(
+                new UnitObjects.DesiredUnit(
                     ordinal,
-                    removal.count(),
+                    scaleIn.count(),
                     live.orElse(null),
-                    roll.now().contains(ordinal),
+                    rollout.updateNow().contains(ordinal),
                     false),
                 restore));
       }
     }
-    removal
-        .condemned()
-        .filter(unit -> removal.now().isEmpty())
+    scaleIn
+        .leaving()
+        .filter(unit -> scaleIn.deleteNow().isEmpty())
         .ifPresent(unit ->
             units.add(
                 UnitObjects.unit(
                     plan,
-                    new UnitObjects.Wish(
-                        UnitLabels.ordinal(unit), removal.count(), unit, false, true),
+                    new UnitObjects.DesiredUnit(
+                        UnitLabels.ordinal(unit), scaleIn.count(), unit, false, true),
                     restore)));
     return units;
   }
 
-  private List<Service> surplus(SetPlan plan, List<Service> wanted) {
+  private List<Service> surplusServices(SetPlan plan, List<Service> desired) {
     Set<String> names =
-        wanted.stream().map(service -> service.getMetadata().getName()).collect(Collectors.toSet());
+        desired.stream()
+            .map(service -> service.getMetadata().getName())
+            .collect(Collectors.toSet());
     return view.services().stream()
         .filter(service -> !names.contains(service.getMetadata().getName()))
-        .filter(service -> ServiceObjects.isOurs(plan.name(), service.getMetadata().getName()))
+        .filter(
+            service -> ServiceObjects.isManagedBySet(plan.name(), service.getMetadata().getName()))
         .filter(service -> service.getMetadata().getDeletionTimestamp() == null)
         .toList();
   }
 
-  private TopologyStep topology(
-      SetPlan plan, List<String> units, OutsideAddresses outside, Optional<String> handingOver) {
+  private TopologyStep topologyStep(
+      SetPlan plan, List<String> units, ExternalAddresses outside, Optional<String> steppingDown) {
     SetTopologySpec topology = plan.spec().topology();
     if (topology == null) {
       return view.topology().state().isPresent()
@@ -263,7 +269,7 @@ public final class DecideUnitSet {
     int port = plan.ports().stream().filter(one -> one.client()).findFirst().orElseThrow().number();
     String subdomain = Names.headlessService(plan.name());
     SecretSpec secret = plan.secret();
-    io.upm.spi.topology.SetView wish =
+    io.upm.spi.topology.SetView setView =
         new io.upm.spi.topology.SetView(
                 plan.name(),
                 topology.mode(),
@@ -281,13 +287,13 @@ public final class DecideUnitSet {
     if (backend != null) {
       Optional<SecretKeyRef> key =
           Optional.ofNullable(backend.cipher()).map(one -> new SecretKeyRef(one.name(), one.key()));
-      wish =
-          wish.withBackend(
+      setView =
+          setView.withBackend(
               new Backend(
                   backend.name(),
                   new CredentialRef("admin", backend.secret(), backend.user(), key)));
     }
-    return new TopologyStep.Own(handingOver.map(wish::withRestarting).orElse(wish));
+    return new TopologyStep.Own(steppingDown.map(setView::withRestarting).orElse(setView));
   }
 
   private static Optional<SecretKeyRef> cipher(@Nullable SecretSpec secret) {

@@ -9,7 +9,7 @@ import io.upm.api.ConditionTypes;
 import io.upm.api.Reasons;
 import io.upm.api.Unit;
 import io.upm.api.UnitStatus;
-import io.upm.runtime.kube.Canonical;
+import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.spi.Problem;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Forecast {
   /** More rounds for each unit than any change takes. */
-  private static final int ROUNDS = 4;
+  private static final int ROUNDS_PER_UNIT = 4;
 
   /** So long ago that {@code minReadySeconds} has always passed. */
   private static final String LONG_AGO = "1970-01-01T00:00:00Z";
@@ -80,61 +80,61 @@ public final class Forecast {
   private Outcome run() {
     SetDecision decision = DecideUnitSet.decide(view);
     SetDecision first = decision;
-    int rounds = ROUNDS * (view.set().getSpec().units() + units.size() + 1);
-    for (int round = 0; round < rounds && carryOut(decision); round++) {
-      view = now(decision.handingOver().isPresent());
+    int rounds = ROUNDS_PER_UNIT * (view.set().getSpec().units() + units.size() + 1);
+    for (int round = 0; round < rounds && simulate(decision); round++) {
+      view = nextView(decision.steppingDown().isPresent());
       decision = DecideUnitSet.decide(view);
     }
     return new Outcome(
         first.problems(),
-        first.standstill(),
+        first.haltReason(),
         List.copyOf(units.values()),
         List.copyOf(changed),
         List.copyOf(removed),
-        decision.roll().left(),
-        decision.roll().waitingFor(),
+        decision.rollout().remaining(),
+        decision.rollout().waitingFor(),
         decision.refusal(),
         decision.services(),
         first.surplusServices());
   }
 
   /** Applies a decision to the simulated units, and returns whether anything changed. */
-  private boolean carryOut(SetDecision decision) {
-    boolean moved = false;
-    for (Unit wanted : decision.units()) {
-      moved |= apply(wanted);
+  private boolean simulate(SetDecision decision) {
+    boolean progressed = false;
+    for (Unit desired : decision.units()) {
+      progressed |= apply(desired);
     }
     if (decision.removed().isPresent()) {
       String name = decision.removed().get().getMetadata().getName();
       units.remove(name);
       removed.add(name);
-      moved = true;
+      progressed = true;
     }
-    return moved || decision.handingOver().isPresent();
+    return progressed || decision.steppingDown().isPresent();
   }
 
-  private boolean apply(Unit wanted) {
-    String name = wanted.getMetadata().getName();
+  private boolean apply(Unit desired) {
+    String name = desired.getMetadata().getName();
     Unit live = units.get(name);
     boolean same =
         live != null
-            && Canonical.hash(live.getSpec()).equals(Canonical.hash(wanted.getSpec()))
-            && UnitObjects.inputs(live).equals(UnitObjects.inputs(wanted))
-            && Objects.equals(live.getMetadata().getLabels(), wanted.getMetadata().getLabels());
+            && CanonicalJson.hash(live.getSpec()).equals(CanonicalJson.hash(desired.getSpec()))
+            && UnitObjects.inputsHash(live).equals(UnitObjects.inputsHash(desired))
+            && Objects.equals(live.getMetadata().getLabels(), desired.getMetadata().getLabels());
     if (same) {
       return false;
     }
     boolean template =
         live != null
-            && !Canonical.hash(live.getSpec().template())
-                .equals(Canonical.hash(wanted.getSpec().template()));
+            && !CanonicalJson.hash(live.getSpec().template())
+                .equals(CanonicalJson.hash(desired.getSpec().template()));
     if (template) {
       changed.add(name);
     }
-    wanted.getMetadata().setGeneration(1L);
-    wanted.getMetadata().setUid(live == null ? null : live.getMetadata().getUid());
-    wanted.setStatus(wellAgain(live, template, wanted));
-    units.put(name, wanted);
+    desired.getMetadata().setGeneration(1L);
+    desired.getMetadata().setUid(live == null ? null : live.getMetadata().getUid());
+    desired.setStatus(recovered(live, template, desired));
+    units.put(name, desired);
     return true;
   }
 
@@ -142,20 +142,20 @@ public final class Forecast {
    * A unit that only got new parameters or labels stays as ready as it was. Its agent may find that
    * the parameters need a restart.
    */
-  private static UnitStatus wellAgain(@Nullable Unit live, boolean anew, Unit wanted) {
+  private static UnitStatus recovered(@Nullable Unit live, boolean podReplaced, Unit desired) {
     ObjectNode status =
         live != null && live.getStatus() != null
-            ? (ObjectNode) Canonical.tree(live.getStatus()).deepCopy()
+            ? (ObjectNode) CanonicalJson.tree(live.getStatus()).deepCopy()
             : JsonNodeFactory.instance.objectNode();
     status.put("observedGeneration", 1);
-    if (live == null || anew) {
+    if (live == null || podReplaced) {
       status.put("phase", "Ready").put("processState", "running");
       ArrayNode conditions = status.putArray("conditions");
       for (String type : List.of(ConditionTypes.READY, ConditionTypes.UPDATED)) {
         condition(conditions, type, "True", "Forecast");
       }
     }
-    if (live != null && !anew && !parameters(live).equals(parameters(wanted))) {
+    if (live != null && !podReplaced && !parameters(live).equals(parameters(desired))) {
       ArrayNode conditions = status.withArray("conditions");
       for (int at = conditions.size() - 1; at >= 0; at--) {
         if (conditions.get(at).path("type").asText().equals(ConditionTypes.CONFIG_APPLIED)) {
@@ -168,7 +168,7 @@ public final class Forecast {
   }
 
   private static String parameters(Unit unit) {
-    return Canonical.hash(unit.getSpec().parameters());
+    return CanonicalJson.hash(unit.getSpec().parameters());
   }
 
   private static void condition(ArrayNode conditions, String type, String status, String reason) {
@@ -184,17 +184,18 @@ public final class Forecast {
   /**
    * Assumes that restarted replicas have caught up, and that a requested switchover is complete.
    */
-  private static ObservedSet.Topology wellAgain(ObservedSet.Topology topology, boolean handedOver) {
+  private static ObservedSet.Topology recovered(
+      ObservedSet.Topology topology, boolean switchedOver) {
     String successor = topology.successor().orElse("");
     return new ObservedSet.Topology(
         topology
             .state()
-            .map(state -> new TopologyState(true, "", handedOver ? successor : state.source())),
-        topology.successor().filter(name -> !handedOver),
+            .map(state -> new TopologyState(true, "", switchedOver ? successor : state.source())),
+        topology.successor().filter(name -> !switchedOver),
         topology.warmingUp());
   }
 
-  private ObservedSet now(boolean handedOver) {
+  private ObservedSet nextView(boolean switchedOver) {
     return new ObservedSet(
         view.set(),
         view.engines(),
@@ -202,7 +203,7 @@ public final class Forecast {
         view.services(),
         view.addOns(),
         view.references(),
-        wellAgain(view.topology(), handedOver),
+        recovered(view.topology(), switchedOver),
         view.now());
   }
 }

@@ -6,7 +6,7 @@ import io.upm.api.SyncState;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
 import io.upm.runtime.engine.Engine;
-import io.upm.runtime.unit.Documents;
+import io.upm.runtime.unit.UnitDocuments;
 import io.upm.runtime.validation.EngineRules;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineVersion;
@@ -42,13 +42,13 @@ record GroupMembership(UnitSet set, SetGroup group) {
         .engine()
         .flatMap(engine ->
             of(view.set(), engine)
-                .flatMap(wanted ->
+                .flatMap(desired ->
                     view.units().stream()
                         .filter(UnitState::isReady)
-                        .flatMap(unit -> Documents.group(unit, wanted.name(), engine).stream())
-                        .filter(running -> !running.name().equals(wanted.group.name()))
+                        .flatMap(unit -> UnitDocuments.group(unit, desired.name(), engine).stream())
+                        .filter(running -> !running.name().equals(desired.group.name()))
                         .findFirst()
-                        .map(wanted::mustStayIn)));
+                        .map(desired::mustStayIn)));
   }
 
   Problem mustStayIn(SetGroup running) {

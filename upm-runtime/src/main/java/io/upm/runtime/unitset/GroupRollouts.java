@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class GroupRollouts {
   /** The UID of the set that holds the lock, by namespace and group. */
-  private final Map<List<String>, String> turns = new HashMap<>();
+  private final Map<List<String>, String> lockHolders = new HashMap<>();
 
   /**
    * Returns why units must not be restarted now, by unit name. Takes or releases the lock.
@@ -29,38 +29,38 @@ final class GroupRollouts {
    * @param sets all sets of the group
    * @param restarting the ordinals that the set would restart if it were alone
    */
-  synchronized Map<String, String> holds(
+  synchronized Map<String, String> heldBackUnits(
       GroupMembership own, List<GroupMembership> sets, List<Unit> units, Set<Integer> restarting) {
     List<String> key = List.of(own.namespace(), own.group().name());
-    Map<String, String> upgrades = heldUpgrades(own, sets, units);
+    Map<String, String> upgrades = heldBackUpgrades(own, sets, units);
     if ((restarting.isEmpty() || !upgrades.isEmpty())
         && units.stream().allMatch(UnitState::isSettled)) {
-      turns.remove(key, own.uid());
+      lockHolders.remove(key, own.uid());
     }
     List<Unit> ready = units.stream().filter(UnitState::isReady).toList();
     if (!upgrades.isEmpty() || own.group().role() == SetGroup.Role.CLIENT) {
       return upgrades;
     }
-    String holder = turns.get(key);
+    String holder = lockHolders.get(key);
     for (GroupMembership other : sets) {
       if (other.uid().equals(holder) && !own.uid().equals(holder)) {
-        return forEach(
+        return withReason(
             ready.stream(),
             "UnitSet %s of the same cluster is restarting a unit".formatted(other.name()));
       }
     }
     if (ready.stream().map(UnitLabels::ordinal).anyMatch(restarting::contains)) {
-      turns.put(key, own.uid());
+      lockHolders.put(key, own.uid());
     }
     return Map.of();
   }
 
-  private static Map<String, String> heldUpgrades(
+  private static Map<String, String> heldBackUpgrades(
       GroupMembership own, List<GroupMembership> sets, List<Unit> units) {
     String version = own.set().getSpec().version();
     return own.upgradesBefore(sets)
         .map(first ->
-            forEach(
+            withReason(
                 units.stream()
                     .filter(unit ->
                         EngineVersion.tryParse(UnitObjects.version(unit))
@@ -71,7 +71,7 @@ final class GroupRollouts {
         .orElse(Map.of());
   }
 
-  private static Map<String, String> forEach(Stream<Unit> units, String reason) {
+  private static Map<String, String> withReason(Stream<Unit> units, String reason) {
     return units.collect(Collectors.toMap(unit -> unit.getMetadata().getName(), _ -> reason));
   }
 }

@@ -9,9 +9,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.runtime.kube.Applier;
-import io.upm.runtime.kube.Attempts;
 import io.upm.runtime.kube.ClusterDomain;
-import io.upm.runtime.pki.GroupAuthority;
+import io.upm.runtime.kube.RefusableWrites;
+import io.upm.runtime.pki.GroupCa;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -34,7 +34,7 @@ final class GroupSecrets {
   private final KubernetesClient client;
   private final InstantSource clock;
   private final Applier applier;
-  private final String domain = ClusterDomain.here();
+  private final String domain = ClusterDomain.detect();
   private final Map<List<String>, Instant> nextChecks = new ConcurrentHashMap<>();
 
   GroupSecrets(KubernetesClient client, InstantSource clock) {
@@ -51,33 +51,33 @@ final class GroupSecrets {
     if (nextChecks.containsKey(key)) {
       return List.of();
     }
-    var attempts = new Attempts();
+    var attempts = new RefusableWrites();
     try {
       attempts.run(
           "the Secrets with the cluster's certificates",
           () -> {
-            issue(member, authority(member));
+            issue(member, ensureCa(member));
             nextChecks.put(key, now.plus(CHECK_INTERVAL.dividedBy(2)));
           });
     } catch (IllegalArgumentException e) {
       return List.of(
           "Secret %s is not a CA that UPM created: %s. Restore it, or delete it to get a new CA."
-              .formatted(authorityName(member), e.getMessage()));
+              .formatted(caSecretName(member), e.getMessage()));
     }
     return attempts.failures();
   }
 
-  private GroupAuthority authority(GroupMembership member) {
-    String name = authorityName(member);
+  private GroupCa ensureCa(GroupMembership member) {
+    String name = caSecretName(member);
     OwnerReference owner = Owners.reference(member.set());
     // If another set creates it at the same moment, the conflict has this set reconciled again.
     Secret live =
         find(member, name)
             .orElseGet(() ->
                 client
-                    .resource(secret(member, name, owner, GroupAuthority.newRoot(clock.instant())))
+                    .resource(secret(member, name, owner, GroupCa.newRoot(clock.instant())))
                     .create());
-    var authority = new GroupAuthority(values(live), clock);
+    var ca = new GroupCa(values(live), clock);
     if (!live.hasOwnerReferenceFor(member.uid())) {
       client
           .resource(live)
@@ -88,30 +88,29 @@ final class GroupSecrets {
                   .endMetadata()
                   .build());
     }
-    return authority;
+    return ca;
   }
 
-  private void issue(GroupMembership member, GroupAuthority authority) {
+  private void issue(GroupMembership member, GroupCa ca) {
     OwnerReference owner = Owners.controller(member.set());
     Optional<Secret> live = find(member, member.secretName());
-    if (live.filter(
-            secret -> Owners.controls(member.set(), secret) && authority.isCurrent(values(secret)))
+    if (live.filter(secret -> Owners.controls(member.set(), secret) && ca.isCurrent(values(secret)))
         .isEmpty()) {
       applier.applyTo(
           secret(
               member,
               member.secretName(),
               owner,
-              authority.issue(member.group().role(), member.dnsNames(domain))),
+              ca.issue(member.group().role(), member.dnsNames(domain))),
           live);
     }
     String published = member.name() + "-ca-cert";
     applier.applyTo(
-        secret(member, published, owner, Map.of(Names.KEY_AUTHORITY, authority.certificate())),
+        secret(member, published, owner, Map.of(Names.KEY_CA_CERTIFICATE, ca.certificate())),
         find(member, published));
   }
 
-  private static String authorityName(GroupMembership member) {
+  private static String caSecretName(GroupMembership member) {
     return member.group().name() + "-cluster-ca";
   }
 

@@ -18,12 +18,12 @@ import java.util.concurrent.ConcurrentHashMap;
  * because they hardly ever change.
  */
 final class HostLabels {
-  private static final long GOOD = Duration.ofMinutes(10).toNanos();
+  private static final long TTL_NANOS = Duration.ofMinutes(10).toNanos();
 
-  private record Seen(String label, long nanoTime) {}
+  private record CachedLabel(String label, long nanoTime) {}
 
   private final KubernetesClient client;
-  private final Map<String, Seen> seen = new ConcurrentHashMap<>();
+  private final Map<String, CachedLabel> cache = new ConcurrentHashMap<>();
 
   HostLabels(KubernetesClient client) {
     this.client = client;
@@ -33,14 +33,14 @@ final class HostLabels {
   SortedMap<String, String> of(Collection<String> nodes) {
     var labels = new TreeMap<String, String>();
     for (String node : nodes) {
-      Seen last = seen.get(node);
-      if (last == null || System.nanoTime() - last.nanoTime() > GOOD) {
+      CachedLabel last = cache.get(node);
+      if (last == null || System.nanoTime() - last.nanoTime() > TTL_NANOS) {
         read(node)
             .ifPresentOrElse(
-                label -> seen.put(node, new Seen(label, System.nanoTime())),
-                () -> seen.remove(node));
+                label -> cache.put(node, new CachedLabel(label, System.nanoTime())),
+                () -> cache.remove(node));
       }
-      Optional.ofNullable(seen.get(node)).ifPresent(found -> labels.put(node, found.label()));
+      Optional.ofNullable(cache.get(node)).ifPresent(found -> labels.put(node, found.label()));
     }
     return labels;
   }

@@ -17,10 +17,10 @@ final class InitialRestore {
   private InitialRestore() {}
 
   static Optional<RestoreFromSpec> forUnits(ObservedSet view) {
-    return Optional.ofNullable(view.set().getSpec().restoreFrom()).filter(_ -> !isOver(view));
+    return Optional.ofNullable(view.set().getSpec().restoreFrom()).filter(_ -> !isComplete(view));
   }
 
-  private static boolean isOver(ObservedSet view) {
+  private static boolean isComplete(ObservedSet view) {
     Optional<TopologyState> topology = view.topology().state();
     return view.set().getSpec().topology() != null
         && view.units().stream()

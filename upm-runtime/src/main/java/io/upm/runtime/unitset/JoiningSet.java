@@ -51,15 +51,15 @@ public final class JoiningSet {
                 .map(member -> member.mustStayIn(running)));
   }
 
-  public SetRef founder() {
+  public SetRef bootstrapSet() {
     return new SetRef(own.namespace(), own.group().name());
   }
 
   /** Returns why this set could never join the bootstrap set's cluster. */
-  public Optional<Problem> problem(UnitSet founder, Engine foundersEngine) {
+  public Optional<Problem> problem(UnitSet bootstrapSet, Engine bootstrapEngine) {
     String name = own.group().name();
     Optional<String> cluster =
-        GroupMembership.of(founder, foundersEngine).map(member -> member.group().name());
+        GroupMembership.of(bootstrapSet, bootstrapEngine).map(member -> member.group().name());
     if (!cluster.equals(Optional.of(name))) {
       return Optional.of(
           new Problem(
@@ -68,13 +68,13 @@ public final class JoiningSet {
               "the UnitSet that bootstraps the cluster; "
                   + cluster
                       .map(other -> "%s itself joins %s".formatted(name, other))
-                      .orElse("%s runs %s".formatted(name, founder.getSpec().type()))));
+                      .orElse("%s runs %s".formatted(name, bootstrapSet.getSpec().type()))));
     }
-    String running = founder.getSpec().version();
+    String running = bootstrapSet.getSpec().version();
     String desired = own.set().getSpec().version();
     return EngineVersion.tryParse(running)
         .flatMap(from ->
-            EngineVersion.tryParse(desired).filter(to -> !isCompatible(foundersEngine, from, to)))
+            EngineVersion.tryParse(desired).filter(to -> !isCompatible(bootstrapEngine, from, to)))
         .map(_ ->
             new Problem(
                 "spec.version",
@@ -93,14 +93,14 @@ public final class JoiningSet {
    * Returns a warning about a likely mistake. A missing bootstrap set is no error, because it may
    * be applied next.
    */
-  public Optional<String> warning(Optional<UnitSet> founder) {
+  public Optional<String> warning(Optional<UnitSet> bootstrapSet) {
     String name = own.group().name();
-    if (founder.isEmpty()) {
+    if (bootstrapSet.isEmpty()) {
       return Optional.of(
           "spec.env names the cluster of UnitSet %s, which doesn't exist in this namespace: the units wait for it"
               .formatted(name));
     }
-    return secretOf(founder.get())
+    return secretOf(bootstrapSet.get())
         .filter(secret -> isMember() && !secretOf(own.set()).equals(Optional.of(secret)))
         .map(secret ->
             "spec.secret.name differs from that of UnitSet %s, whose cluster this set joins: use %s, or a password may work on some units only"

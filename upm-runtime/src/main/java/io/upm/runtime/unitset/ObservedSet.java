@@ -106,7 +106,7 @@ public record ObservedSet(
   }
 
   /** Returns the name of the primary, or an empty string if it is unknown. */
-  String source() {
+  String primary() {
     return topology.state().map(TopologyState::source).orElse("");
   }
 
@@ -129,19 +129,19 @@ public record ObservedSet(
   }
 
   /** Whether the set should have a topology whose state, and so whose primary, is unknown. */
-  boolean isBlind() {
+  boolean isTopologyUnknown() {
     return set.getSpec().topology() != null && topology.state().isEmpty();
   }
 
   /** Whether a unit is unscheduled and pinned to a node that doesn't exist. */
-  boolean lacksNode() {
+  boolean isPinnedToMissingNode() {
     return units.stream()
         .filter(unit -> !UnitState.hasNode(unit))
-        .map(unit -> pinned().get(unit.getMetadata().getName()))
+        .map(unit -> pinnedNodes().get(unit.getMetadata().getName()))
         .anyMatch(node -> node != null && !references.hosts().containsKey(node));
   }
 
-  private Map<String, String> pinned() {
+  private Map<String, String> pinnedNodes() {
     Map<String, String> annotations = set.getMetadata().getAnnotations();
     return annotations == null
         ? Map.of()

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UpdateStrategySpec;
-import io.upm.runtime.kube.Canonical;
+import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.validation.ParameterValues;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
@@ -39,12 +39,12 @@ final class ParameterRestart {
   private ParameterRestart() {}
 
   /** Returns the names of the units that the rollout should restart. */
-  static Set<String> due(SetPlan plan, List<Unit> units) {
-    boolean decided =
+  static Set<String> unitsToRestart(SetPlan plan, List<Unit> units) {
+    boolean allValidated =
         units.stream()
             .filter(unit -> differs(plan, unit))
-            .allMatch(unit -> UnitState.needsRestart(unit) || UnitState.hasConfig(unit));
-    return decided
+            .allMatch(unit -> UnitState.needsRestart(unit) || UnitState.hasAppliedConfig(unit));
+    return allValidated
         ? units.stream()
             .filter(unit -> isDue(plan, unit))
             .map(unit -> unit.getMetadata().getName())
@@ -60,23 +60,23 @@ final class ParameterRestart {
   }
 
   /** Returns the annotation value that records the parameters of a unit's template. */
-  static String record(SetPlan plan) {
-    return Canonical.tree(texts(plan)).toString();
+  static String serializeParameters(SetPlan plan) {
+    return CanonicalJson.tree(parameterTexts(plan)).toString();
   }
 
   private static boolean differs(SetPlan plan, Unit unit) {
     ParameterCatalog catalog = catalog(plan);
-    SortedMap<String, String> now = texts(plan);
-    SortedMap<String, String> then = recorded(unit);
-    var names = new TreeSet<>(now.keySet());
-    names.addAll(then.keySet());
+    SortedMap<String, String> desired = parameterTexts(plan);
+    SortedMap<String, String> previous = recordedParameters(unit);
+    var names = new TreeSet<>(desired.keySet());
+    names.addAll(previous.keySet());
     return names.stream()
-        .filter(name -> !Objects.equals(now.get(name), then.get(name)))
+        .filter(name -> !Objects.equals(desired.get(name), previous.get(name)))
         .anyMatch(name ->
             catalog.find(name).map(Parameter::impact).filter(Impact.RESTART::equals).isPresent());
   }
 
-  private static SortedMap<String, String> texts(SetPlan plan) {
+  private static SortedMap<String, String> parameterTexts(SetPlan plan) {
     return ParameterValues.text(plan.spec().parameters(), catalog(plan));
   }
 
@@ -85,7 +85,7 @@ final class ParameterRestart {
   }
 
   /** Returns the parameters in the annotation, or an empty map if it is missing or malformed. */
-  static SortedMap<String, String> recorded(Unit unit) {
+  static SortedMap<String, String> recordedParameters(Unit unit) {
     var recorded = new TreeMap<String, String>();
     Map<String, String> annotations = unit.getMetadata().getAnnotations();
     String text =

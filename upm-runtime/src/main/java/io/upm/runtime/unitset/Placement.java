@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
 /** Builds the scheduling constraints for a set's units. Pure. */
 final class Placement {
   /** The maximum weight that Kubernetes allows for a preference. */
-  private static final int MOST = 100;
+  private static final int MAX_WEIGHT = 100;
 
   private Placement() {}
 
   static @Nullable Affinity affinity(SetPlan plan, String unit) {
     List<NodeSelectorRequirement> requirements = requirements(plan, unit);
     List<WeightedPodAffinityTerm> preferred = preferred(plan, unit);
-    boolean alone = plan.spec().podAntiAffinityPreset() == AntiAffinity.HARD;
-    if (requirements.isEmpty() && preferred.isEmpty() && !alone) {
+    boolean hardAntiAffinity = plan.spec().podAntiAffinityPreset() == AntiAffinity.HARD;
+    if (requirements.isEmpty() && preferred.isEmpty() && !hardAntiAffinity) {
       return null;
     }
     var affinity = new AffinityBuilder();
@@ -45,10 +45,10 @@ final class Placement {
           .endRequiredDuringSchedulingIgnoredDuringExecution()
           .endNodeAffinity();
     }
-    if (alone) {
+    if (hardAntiAffinity) {
       affinity
           .withNewPodAntiAffinity()
-          .withRequiredDuringSchedulingIgnoredDuringExecution(apart(ours(plan)))
+          .withRequiredDuringSchedulingIgnoredDuringExecution(antiAffinityTerm(setSelector(plan)))
           .endPodAntiAffinity();
     } else if (!preferred.isEmpty()) {
       affinity
@@ -65,16 +65,19 @@ final class Placement {
    */
   private static List<WeightedPodAffinityTerm> preferred(SetPlan plan, String unit) {
     var terms = new ArrayList<WeightedPodAffinityTerm>();
-    List<String> copies = plan.copies(unit);
-    if (!copies.isEmpty()) {
+    List<String> replicas = plan.replicasOf(unit);
+    if (!replicas.isEmpty()) {
       var selector =
           new LabelSelectorBuilder()
-              .addToMatchExpressions(new LabelSelectorRequirement(Names.LABEL_UNIT, "In", copies))
+              .addToMatchExpressions(new LabelSelectorRequirement(Names.LABEL_UNIT, "In", replicas))
               .build();
-      terms.add(new WeightedPodAffinityTerm(apart(selector), MOST));
+      terms.add(new WeightedPodAffinityTerm(antiAffinityTerm(selector), MAX_WEIGHT));
     }
     if (plan.spec().podAntiAffinityPreset() == AntiAffinity.SOFT) {
-      terms.add(new WeightedPodAffinityTerm(apart(ours(plan)), copies.isEmpty() ? MOST : MOST / 2));
+      terms.add(
+          new WeightedPodAffinityTerm(
+              antiAffinityTerm(setSelector(plan)),
+              replicas.isEmpty() ? MAX_WEIGHT : MAX_WEIGHT / 2));
     }
     return terms;
   }
@@ -83,9 +86,11 @@ final class Placement {
    * Returns a unit's affinity with its pinned node's hostname label, where release 0.1.0 wrote the
    * node's name.
    */
-  static Affinity corrected(SetPlan plan, String unit, Affinity live) {
-    NodeSelectorRequirement wrong = in(Names.LABEL_HOST, List.of(String.valueOf(plan.node(unit))));
-    NodeSelectorRequirement right = in(Names.LABEL_HOST, List.of(String.valueOf(plan.host(unit))));
+  static Affinity withHostLabel(SetPlan plan, String unit, Affinity live) {
+    NodeSelectorRequirement byNodeName =
+        in(Names.LABEL_HOST, List.of(String.valueOf(plan.pinnedNode(unit))));
+    NodeSelectorRequirement byHostLabel =
+        in(Names.LABEL_HOST, List.of(String.valueOf(plan.hostLabel(unit))));
     var terms =
         live
             .getNodeAffinity()
@@ -96,7 +101,7 @@ final class Placement {
                 new NodeSelectorTermBuilder(term)
                     .withMatchExpressions(
                         term.getMatchExpressions().stream()
-                            .map(one -> one.equals(wrong) ? right : one)
+                            .map(one -> one.equals(byNodeName) ? byHostLabel : one)
                             .toList())
                     .build())
             .toList();
@@ -110,7 +115,7 @@ final class Placement {
   }
 
   /** A constraint without its own label selector counts the set's Pods. */
-  static List<TopologySpreadConstraint> spread(SetPlan plan) {
+  static List<TopologySpreadConstraint> spreadConstraints(SetPlan plan) {
     return plan.spec().topologySpreadConstraints().stream()
         .map(constraint ->
             new TopologySpreadConstraintBuilder()
@@ -122,7 +127,9 @@ final class Placement {
                         : constraint.whenUnsatisfiable().text())
                 .withMinDomains(constraint.minDomains())
                 .withLabelSelector(
-                    constraint.labelSelector() == null ? ours(plan) : constraint.labelSelector())
+                    constraint.labelSelector() == null
+                        ? setSelector(plan)
+                        : constraint.labelSelector())
                 .build())
         .toList();
   }
@@ -132,7 +139,7 @@ final class Placement {
     plan.spec()
         .nodeAffinityPreset()
         .forEach(preset -> requirements.add(in(preset.key(), preset.values())));
-    String host = plan.host(unit);
+    String host = plan.hostLabel(unit);
     if (host != null) {
       requirements.add(in(Names.LABEL_HOST, List.of(host)));
     }
@@ -147,14 +154,14 @@ final class Placement {
         .build();
   }
 
-  private static PodAffinityTerm apart(LabelSelector from) {
+  private static PodAffinityTerm antiAffinityTerm(LabelSelector from) {
     return new PodAffinityTermBuilder()
         .withLabelSelector(from)
         .withTopologyKey(Names.LABEL_HOST)
         .build();
   }
 
-  private static LabelSelector ours(SetPlan plan) {
+  private static LabelSelector setSelector(SetPlan plan) {
     return new LabelSelectorBuilder().addToMatchLabels(Names.LABEL_SET, plan.name()).build();
   }
 }

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
 import io.upm.api.Unit;
-import io.upm.runtime.unit.InheritedMetadata;
+import io.upm.runtime.unit.pod.InheritedMetadata;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -25,16 +25,16 @@ final class PodLabels {
   }
 
   /** Whether a budget selects the Pod, or would select it in another role. */
-  boolean match(PodDisruptionBudgetSpec budget) {
+  boolean isSelectedBy(PodDisruptionBudgetSpec budget) {
     LabelSelector selector = budget.getSelector();
     return selector != null
         && selector.getMatchLabels().entrySet().stream()
-            .allMatch(label -> values(label.getKey()).contains(label.getValue()))
-        && selector.getMatchExpressions().stream().allMatch(this::holds);
+            .allMatch(label -> possibleValues(label.getKey()).contains(label.getValue()))
+        && selector.getMatchExpressions().stream().allMatch(this::matches);
   }
 
-  private boolean holds(LabelSelectorRequirement requirement) {
-    Set<String> values = values(requirement.getKey());
+  private boolean matches(LabelSelectorRequirement requirement) {
+    Set<String> values = possibleValues(requirement.getKey());
     Collection<String> named = requirement.getValues();
     return switch (requirement.getOperator()) {
       case "In" -> values.stream().anyMatch(named::contains);
@@ -45,7 +45,7 @@ final class PodLabels {
   }
 
   /** Returns the values that a label can have, or an empty set if the Pod doesn't have it. */
-  private Set<String> values(String key) {
+  private Set<String> possibleValues(String key) {
     String value = own.get(key);
     if (value != null) {
       return Set.of(value);

@@ -56,7 +56,7 @@ public final class ProxyPlan {
    *
    * @param live the UnitSet that has the proxy's name now
    */
-  public static SetValidation.Verdict judge(
+  public static SetValidation.Verdict plan(
       UnitSet database, EngineRegistry engines, Optional<UnitSet> live) {
     UnitSetSpec spec = database.getSpec();
     ProxySpec proxy = Objects.requireNonNull(spec.proxy());
@@ -66,17 +66,17 @@ public final class ProxyPlan {
                 one -> one.proxy().filter(it -> it.backendEngine().equals(spec.type())).isPresent())
             .toList();
     if (offered.isEmpty()) {
-      return wrong(
+      return invalid(
           "spec.proxy",
           spec.type(),
           "no installed plugin has a proxy for this engine; install one, or remove spec.proxy");
     }
     if (spec.topology() == null) {
-      return wrong(
+      return invalid(
           "spec.topology", "", "a replication mode, because spec.proxy follows its primary");
     }
     if (live.filter(set -> !isProxyOf(database, set)).isPresent()) {
-      return wrong(
+      return invalid(
           "spec.proxy",
           nameFor(database),
           "another UnitSet has this name; delete that one, or remove spec.proxy");
@@ -91,7 +91,7 @@ public final class ProxyPlan {
             .filter(one -> type.isEmpty() || type.equalsIgnoreCase(one.descriptor().engine()))
             .toList();
     if (chosen.size() != 1) {
-      return wrong(
+      return invalid(
           "spec.proxy.type",
           type,
           offered.stream()
@@ -102,7 +102,7 @@ public final class ProxyPlan {
     Optional<Account> administrator =
         engines.find(spec.type()).flatMap(one -> one.descriptor().account("admin"));
     if (administrator.isEmpty() || spec.secret() == null) {
-      return wrong(
+      return invalid(
           "spec.secret", "", "a Secret with the administrator's password, which spec.proxy needs");
     }
     var backend =
@@ -131,8 +131,8 @@ public final class ProxyPlan {
         .orElse(account.defaultUser());
   }
 
-  private static SetValidation.Verdict wrong(String field, String value, String allowed) {
-    return new SetValidation.Verdict.Wrong(List.of(new Problem(field, value, allowed)));
+  private static SetValidation.Verdict invalid(String field, String value, String allowed) {
+    return new SetValidation.Verdict.Invalid(List.of(new Problem(field, value, allowed)));
   }
 
   private SetValidation.Verdict validate(SetTopologySpec.BackendSpec backend) {
@@ -152,10 +152,10 @@ public final class ProxyPlan {
             List.of(engine.descriptor().engine()),
             Optional.of(engine),
             SetSubject.Surroundings.UNKNOWN);
-    SetValidation.Verdict verdict = SetValidation.judge(set, subject, new TreeMap<>());
-    return verdict instanceof SetValidation.Verdict.Wrong wrong
-        ? new SetValidation.Verdict.Wrong(
-            wrong.problems().stream().map(ProxyPlan::inDatabaseSpec).toList())
+    SetValidation.Verdict verdict = SetValidation.validate(set, subject, new TreeMap<>());
+    return verdict instanceof SetValidation.Verdict.Invalid invalid
+        ? new SetValidation.Verdict.Invalid(
+            invalid.problems().stream().map(ProxyPlan::inDatabaseSpec).toList())
         : verdict;
   }
 

@@ -9,7 +9,7 @@ import io.upm.api.ProxySpec;
 import io.upm.api.UnitSet;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Applier;
-import io.upm.runtime.kube.Attempts;
+import io.upm.runtime.kube.RefusableWrites;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.Account;
 import java.security.SecureRandom;
@@ -55,25 +55,25 @@ final class ProxySets {
           .ifPresent(set -> client.resource(set).delete());
       return List.of();
     }
-    return switch (ProxyPlan.judge(database, engines, live)) {
-      case SetValidation.Verdict.Wrong wrong ->
-          wrong.problems().stream().map(Problem::sentence).toList();
-      case SetValidation.Verdict.Fine fine -> apply(database, fine.plan(), live);
+    return switch (ProxyPlan.plan(database, engines, live)) {
+      case SetValidation.Verdict.Invalid invalid ->
+          invalid.problems().stream().map(Problem::sentence).toList();
+      case SetValidation.Verdict.Valid valid -> apply(database, valid.plan(), live);
     };
   }
 
   private List<String> apply(UnitSet database, SetPlan plan, Optional<UnitSet> live) {
-    var attempts = new Attempts();
+    var writes = new RefusableWrites();
     // A set whose Secret is missing is not valid, so a valid one needs no request.
     if (live.map(UnitSet::getStatus)
         .filter(status -> Conditions.isTrue(status.conditions(), SetConditions.VALID))
         .isEmpty()) {
-      attempts.run("the proxy's Secret", () -> createSecretIfMissing(database, plan));
+      writes.run("the proxy's Secret", () -> createSecretIfMissing(database, plan));
     }
-    attempts.run(
+    writes.run(
         "the UnitSet \"%s\"".formatted(plan.name()),
         () -> applier.apply(plan.set(), live.orElse(null)));
-    return attempts.failures();
+    return writes.failures();
   }
 
   /** The proxy gets passwords of its own, so that its Pods don't mount those of the database. */

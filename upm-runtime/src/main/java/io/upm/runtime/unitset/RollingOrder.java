@@ -53,10 +53,13 @@ final class RollingOrder {
    * @param waitingFor what those wait for; empty if none remains
    * @param steppingDown the primary, if it has to be switched over first
    */
-  record Roll(
-      Set<Integer> now, List<String> left, String waitingFor, Optional<String> handingOver) {
-    Roll(Set<Integer> now, List<String> left, String waitingFor) {
-      this(now, left, waitingFor, Optional.empty());
+  record Rollout(
+      Set<Integer> updateNow,
+      List<String> remaining,
+      String waitingFor,
+      Optional<String> steppingDown) {
+    Rollout(Set<Integer> updateNow, List<String> remaining, String waitingFor) {
+      this(updateNow, remaining, waitingFor, Optional.empty());
     }
   }
 
@@ -67,62 +70,68 @@ final class RollingOrder {
    * @param blocker why it can't be restarted now; empty if it can
    * @param successor the unit that can take over from it; empty if there is none
    */
-  record Source(String name, String obstacle, String successor) {}
+  record Primary(String name, String blocker, String successor) {}
 
   /**
    * Returns the next step of the rollout.
    *
    * @param needed each unit's {@link io.upm.spi.topology.NodeReport#NEEDED} detail, by name
    */
-  static Roll next(
+  static Rollout nextBatch(
       List<Candidate> units,
       UpdateStrategySpec strategy,
-      Source source,
+      Primary primary,
       Map<String, String> needed) {
     List<Candidate> outdated =
         units.stream()
             .filter(Candidate::outdated)
             .filter(unit -> strategy.onDelete() || unit.ordinal() >= strategy.partition())
-            .sorted(order(source.name()))
+            .sorted(restartOrder(primary.name()))
             .toList();
     if (strategy.onDelete()) {
-      return new Roll(outdated(outdated), List.of(), "");
+      return new Rollout(outdatedOrdinals(outdated), List.of(), "");
     }
-    Predicate<Candidate> held = unit -> !needed.getOrDefault(unit.name(), "").isEmpty();
-    List<Candidate> due = outdated.stream().filter(held.negate()).toList();
-    int limit = needed.isEmpty() ? strategy.maxUnavailable() : 1;
-    Turn turn = turn(units, due, outdated.size() == 1, limit, source);
+    Predicate<Candidate> isNeeded = unit -> !needed.getOrDefault(unit.name(), "").isEmpty();
+    List<Candidate> eligible = outdated.stream().filter(isNeeded.negate()).toList();
+    int maxUnavailable = needed.isEmpty() ? strategy.maxUnavailable() : 1;
+    Batch batch = selectBatch(units, eligible, outdated.size() == 1, maxUnavailable, primary);
     if (!needed.isEmpty()) {
-      turn.now().addAll(outdated(due.stream().filter(unit -> !unit.serving()).toList()));
+      batch
+          .updateNow()
+          .addAll(outdatedOrdinals(eligible.stream().filter(unit -> !unit.serving()).toList()));
     }
-    List<String> left =
+    List<String> remaining =
         outdated.stream()
-            .filter(unit -> !turn.now().contains(unit.ordinal()))
+            .filter(unit -> !batch.updateNow().contains(unit.ordinal()))
             .map(Candidate::name)
             .toList();
-    if (left.isEmpty()) {
-      return new Roll(turn.now(), left, "");
+    if (remaining.isEmpty()) {
+      return new Rollout(batch.updateNow(), remaining, "");
     }
-    if (turn.handingOver().isPresent()) {
-      return new Roll(
-          turn.now(), left, "%s to take over".formatted(source.successor()), turn.handingOver());
+    if (batch.steppingDown().isPresent()) {
+      return new Rollout(
+          batch.updateNow(),
+          remaining,
+          "%s to take over".formatted(primary.successor()),
+          batch.steppingDown());
     }
-    Stream<String> why =
+    Stream<String> holdReasons =
         outdated.stream()
-            .filter(held)
+            .filter(isNeeded)
             .map(unit ->
                 "a safe moment to restart%s: %s"
-                    .formatted(left.size() == 1 ? "" : " " + unit.name(), needed.get(unit.name())));
+                    .formatted(
+                        remaining.size() == 1 ? "" : " " + unit.name(), needed.get(unit.name())));
     String awaited =
-        Stream.concat(Stream.of(waitingFor(units, turn.now())), why)
+        Stream.concat(Stream.of(awaitedUnitNames(units, batch.updateNow())), holdReasons)
             .filter(text -> !text.isEmpty())
             .findFirst()
-            .orElse(source.obstacle());
-    return new Roll(turn.now(), left, awaited);
+            .orElse(primary.blocker());
+    return new Rollout(batch.updateNow(), remaining, awaited);
   }
 
   /** The units to update now: see {@link Rollout}. */
-  private record Turn(Set<Integer> now, Optional<String> handingOver) {}
+  private record Batch(Set<Integer> updateNow, Optional<String> steppingDown) {}
 
   /**
    * Selects the units to update now.
@@ -131,30 +140,35 @@ final class RollingOrder {
    * @param onlyOneLeft whether only one outdated unit remains
    * @param maxUnavailable how many units may be unavailable at a time
    */
-  private static Turn turn(
-      List<Candidate> units, List<Candidate> due, boolean alone, int limit, Source source) {
-    long changing = units.stream().filter(unit -> !unit.outdated() && !unit.settled()).count();
-    long away = units.stream().filter(unit -> !unit.serving()).count();
-    if (away == units.size() && changing == 0) {
-      return new Turn(new TreeSet<>(outdated(due)), Optional.empty());
+  private static Batch selectBatch(
+      List<Candidate> units,
+      List<Candidate> eligible,
+      boolean onlyOneLeft,
+      int maxUnavailable,
+      Primary primary) {
+    long unsettled = units.stream().filter(unit -> !unit.outdated() && !unit.settled()).count();
+    long unavailable = units.stream().filter(unit -> !unit.serving()).count();
+    if (unavailable == units.size() && unsettled == 0) {
+      return new Batch(new TreeSet<>(outdatedOrdinals(eligible)), Optional.empty());
     }
-    var now = new TreeSet<Integer>();
-    for (Candidate unit : due) {
-      boolean last = unit.serving() && unit.name().equals(source.name());
-      if (changing + now.size() >= limit || (last && !(alone && canSpare(unit, units, source)))) {
+    var updateNow = new TreeSet<Integer>();
+    for (Candidate unit : eligible) {
+      boolean isPrimary = unit.serving() && unit.name().equals(primary.name());
+      if (unsettled + updateNow.size() >= maxUnavailable
+          || (isPrimary && !(onlyOneLeft && canRestartPrimary(unit, units, primary)))) {
         break;
       }
-      if (last && !source.successor().isEmpty()) {
-        return new Turn(now, Optional.of(unit.name()));
+      if (isPrimary && !primary.successor().isEmpty()) {
+        return new Batch(updateNow, Optional.of(unit.name()));
       }
       if (!unit.serving()) {
-        now.add(unit.ordinal());
-      } else if (away < limit) {
-        now.add(unit.ordinal());
-        away++;
+        updateNow.add(unit.ordinal());
+      } else if (unavailable < maxUnavailable) {
+        updateNow.add(unit.ordinal());
+        unavailable++;
       }
     }
-    return new Turn(now, Optional.empty());
+    return new Batch(updateNow, Optional.empty());
   }
 
   /**
@@ -165,45 +179,47 @@ final class RollingOrder {
    * @param withUpdatedPod the names of the units whose Pods match their templates
    * @return empty if the normal order applies, because replicas are ready with the new version
    */
-  static Optional<Roll> apart(List<Candidate> units, String source, Set<String> replaced) {
+  static Optional<Rollout> replicasFirst(
+      List<Candidate> units, String primary, Set<String> withUpdatedPod) {
     List<Candidate> awaited =
         units.stream()
-            .filter(unit -> !unit.name().equals(source))
-            .filter(unit -> unit.outdated() || !replaced.contains(unit.name()))
+            .filter(unit -> !unit.name().equals(primary))
+            .filter(unit -> unit.outdated() || !withUpdatedPod.contains(unit.name()))
             .toList();
     if (!awaited.isEmpty()) {
       String names = awaited.stream().map(Candidate::name).collect(Collectors.joining(", "));
-      return Optional.of(new Roll(outdated(awaited), List.of(source), names));
+      return Optional.of(new Rollout(outdatedOrdinals(awaited), List.of(primary), names));
     }
     return units.stream().anyMatch(unit -> !unit.outdated() && unit.serving())
         ? Optional.empty()
-        : Optional.of(new Roll(outdated(units), List.of(), ""));
+        : Optional.of(new Rollout(outdatedOrdinals(units), List.of(), ""));
   }
 
-  private static Set<Integer> outdated(List<Candidate> units) {
+  private static Set<Integer> outdatedOrdinals(List<Candidate> units) {
     return units.stream()
         .filter(Candidate::outdated)
         .map(Candidate::ordinal)
         .collect(Collectors.toSet());
   }
 
-  private static boolean canSpare(Candidate last, List<Candidate> units, Source source) {
-    return source.obstacle().isEmpty()
+  private static boolean canRestartPrimary(
+      Candidate isPrimary, List<Candidate> units, Primary primary) {
+    return primary.blocker().isEmpty()
         && units.stream()
-            .filter(unit -> !unit.equals(last))
+            .filter(unit -> !unit.equals(isPrimary))
             .allMatch(unit -> unit.serving() && (unit.outdated() || unit.settled()));
   }
 
-  private static Comparator<Candidate> order(String source) {
+  private static Comparator<Candidate> restartOrder(String primary) {
     return Comparator.comparing(Candidate::serving)
-        .thenComparing(unit -> unit.name().equals(source))
+        .thenComparing(unit -> unit.name().equals(primary))
         .thenComparing(Candidate::ordinal, Comparator.reverseOrder());
   }
 
-  private static String waitingFor(List<Candidate> units, Set<Integer> now) {
+  private static String awaitedUnitNames(List<Candidate> units, Set<Integer> updateNow) {
     var awaited = new ArrayList<Candidate>();
     for (Candidate unit : units) {
-      if (now.contains(unit.ordinal())
+      if (updateNow.contains(unit.ordinal())
           || !unit.serving()
           || (!unit.outdated() && !unit.settled())) {
         awaited.add(unit);

@@ -18,37 +18,40 @@ import java.util.Optional;
  */
 record ScaleIn(
     int count,
-    Optional<Unit> condemned,
-    Optional<Unit> now,
+    Optional<Unit> leaving,
+    Optional<Unit> deleteNow,
     String refusal,
-    Optional<String> handingOver) {
-  private static final String BLIND = "no unit is removed while the primary is unknown";
+    Optional<String> steppingDown) {
+  private static final String PRIMARY_UNKNOWN = "no unit is removed while the primary is unknown";
 
   static ScaleIn decide(ObservedSet view, SetPlan plan) {
-    int wanted = plan.spec().units();
+    int desired = plan.spec().units();
     List<Unit> surplus =
-        view.units().stream().filter(unit -> UnitLabels.ordinal(unit) >= wanted).toList();
+        view.units().stream().filter(unit -> UnitLabels.ordinal(unit) >= desired).toList();
     if (surplus.isEmpty()) {
-      return keep(wanted, "", Optional.empty());
+      return keep(desired, "", Optional.empty());
     }
     Unit last = surplus.getLast();
-    if (view.isBlind()) {
-      return keep(UnitLabels.ordinal(last) + 1, BLIND, Optional.empty());
+    if (view.isTopologyUnknown()) {
+      return keep(UnitLabels.ordinal(last) + 1, PRIMARY_UNKNOWN, Optional.empty());
     }
-    if (!deletesClaims(plan) && UnitState.losesVolume(last)) {
-      return keep(UnitLabels.ordinal(last) + 1, losing(last), Optional.empty());
+    if (!deletesClaims(plan) && UnitState.hasTerminatingPvc(last)) {
+      return keep(UnitLabels.ordinal(last) + 1, terminatingPvcRefusal(last), Optional.empty());
     }
-    Optional<Unit> source =
+    Optional<Unit> primary =
         surplus.stream()
-            .filter(unit -> unit.getMetadata().getName().equals(view.source()))
+            .filter(unit -> unit.getMetadata().getName().equals(view.primary()))
             .findFirst();
-    int count = source.map(unit -> UnitLabels.ordinal(unit) + 1).orElse(wanted);
-    Optional<String> handingOver =
-        source.map(unit -> unit.getMetadata().getName()).filter(name -> hasHeir(view, wanted));
-    String refusal = source.isPresent() && handingOver.isEmpty() ? refusal(view, source.get()) : "";
-    boolean going = last.getMetadata().getDeletionTimestamp() != null;
-    if (UnitLabels.ordinal(last) < count || going || isNeeded(last, view)) {
-      return keep(count, refusal, handingOver);
+    int count = primary.map(unit -> UnitLabels.ordinal(unit) + 1).orElse(desired);
+    Optional<String> steppingDown =
+        primary
+            .map(unit -> unit.getMetadata().getName())
+            .filter(name -> hasRemainingSuccessor(view, desired));
+    String refusal =
+        primary.isPresent() && steppingDown.isEmpty() ? refusal(view, primary.get()) : "";
+    boolean terminating = last.getMetadata().getDeletionTimestamp() != null;
+    if (UnitLabels.ordinal(last) < count || terminating || isNeeded(last, view)) {
+      return keep(count, refusal, steppingDown);
     }
     // The Unit must own its PVCs before it is deleted, if they are to be deleted with it.
     boolean ready = !deletesClaims(plan) || ownsClaims(last);
@@ -57,7 +60,7 @@ record ScaleIn(
         Optional.of(last),
         ready ? Optional.of(last) : Optional.empty(),
         refusal,
-        handingOver);
+        steppingDown);
   }
 
   /**
@@ -76,28 +79,28 @@ record ScaleIn(
             .isPresent();
   }
 
-  private static ScaleIn keep(int count, String refusal, Optional<String> handingOver) {
-    return new ScaleIn(count, Optional.empty(), Optional.empty(), refusal, handingOver);
+  private static ScaleIn keep(int count, String refusal, Optional<String> steppingDown) {
+    return new ScaleIn(count, Optional.empty(), Optional.empty(), refusal, steppingDown);
   }
 
   /** Whether one of the remaining units can take over. */
-  private static boolean hasHeir(ObservedSet view, int wanted) {
-    String heir = view.successor();
+  private static boolean hasRemainingSuccessor(ObservedSet view, int desired) {
+    String successor = view.successor();
     return view.units().stream()
-        .filter(unit -> UnitLabels.ordinal(unit) < wanted)
-        .anyMatch(unit -> unit.getMetadata().getName().equals(heir));
+        .filter(unit -> UnitLabels.ordinal(unit) < desired)
+        .anyMatch(unit -> unit.getMetadata().getName().equals(successor));
   }
 
   /** A topology that isn't ready reports itself what it waits for, such as a switchover. */
-  private static String refusal(ObservedSet view, Unit source) {
+  private static String refusal(ObservedSet view, Unit primary) {
     return view.topology().state().filter(state -> !state.ready()).isPresent()
         ? ""
         : "%s is the primary, so it is not removed: switch over to another unit first"
-            .formatted(source.getMetadata().getName());
+            .formatted(primary.getMetadata().getName());
   }
 
   /** Deleting the Pod would delete a volume that the set's policy retains. */
-  private static String losing(Unit unit) {
+  private static String terminatingPvcRefusal(Unit unit) {
     String name = unit.getMetadata().getName();
     return "%s is not removed while one of its PVCs is being deleted: ".formatted(name)
         + "save the data, then delete Pod "

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.ServiceSpec;
-import io.upm.runtime.kube.HandedOn;
+import io.upm.runtime.kube.PropagatedLabels;
 import io.upm.spi.engine.Port;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,8 @@ final class ServiceObjects {
    * @param units the names of its units
    * @param externalAddresses the external addresses of the existing Services
    */
-  static List<Service> services(SetPlan plan, List<String> units, OutsideAddresses outside) {
+  static List<Service> services(
+      SetPlan plan, List<String> units, ExternalAddresses externalAddresses) {
     var services = new ArrayList<Service>();
     services.add(headless(plan));
     ServiceSpec external = plan.spec().externalService();
@@ -39,14 +40,15 @@ final class ServiceObjects {
               external,
               false));
     }
-    ServiceSpec own = plan.spec().unitService();
-    if (own != null) {
+    ServiceSpec unitService = plan.spec().unitService();
+    if (unitService != null) {
       for (String unit : units) {
-        services.add(service(plan, Names.service(unit), Map.of(Names.LABEL_UNIT, unit), own, true));
+        services.add(
+            service(plan, Names.service(unit), Map.of(Names.LABEL_UNIT, unit), unitService, true));
       }
     }
     for (String unit : units) {
-      Map<String, Integer> numbers = outside.relayed(unit);
+      Map<String, Integer> numbers = externalAddresses.relayPorts(unit);
       if (!numbers.isEmpty()) {
         services.add(relay(plan, unit, numbers));
       }
@@ -58,7 +60,7 @@ final class ServiceObjects {
    * Whether {@link #services} could have built a Service of this name. The topology manages its
    * own.
    */
-  static boolean isOurs(String set, String service) {
+  static boolean isManagedBySet(String set, String service) {
     return service.equals(Names.headlessService(set))
         || service.equals(Names.service(set))
         || Pattern.matches(Pattern.quote(set) + "-\\d+(-relay)?-svc", service);
@@ -78,19 +80,24 @@ final class ServiceObjects {
   }
 
   private static Service service(
-      SetPlan plan, String name, Map<String, String> selector, ServiceSpec spec, boolean unready) {
-    boolean balanced = spec.typeOrDefault() == ServiceSpec.Type.LOAD_BALANCER;
+      SetPlan plan,
+      String name,
+      Map<String, String> selector,
+      ServiceSpec spec,
+      boolean publishNotReady) {
+    boolean loadBalancer = spec.typeOrDefault() == ServiceSpec.Type.LOAD_BALANCER;
     return new ServiceBuilder()
         .withMetadata(
             metadata(plan, name).withAnnotations(new TreeMap<>(spec.annotations())).build())
         .withNewSpec()
         .withType(spec.typeOrDefault().text())
-        .withLoadBalancerClass(balanced ? spec.loadBalancerClass() : null)
-        .withLoadBalancerSourceRanges(balanced ? spec.loadBalancerSourceRanges() : List.of())
-        .withAllocateLoadBalancerNodePorts(balanced ? spec.allocateLoadBalancerNodePorts() : null)
+        .withLoadBalancerClass(loadBalancer ? spec.loadBalancerClass() : null)
+        .withLoadBalancerSourceRanges(loadBalancer ? spec.loadBalancerSourceRanges() : List.of())
+        .withAllocateLoadBalancerNodePorts(
+            loadBalancer ? spec.allocateLoadBalancerNodePorts() : null)
         .withExternalTrafficPolicy(
             spec.externalTrafficPolicy() == null ? null : spec.externalTrafficPolicy().text())
-        .withPublishNotReadyAddresses(unready)
+        .withPublishNotReadyAddresses(publishNotReady)
         .withSelector(selector)
         .withPorts(ports(plan.ports().stream().filter(Port::client).toList()))
         .endSpec()
@@ -125,7 +132,7 @@ final class ServiceObjects {
   }
 
   private static Map<String, String> labels(SetPlan plan) {
-    Map<String, String> labels = HandedOn.toOwned(plan.set().getMetadata().getLabels());
+    Map<String, String> labels = PropagatedLabels.forOwned(plan.set().getMetadata().getLabels());
     labels.put(Names.LABEL_SET, plan.name());
     return labels;
   }

@@ -10,7 +10,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.runtime.addon.AddOns;
 import io.upm.runtime.kube.Applier;
-import io.upm.runtime.kube.Attempts;
+import io.upm.runtime.kube.RefusableWrites;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.unitset.SetDecision.TopologyStep;
 import io.upm.spi.Problem;
@@ -47,22 +47,22 @@ final class SetActor {
    * @return a message for each write that was refused
    */
   List<String> act(ObservedSet view, SetDecision decision) {
-    var attempts = new Attempts();
+    var writes = new RefusableWrites();
     Map<String, Service> services = byName(view.services());
     for (Service service : decision.services()) {
       String name = service.getMetadata().getName();
-      attempts.run(
+      writes.run(
           "the Service \"%s\"".formatted(name), () -> applier.apply(service, services.get(name)));
     }
     Map<String, Unit> units = byName(view.units());
     for (Unit unit : decision.units()) {
       String name = unit.getMetadata().getName();
-      attempts.run("the Unit \"%s\"".formatted(name), () -> applier.apply(unit, units.get(name)));
+      writes.run("the Unit \"%s\"".formatted(name), () -> applier.apply(unit, units.get(name)));
     }
-    disruptions(view, decision.disruptions(), attempts);
-    addOns(view, decision.addOns(), attempts);
-    var failures = new ArrayList<String>(attempts.failures());
-    failures.addAll(topology(view.set(), decision.topology()));
+    actOnBudgets(view, decision.budgets(), writes);
+    actOnAddOns(view, decision.addOns(), writes);
+    var failures = new ArrayList<String>(writes.failures());
+    failures.addAll(actOnTopology(view.set(), decision.topology()));
     for (Service service : decision.surplusServices()) {
       LOG.info("deleting Service {}", service.getMetadata().getName());
       client.resource(service).delete();
@@ -71,40 +71,41 @@ final class SetActor {
     return failures;
   }
 
-  private void disruptions(ObservedSet view, Disruptions decision, Attempts attempts) {
+  private void actOnBudgets(
+      ObservedSet view, DisruptionBudgetDecision decision, RefusableWrites writes) {
     decision
-        .wanted()
+        .desired()
         .ifPresent(budget -> {
           String name = budget.getMetadata().getName();
-          attempts.run(
+          writes.run(
               "the PodDisruptionBudget \"%s\"".formatted(name),
               () -> applier.apply(budget, byName(view.budgets()).get(name)));
         });
     for (PodDisruptionBudget budget : decision.surplus()) {
       String name = budget.getMetadata().getName();
       LOG.info("deleting PodDisruptionBudget {}", name);
-      attempts.run(
+      writes.run(
           "to delete the PodDisruptionBudget \"%s\"".formatted(name),
           () -> client.resource(budget).delete());
     }
   }
 
-  private void addOns(ObservedSet view, AddOnDecision decision, Attempts attempts) {
+  private void actOnAddOns(ObservedSet view, AddOnDecision decision, RefusableWrites writes) {
     Map<String, GenericKubernetesResource> live =
         view.addOns().objects().stream()
             .collect(Collectors.toMap(AddOnDecision::id, Function.identity()));
-    for (GenericKubernetesResource object : decision.wanted()) {
+    for (GenericKubernetesResource object : decision.desired()) {
       String id = AddOnDecision.id(object);
-      attempts.run("the %s".formatted(id), () -> applier.apply(object, live.get(id)));
+      writes.run("the %s".formatted(id), () -> applier.apply(object, live.get(id)));
     }
     for (GenericKubernetesResource object : decision.surplus()) {
       LOG.info("deleting {}", AddOnDecision.id(object));
-      attempts.run("to delete " + AddOnDecision.id(object), () -> client.resource(object).delete());
+      writes.run("to delete " + AddOnDecision.id(object), () -> client.resource(object).delete());
     }
-    addOns.await(decision.missing());
+    addOns.watchForCrds(decision.missing());
   }
 
-  private List<String> topology(UnitSet set, TopologyStep step) {
+  private List<String> actOnTopology(UnitSet set, TopologyStep step) {
     String engine = set.getSpec().type();
     String namespace = set.getMetadata().getNamespace();
     return switch (step) {

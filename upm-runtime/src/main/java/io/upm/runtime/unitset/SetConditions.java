@@ -3,13 +3,13 @@ package io.upm.runtime.unitset;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
-import io.upm.api.Conditions.Wanted;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.Unit;
 import io.upm.api.UnitSetStatus;
 import io.upm.api.UpdateStrategySpec;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
+import io.upm.runtime.validation.IgnoredSettings;
 import io.upm.runtime.validation.IndependentUnits;
-import io.upm.runtime.validation.SetNotes;
 import io.upm.spi.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,13 +30,13 @@ final class SetConditions {
   private static final String PLUGIN_MISSING = "PluginMissing";
 
   /** A unit that takes longer than this to become ready needs attention. */
-  static final Duration SLOW = Duration.ofMinutes(5);
+  static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
 
   /** A fallback. Normally the topology triggers a reconciliation once its state is known. */
-  private static final Duration BLIND_LOOK = Duration.ofSeconds(10);
+  private static final Duration UNKNOWN_TOPOLOGY_RECHECK = Duration.ofSeconds(10);
 
   /** A new node triggers no reconciliation of a set. */
-  private static final Duration NODE_LOOK = Duration.ofMinutes(1);
+  private static final Duration MISSING_NODE_RECHECK = Duration.ofMinutes(1);
 
   private final ObservedSet view;
   private final SetDecision decision;
@@ -46,17 +46,19 @@ final class SetConditions {
     this.decision = decision;
   }
 
-  List<Wanted> wanted(List<String> failures) {
-    var wanted = new ArrayList<>(List.of(ready(), progressing(), degraded(failures), valid()));
+  List<DesiredCondition> desired(List<String> failures) {
+    var desired = new ArrayList<>(List.of(ready(), progressing(), degraded(failures), valid()));
     independentUnits(view)
-        .map(warning -> Wanted.is(ConditionTypes.INDEPENDENT_UNITS, "NoTopology", warning))
-        .ifPresent(wanted::add);
-    return wanted;
+        .map(
+            warning -> DesiredCondition.is(ConditionTypes.INDEPENDENT_UNITS, "NoTopology", warning))
+        .ifPresent(desired::add);
+    return desired;
   }
 
   private static Optional<String> independentUnits(ObservedSet view) {
     // A mode that came from a label stays when the label is removed.
-    boolean hasMode = view.units().stream().anyMatch(unit -> Conventions.had(unit).isPresent());
+    boolean hasMode =
+        view.units().stream().anyMatch(unit -> LegacyLabels.modeByLabel(unit).isPresent());
     return view.engines()
         .engine()
         .filter(_ -> !hasMode)
@@ -65,25 +67,25 @@ final class SetConditions {
   }
 
   /** Returns the condition types whose transitions are published as Events. */
-  static Set<String> told() {
+  static Set<String> eventTypes() {
     return Set.of(READY, DEGRADED, VALID);
   }
 
-  private Wanted ready() {
-    int wanted = view.set().getSpec().units();
+  private DesiredCondition ready() {
+    int desired = view.set().getSpec().units();
     if (!decision.problems().isEmpty()) {
-      return Wanted.not(READY, problemReason(), sentences());
+      return DesiredCondition.not(READY, problemReason(), describeProblems());
     }
     List<Unit> unready = view.units().stream().filter(unit -> !UnitState.isReady(unit)).toList();
     long ready = view.units().size() - unready.size();
-    if (!unready.isEmpty() || view.units().size() < wanted) {
+    if (!unready.isEmpty() || view.units().size() < desired) {
       String detail =
           unready.stream()
               .findFirst()
-              .map(unit -> "; " + named(unit) + ": " + UnitState.trouble(unit))
+              .map(unit -> "; " + nameOf(unit) + ": " + UnitState.whyNotReady(unit))
               .orElse("");
-      return Wanted.not(
-          READY, "UnitsNotReady", "%d of %d units are ready%s".formatted(ready, wanted, detail));
+      return DesiredCondition.not(
+          READY, "UnitsNotReady", "%d of %d units are ready%s".formatted(ready, desired, detail));
     }
     if (view.set().getSpec().topology() != null) {
       return topologyReady(ready);
@@ -91,120 +93,126 @@ final class SetConditions {
     return allReady(ready);
   }
 
-  private static Wanted allReady(long units) {
-    return Wanted.is(READY, "AllReady", "all %d units are ready".formatted(units));
+  private static DesiredCondition allReady(long units) {
+    return DesiredCondition.is(READY, "AllReady", "all %d units are ready".formatted(units));
   }
 
-  private Wanted topologyReady(long units) {
+  private DesiredCondition topologyReady(long units) {
     Optional<TopologyState> state = view.topology().state();
     if (state.isPresent()) {
       return state.get().ready()
           ? allReady(units)
-          : Wanted.not(READY, "TopologyNotReady", state.get().message());
+          : DesiredCondition.not(READY, "TopologyNotReady", state.get().message());
     }
     UnitSetStatus last = view.set().getStatus();
     boolean wasReady = last != null && Conditions.isTrue(last.conditions(), READY);
     // A restart of the runtime changes no status.
     return wasReady && view.topology().warmingUp()
         ? allReady(units)
-        : Wanted.not(READY, "TopologyForming", "the topology object is being created");
+        : DesiredCondition.not(READY, "TopologyForming", "the topology object is being created");
   }
 
-  private Wanted progressing() {
-    int wanted = view.set().getSpec().units();
-    if (!decision.problems().isEmpty() || !decision.standstill().isEmpty()) {
-      return Wanted.not(PROGRESSING, "Halted", "no changes are applied");
+  private DesiredCondition progressing() {
+    int desired = view.set().getSpec().units();
+    if (!decision.problems().isEmpty() || !decision.haltReason().isEmpty()) {
+      return DesiredCondition.not(PROGRESSING, "Halted", "no changes are applied");
     }
-    if (view.units().size() < wanted) {
-      return Wanted.is(
-          PROGRESSING, "ScalingOut", "%d of %d units exist".formatted(view.units().size(), wanted));
+    if (view.units().size() < desired) {
+      return DesiredCondition.is(
+          PROGRESSING,
+          "ScalingOut",
+          "%d of %d units exist".formatted(view.units().size(), desired));
     }
-    if (view.units().size() > wanted && decision.refusal().isEmpty()) {
-      return Wanted.is(
+    if (view.units().size() > desired && decision.refusal().isEmpty()) {
+      return DesiredCondition.is(
           PROGRESSING,
           "ScalingIn",
-          "%d units exist, %d are desired".formatted(view.units().size(), wanted));
+          "%d units exist, %d are desired".formatted(view.units().size(), desired));
     }
-    return rolling();
+    return rolloutProgress();
   }
 
-  private Wanted rolling() {
-    var roll = decision.roll();
-    if (!roll.left().isEmpty()) {
-      return Wanted.is(
+  private DesiredCondition rolloutProgress() {
+    var rollout = decision.rollout();
+    if (!rollout.remaining().isEmpty()) {
+      return DesiredCondition.is(
           PROGRESSING,
           "RollingOut",
           "%s %s for %s"
               .formatted(
-                  String.join(", ", roll.left()),
-                  roll.left().size() == 1 ? "waits" : "wait",
-                  roll.waitingFor()));
+                  String.join(", ", rollout.remaining()),
+                  rollout.remaining().size() == 1 ? "waits" : "wait",
+                  rollout.waitingFor()));
     }
     List<Unit> unsettled =
         view.units().stream().filter(unit -> !UnitState.isSettled(unit)).toList();
-    if (!roll.now().isEmpty() || !unsettled.isEmpty()) {
+    if (!rollout.updateNow().isEmpty() || !unsettled.isEmpty()) {
       if (UpdateStrategySpec.orDefault(view.set().getSpec().updateStrategy()).onDelete()) {
-        return Wanted.is(
+        return DesiredCondition.is(
             PROGRESSING, "OnDelete", "changed units are updated when their Pods are deleted");
       }
-      return Wanted.is(
+      return DesiredCondition.is(
           PROGRESSING,
           "UnitsStarting",
           unsettled.stream()
               .findFirst()
-              .map(unit -> named(unit) + ": " + UnitState.trouble(unit))
+              .map(unit -> nameOf(unit) + ": " + UnitState.whyNotReady(unit))
               .orElse("units are being updated"));
     }
-    return Wanted.not(
+    return DesiredCondition.not(
         PROGRESSING,
         "Done",
         view.units().stream()
-            .flatMap(
-                unit -> UnitState.otherwise(unit).map(why -> named(unit) + ": " + why).stream())
+            .flatMap(unit ->
+                UnitState.configProblem(unit)
+                    .map(problem -> nameOf(unit) + ": " + problem)
+                    .stream())
             .findFirst()
             .orElse("all units match the spec"));
   }
 
-  private Wanted degraded(List<String> failures) {
+  private DesiredCondition degraded(List<String> failures) {
     if (!decision.problems().isEmpty()) {
-      return Wanted.is(DEGRADED, problemReason(), "no changes are applied: " + sentences());
+      return DesiredCondition.is(
+          DEGRADED, problemReason(), "no changes are applied: " + describeProblems());
     }
     if (!failures.isEmpty()) {
-      return Wanted.is(DEGRADED, "Failed", String.join(" ", failures));
+      return DesiredCondition.is(DEGRADED, "Failed", String.join(" ", failures));
     }
-    if (!decision.standstill().isEmpty() && !view.set().getSpec().pause()) {
-      return Wanted.is(DEGRADED, PLUGIN_MISSING, decision.standstill());
+    if (!decision.haltReason().isEmpty() && !view.set().getSpec().pause()) {
+      return DesiredCondition.is(DEGRADED, PLUGIN_MISSING, decision.haltReason());
     }
     if (!decision.refusal().isEmpty()) {
-      return Wanted.is(DEGRADED, "ScaleInRefused", decision.refusal());
+      return DesiredCondition.is(DEGRADED, "ScaleInRefused", decision.refusal());
     }
-    if (!decision.addOns().noCertificates().isEmpty()) {
-      return Wanted.is(DEGRADED, "CertManagerMissing", decision.addOns().noCertificates());
+    if (!decision.addOns().certManagerProblem().isEmpty()) {
+      return DesiredCondition.is(
+          DEGRADED, "CertManagerMissing", decision.addOns().certManagerProblem());
     }
-    Optional<Unit> slow = view.units().stream().filter(this::isSlow).findFirst();
+    Optional<Unit> slow = view.units().stream().filter(this::isUnreadyTooLong).findFirst();
     return slow.map(unit ->
-            Wanted.is(
+            DesiredCondition.is(
                 DEGRADED,
                 "UnitNotReady",
                 "%s has not been ready for more than %d minutes: %s%s"
                     .formatted(
-                        named(unit),
-                        SLOW.toMinutes(),
-                        UnitState.trouble(unit),
-                        decision.roll().left().isEmpty()
+                        nameOf(unit),
+                        READY_TIMEOUT.toMinutes(),
+                        UnitState.whyNotReady(unit),
+                        decision.rollout().remaining().isEmpty()
                             ? ""
                             : "; the rollout is halted: revert the spec to recover")))
-        .orElseGet(() -> Wanted.not(DEGRADED, "Healthy", "no action is needed"));
+        .orElseGet(() -> DesiredCondition.not(DEGRADED, "Healthy", "no action is needed"));
   }
 
-  private Wanted valid() {
+  private DesiredCondition valid() {
     if (!decision.problems().isEmpty()) {
-      return Wanted.not(VALID, problemReason(), sentences());
+      return DesiredCondition.not(VALID, problemReason(), describeProblems());
     }
     if (view.engines().engine().isEmpty()) {
-      return new Wanted(VALID, Conditions.UNKNOWN, PLUGIN_MISSING, decision.standstill());
+      return new DesiredCondition(VALID, Conditions.UNKNOWN, PLUGIN_MISSING, decision.haltReason());
     }
-    return Wanted.is(VALID, "Valid", String.join("; ", validNotes()));
+    return DesiredCondition.is(VALID, "Valid", String.join("; ", validNotes()));
   }
 
   private List<String> validNotes() {
@@ -215,12 +223,12 @@ final class SetConditions {
           "ConfigMap \"%s\" doesn't exist, so the engine's default ports are used"
               .formatted(view.set().getSpec().sharedConfigName()));
     }
-    if (!decision.addOns().noMonitoring().isEmpty()) {
-      notes.add(decision.addOns().noMonitoring());
+    if (!decision.addOns().monitoringProblem().isEmpty()) {
+      notes.add(decision.addOns().monitoringProblem());
     }
-    decision.disruptions().note().ifPresent(notes::add);
-    notes.addAll(SetNotes.of(view.set()));
-    Conventions.note(view).ifPresent(notes::add);
+    decision.budgets().unusableBudgetNote().ifPresent(notes::add);
+    notes.addAll(IgnoredSettings.of(view.set()));
+    LegacyLabels.ignoredLabelNote(view).ifPresent(notes::add);
     return notes;
   }
 
@@ -228,25 +236,31 @@ final class SetConditions {
    * Returns the time until a unit has been unready for too long, or ready for long enough. Returns
    * empty if nothing is waited for.
    */
-  static Optional<Duration> nextLook(ObservedSet view) {
-    if (view.isBlind()) {
-      return Optional.of(BLIND_LOOK);
+  static Optional<Duration> nextRecheck(ObservedSet view) {
+    if (view.isTopologyUnknown()) {
+      return Optional.of(UNKNOWN_TOPOLOGY_RECHECK);
     }
     Duration minReady = view.set().getSpec().minReady();
     Stream<Duration> ofUnits =
         view.units().stream()
             .flatMap(unit ->
                 Stream.concat(
-                    unreadySince(unit).map(since -> since.plus(SLOW).plusSeconds(1)).stream(),
-                    UnitState.lasting(unit, minReady).stream()))
+                    unreadySince(unit)
+                        .map(since -> since.plus(READY_TIMEOUT).plusSeconds(1))
+                        .stream(),
+                    UnitState.availableAt(unit, minReady).stream()))
             .map(then -> Duration.between(view.now(), then));
-    return Stream.concat(ofUnits, view.lacksNode() ? Stream.of(NODE_LOOK) : Stream.empty())
+    return Stream.concat(
+            ofUnits,
+            view.isPinnedToMissingNode() ? Stream.of(MISSING_NODE_RECHECK) : Stream.empty())
         .filter(Duration::isPositive)
         .min(Duration::compareTo);
   }
 
-  private boolean isSlow(Unit unit) {
-    return unreadySince(unit).filter(since -> view.now().isAfter(since.plus(SLOW))).isPresent();
+  private boolean isUnreadyTooLong(Unit unit) {
+    return unreadySince(unit)
+        .filter(since -> view.now().isAfter(since.plus(READY_TIMEOUT)))
+        .isPresent();
   }
 
   private static Optional<Instant> unreadySince(Unit unit) {
@@ -264,11 +278,11 @@ final class SetConditions {
     return view.engines().types().isEmpty() ? PLUGIN_MISSING : "InvalidSpec";
   }
 
-  private String sentences() {
+  private String describeProblems() {
     return decision.problems().stream().map(Problem::sentence).collect(Collectors.joining("; "));
   }
 
-  private static String named(Unit unit) {
+  private static String nameOf(Unit unit) {
     return unit.getMetadata().getName();
   }
 }

@@ -27,18 +27,18 @@ import java.util.Set;
  */
 public record SetDecision(
     List<Problem> problems,
-    String standstill,
+    String haltReason,
     List<Service> services,
     List<Service> surplusServices,
     List<Unit> units,
     Optional<Unit> removed,
     String refusal,
-    Disruptions disruptions,
+    DisruptionBudgetDecision budgets,
     AddOnDecision addOns,
     TopologyStep topology,
-    RollingOrder.Roll roll) {
+    RollingOrder.Rollout rollout) {
 
-  static final RollingOrder.Roll NO_ROLL = new RollingOrder.Roll(Set.of(), List.of(), "");
+  static final RollingOrder.Rollout NO_ROLLOUT = new RollingOrder.Rollout(Set.of(), List.of(), "");
 
   /** What to do about the topology object. */
   public sealed interface TopologyStep {
@@ -53,26 +53,26 @@ public record SetDecision(
   }
 
   /** Returns the primary, if it has to be switched over before it is restarted or removed. */
-  Optional<String> handingOver() {
+  Optional<String> steppingDown() {
     return topology instanceof TopologyStep.Own own ? own.set().restarting() : Optional.empty();
   }
 
   /**
    * Whether the primary is to be updated or removed, now or later, so that it needs a successor.
    */
-  boolean asksForSuccessor(ObservedSet view) {
+  boolean needsSuccessor(ObservedSet view) {
     boolean ready = view.topology().state().filter(TopologyState::ready).isPresent();
     if (!ready || !(topology instanceof TopologyStep.Own)) {
       return false;
     }
     return view.units().stream()
-        .filter(unit -> unit.getMetadata().getName().equals(view.source()))
-        .anyMatch(unit -> changes(unit) || isSurplus(unit, view));
+        .filter(unit -> unit.getMetadata().getName().equals(view.primary()))
+        .anyMatch(unit -> isBeingUpdated(unit) || isSurplus(unit, view));
   }
 
-  private boolean changes(Unit unit) {
-    return roll.now().contains(UnitLabels.ordinal(unit))
-        || roll.left().contains(unit.getMetadata().getName());
+  private boolean isBeingUpdated(Unit unit) {
+    return rollout.updateNow().contains(UnitLabels.ordinal(unit))
+        || rollout.remaining().contains(unit.getMetadata().getName());
   }
 
   private static boolean isSurplus(Unit unit, ObservedSet view) {
@@ -80,18 +80,18 @@ public record SetDecision(
   }
 
   /** Returns a decision that changes nothing. */
-  static SetDecision nothing(List<Problem> problems, String standstill) {
+  static SetDecision nothing(List<Problem> problems, String haltReason) {
     return new SetDecision(
         problems,
-        standstill,
+        haltReason,
         List.of(),
         List.of(),
         List.of(),
         Optional.empty(),
         "",
-        Disruptions.NOTHING,
+        DisruptionBudgetDecision.NOTHING,
         AddOnDecision.NOTHING,
         new TopologyStep.Leave(),
-        NO_ROLL);
+        NO_ROLLOUT);
   }
 }

@@ -2,7 +2,7 @@ package io.upm.runtime.unitset;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.Conditions;
-import io.upm.api.Conditions.Wanted;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
 import io.upm.host.plugin.PluginFault;
@@ -40,7 +40,7 @@ final class SetFault {
     conditions.addAll(
         Conditions.merge(
             last.conditions(),
-            List.of(Wanted.is(SetConditions.DEGRADED, "PluginFault", message)),
+            List.of(DesiredCondition.is(SetConditions.DEGRADED, "PluginFault", message)),
             set.getMetadata().getGeneration(),
             now));
     return new UnitSetStatus(

@@ -27,9 +27,9 @@ final class SetObserver {
   private final TopologyObjects topologies;
   private final AddOns addOns;
   private final InstantSource clock;
-  private final String domain = ClusterDomain.here();
-  private final AtomicReference<@Nullable Instant> began = new AtomicReference<>();
-  private volatile @Nullable Budgets budgets;
+  private final String domain = ClusterDomain.detect();
+  private final AtomicReference<@Nullable Instant> firstReconcile = new AtomicReference<>();
+  private volatile @Nullable DisruptionBudgetSource budgets;
 
   SetObserver(
       KubernetesClient client,
@@ -44,19 +44,19 @@ final class SetObserver {
     this.clock = clock;
   }
 
-  void watch(Budgets ofCluster) {
+  void watch(DisruptionBudgetSource ofCluster) {
     budgets = ofCluster;
   }
 
   ObservedSet observe(UnitSet set, Context<UnitSet> context) {
-    Budgets known = budgets;
+    DisruptionBudgetSource known = budgets;
     String type = set.getSpec().type();
     Instant now = clock.instant();
     return new ObservedSet(
         set,
         new ObservedSet.Engines(
             engines.all().stream().map(engine -> engine.descriptor().engine()).sorted().toList(),
-            engines.findOrServing(
+            engines.findOrActive(
                 type,
                 set.getSpec().pluginVersion(),
                 new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName()))),
@@ -72,7 +72,7 @@ final class SetObserver {
         references.read(set),
         new ObservedSet.Topology(
             topologies.state(type, set.getMetadata().getNamespace(), set.getMetadata().getName()),
-            now.isBefore(began(now).plus(WARM_UP))),
+            now.isBefore(firstReconcileTime(now).plus(WARM_UP))),
         known == null ? List.of() : known.in(set.getMetadata().getNamespace()),
         now);
   }
@@ -88,13 +88,13 @@ final class SetObserver {
             set.getSpec().type(),
             set.getMetadata().getNamespace(),
             set.getMetadata().getName(),
-            view.source()));
+            view.primary()));
   }
 
   /** The first reconciliation of any UnitSet happens when this process becomes the leader. */
-  private Instant began(Instant now) {
-    began.compareAndSet(null, now);
-    Instant first = began.get();
+  private Instant firstReconcileTime(Instant now) {
+    firstReconcile.compareAndSet(null, now);
+    Instant first = firstReconcile.get();
     return first == null ? now : first;
   }
 }

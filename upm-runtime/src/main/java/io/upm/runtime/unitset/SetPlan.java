@@ -7,7 +7,7 @@ import io.upm.api.SetTopologySpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.runtime.engine.Engine;
-import io.upm.runtime.kube.Canonical;
+import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.validation.PlacementRules;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Port;
@@ -32,27 +32,27 @@ public record SetPlan(
     UnitSet set,
     Engine engine,
     EngineVersion version,
-    SortedMap<String, Integer> shared,
+    SortedMap<String, Integer> sharedPorts,
     Map<String, String> hosts,
-    Conventions conventions) {
+    LegacyLabels legacyLabels) {
 
   /** Creates a plan in which each node's hostname label equals its name. */
   public SetPlan(
-      UnitSet set, Engine engine, EngineVersion version, SortedMap<String, Integer> shared) {
-    this(set, engine, version, shared, Map.of(), Conventions.NONE);
+      UnitSet set, Engine engine, EngineVersion version, SortedMap<String, Integer> sharedPorts) {
+    this(set, engine, version, sharedPorts, Map.of(), LegacyLabels.NONE);
   }
 
   SetPlan withHosts(Map<String, String> labels) {
-    return new SetPlan(set, engine, version, shared, labels, conventions);
+    return new SetPlan(set, engine, version, sharedPorts, labels, legacyLabels);
   }
 
-  SetPlan with(Conventions others) {
-    return new SetPlan(set, engine, version, shared, hosts, others);
+  SetPlan withLegacyLabels(LegacyLabels others) {
+    return new SetPlan(set, engine, version, sharedPorts, hosts, others);
   }
 
   /** Returns the Secret with the passwords, or null if there is none. */
   @Nullable SecretSpec secret() {
-    return conventions.secret(spec().secret());
+    return legacyLabels.secret(spec().secret());
   }
 
   public String name() {
@@ -71,7 +71,8 @@ public record SetPlan(
   List<Port> ports() {
     return engine.descriptor().ports().stream()
         .map(port ->
-            new Port(port.name(), shared.getOrDefault(port.name(), port.number()), port.client()))
+            new Port(
+                port.name(), sharedPorts.getOrDefault(port.name(), port.number()), port.client()))
         .toList();
   }
 
@@ -81,8 +82,8 @@ public record SetPlan(
   }
 
   /** Returns the same image under the name that release 0.1.0 used. */
-  String formerImage() {
-    return engine.formerImage(imageVersion());
+  String previousImageName() {
+    return engine.legacyImage(imageVersion());
   }
 
   /** The edition is part of the tag, unless it is the community edition or has its own images. */
@@ -97,7 +98,7 @@ public record SetPlan(
   }
 
   /** Returns the node that a unit is pinned to, or null. */
-  @Nullable String node(String unit) {
+  @Nullable String pinnedNode(String unit) {
     Map<String, String> annotations = set.getMetadata().getAnnotations();
     return annotations == null
         ? null
@@ -105,13 +106,13 @@ public record SetPlan(
   }
 
   /** Returns the hostname label of the node that a unit is pinned to, or null. */
-  @Nullable String host(String unit) {
-    String node = node(unit);
+  @Nullable String hostLabel(String unit) {
+    String node = pinnedNode(unit);
     return node == null ? null : hosts.getOrDefault(node, node);
   }
 
   /** Returns the names of the other units that hold the same data as this one. */
-  List<String> copies(String unit) {
+  List<String> replicasOf(String unit) {
     SetTopologySpec topology = spec().topology();
     if (topology == null) {
       return List.of();
@@ -124,7 +125,7 @@ public record SetPlan(
   }
 
   /** Whether each unit needs an internal Service whose ports have the numbers of its node ports. */
-  boolean relays() {
+  boolean needsRelays() {
     ServiceSpec own = spec().unitService();
     SetTopologySpec topology = spec().topology();
     return own != null
@@ -134,7 +135,7 @@ public record SetPlan(
   }
 
   /** Returns when a restart was last requested, or null if never. */
-  @Nullable String restart() {
+  @Nullable String restartRequestedAt() {
     Map<String, String> annotations = set.getMetadata().getAnnotations();
     return annotations == null ? null : annotations.get(Names.ANNOTATION_RESTART);
   }
@@ -179,10 +180,10 @@ public record SetPlan(
     put(inputs, "priorityClassName", spec.priorityClassName());
     put(inputs, "serviceAccountName", spec.serviceAccountName());
     put(inputs, "imagePullSecrets", spec.imagePullSecrets());
-    put(inputs, "ports", shared);
-    put(inputs, "node", node(unit));
-    put(inputs, "restart", restart());
-    return Canonical.hash(inputs);
+    put(inputs, "ports", sharedPorts);
+    put(inputs, "node", pinnedNode(unit));
+    put(inputs, "restart", restartRequestedAt());
+    return CanonicalJson.hash(inputs);
   }
 
   private static void put(Map<String, Object> inputs, String name, @Nullable Object value) {

@@ -47,14 +47,14 @@ public final class SetReferences {
   public ObservedSet.References read(UnitSet set) {
     String namespace = set.getMetadata().getNamespace();
     var secrets = new TreeMap<String, Set<String>>();
-    Duration good = wasValid(set) ? SecretKeys.LONG : SecretKeys.BRIEF;
+    Duration maxAge = wasValid(set) ? SecretKeys.LONG_TTL : SecretKeys.SHORT_TTL;
     for (String name : SecretRules.names(set.getSpec())) {
-      keys(namespace, name, good).ifPresent(keys -> secrets.put(name, keys.names()));
+      keys(namespace, name, maxAge).ifPresent(keys -> secrets.put(name, keys.names()));
     }
-    Set<String> encrypted = encrypted(set, good);
+    Set<String> encrypted = encrypted(set, maxAge);
     if (!encrypted.isEmpty()) {
       String name = CipherSpec.OF_PROJECT.name();
-      keys(namespace, name, good).ifPresent(keys -> secrets.put(name, keys.names()));
+      keys(namespace, name, maxAge).ifPresent(keys -> secrets.put(name, keys.names()));
     }
     String shared = set.getSpec().sharedConfigName();
     SortedMap<String, Integer> ports = new TreeMap<>();
@@ -71,10 +71,10 @@ public final class SetReferences {
     return new ObservedSet.References(secrets, ports, missing, hosts.of(nodes(set)), encrypted);
   }
 
-  private Optional<SecretKeys.Keys> keys(String namespace, String name, Duration good) {
+  private Optional<SecretKeys.Keys> keys(String namespace, String name, Duration maxAge) {
     return planned(Secret.class, namespace, name)
         .map(SecretKeys::keysOf)
-        .or(() -> secretKeys.of(namespace, name, good));
+        .or(() -> secretKeys.of(namespace, name, maxAge));
   }
 
   private <T extends HasMetadata> Optional<T> planned(
@@ -87,9 +87,9 @@ public final class SetReferences {
         .findFirst();
   }
 
-  private Set<String> encrypted(UnitSet set, Duration good) {
+  private Set<String> encrypted(UnitSet set, Duration maxAge) {
     return Optional.ofNullable(set.getSpec().secret())
-        .flatMap(secret -> keys(set.getMetadata().getNamespace(), secret.name(), good))
+        .flatMap(secret -> keys(set.getMetadata().getNamespace(), secret.name(), maxAge))
         .map(SecretKeys.Keys::encrypted)
         .orElse(Set.of());
   }

@@ -58,12 +58,14 @@ final class SetReport {
         sync(unit -> UnitObjects.version(unit).equals(spec.version())),
         sync(this::hasResources),
         Names.LABEL_SET + "=" + name,
-        has(Names.service(name)) ? new UnitSetStatus.ExternalService(Names.service(name)) : null,
+        hasService(Names.service(name))
+            ? new UnitSetStatus.ExternalService(Names.service(name))
+            : null,
         unitServices(),
         view.engines().engine().map(engine -> engine.plugin().id()).orElse(null),
         Conditions.merge(
             last == null ? null : last.conditions(),
-            new SetConditions(view, decision).wanted(failures),
+            new SetConditions(view, decision).desired(failures),
             metadata.getGeneration(),
             view.now()));
   }
@@ -72,14 +74,14 @@ final class SetReport {
   private String inUpdate() {
     String names =
         view.units().stream()
-            .filter(unit -> rolling(unit))
+            .filter(unit -> isUpdating(unit))
             .map(unit -> unit.getMetadata().getName())
             .collect(Collectors.joining(","));
     return names.isEmpty() ? "false" : names;
   }
 
-  private boolean rolling(Unit unit) {
-    boolean chosen = decision.roll().now().contains(UnitLabels.ordinal(unit));
+  private boolean isUpdating(Unit unit) {
+    boolean chosen = decision.rollout().updateNow().contains(UnitLabels.ordinal(unit));
     boolean replacing =
         unit.getStatus() != null && !UnitState.isUpdated(unit) && unit.getSpec().replacesPod();
     return chosen || (replacing && hadPod(unit));
@@ -95,7 +97,7 @@ final class SetReport {
         && view.units().stream().allMatch(unit -> synced.test(unit) && upToDate(unit))) {
       return SyncState.SYNCED;
     }
-    boolean halted = !decision.standstill().isEmpty() || !decision.problems().isEmpty();
+    boolean halted = !decision.haltReason().isEmpty() || !decision.problems().isEmpty();
     return halted ? SyncState.NOT_SYNCED : SyncState.SYNCING;
   }
 
@@ -111,16 +113,19 @@ final class SetReport {
                 .collect(Collectors.toMap(UnitStatus.ClaimStatus::name, claim -> claim));
     return spec.storages().stream()
         .allMatch(storage ->
-            holds(claims.get(Names.claim(unit.getMetadata().getName(), storage.name())), storage));
+            hasCapacity(
+                claims.get(Names.claim(unit.getMetadata().getName(), storage.name())), storage));
   }
 
-  private static boolean holds(UnitStatus.@Nullable ClaimStatus claim, StorageSpec storage) {
+  private static boolean hasCapacity(UnitStatus.@Nullable ClaimStatus claim, StorageSpec storage) {
     if (claim == null || !"Bound".equals(claim.phase()) || claim.capacity() == null) {
       return false;
     }
-    Optional<BigDecimal> present = Sizes.parse(Sizes.text(claim.capacity().storage()));
-    Optional<BigDecimal> wanted = Sizes.parse(storage.size());
-    return present.isPresent() && wanted.isPresent() && present.get().compareTo(wanted.get()) >= 0;
+    Optional<BigDecimal> capacity = Sizes.parse(Sizes.text(claim.capacity().storage()));
+    Optional<BigDecimal> desired = Sizes.parse(storage.size());
+    return capacity.isPresent()
+        && desired.isPresent()
+        && capacity.get().compareTo(desired.get()) >= 0;
   }
 
   private boolean hasResources(Unit unit) {
@@ -133,9 +138,9 @@ final class SetReport {
   }
 
   private static boolean same(
-      @Nullable Map<String, Quantity> actual, Map<String, Quantity> wanted) {
+      @Nullable Map<String, Quantity> actual, Map<String, Quantity> desired) {
     return ResourceRules.amounts(actual == null ? Map.of() : actual)
-        .equals(ResourceRules.amounts(wanted));
+        .equals(ResourceRules.amounts(desired));
   }
 
   private UnitSetStatus.@Nullable UnitServices unitServices() {
@@ -145,12 +150,12 @@ final class SetReport {
     var names = new TreeMap<String, String>();
     view.units().stream()
         .map(unit -> unit.getMetadata().getName())
-        .filter(unit -> has(Names.service(unit)))
+        .filter(unit -> hasService(Names.service(unit)))
         .forEach(unit -> names.put(unit, Names.service(unit)));
     return names.isEmpty() ? null : new UnitSetStatus.UnitServices(names);
   }
 
-  private boolean has(String service) {
+  private boolean hasService(String service) {
     return view.services().stream().anyMatch(one -> service.equals(one.getMetadata().getName()));
   }
 }

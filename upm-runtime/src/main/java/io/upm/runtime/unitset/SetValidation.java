@@ -6,7 +6,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.host.document.InstanceDocument;
-import io.upm.runtime.unit.Documents;
+import io.upm.runtime.unit.UnitDocuments;
 import io.upm.runtime.unit.UnitRules;
 import io.upm.runtime.unit.UnitSubject;
 import io.upm.runtime.validation.OutsideAccess;
@@ -31,28 +31,28 @@ public final class SetValidation {
   /** A valid UnitSet, or its problems. */
   public sealed interface Verdict {
     /** The set is valid. */
-    record Fine(SetPlan plan) implements Verdict {}
+    record Valid(SetPlan plan) implements Verdict {}
 
     /** The set is invalid. */
-    record Wrong(List<Problem> problems) implements Verdict {}
+    record Invalid(List<Problem> problems) implements Verdict {}
   }
 
-  public static Verdict judge(
+  public static Verdict validate(
       UnitSet set, SetSubject subject, SortedMap<String, Integer> sharedPorts) {
     List<Problem> problems = SetRules.check(subject);
-    Optional<SetSubject.Served> served = subject.served();
+    Optional<SetSubject.SupportedVersion> served = subject.supportedVersion();
     // Continue without the invalid parameters, so that problems of the others are reported too.
     Optional<SortedMap<String, JsonNode>> parameters =
-        ParameterValues.without(problems, subject.spec().parameters());
+        ParameterValues.withoutRejected(problems, subject.spec().parameters());
     if (served.isEmpty() || parameters.isEmpty()) {
-      return new Verdict.Wrong(problems);
+      return new Verdict.Invalid(problems);
     }
     var plan = new SetPlan(set, served.get().engine(), served.get().version(), sharedPorts);
     List<Problem> all =
-        Stream.concat(problems.stream(), config(plan, parameters.get()).stream())
+        Stream.concat(problems.stream(), checkConfig(plan, parameters.get()).stream())
             .distinct()
             .toList();
-    return all.isEmpty() ? new Verdict.Fine(plan) : new Verdict.Wrong(all);
+    return all.isEmpty() ? new Verdict.Valid(plan) : new Verdict.Invalid(all);
   }
 
   /** Returns the engine's warnings about a valid set. */
@@ -78,15 +78,16 @@ public final class SetValidation {
     return OutsideAccess.problem(plan.spec(), plan.engine().descriptor()).stream().toList();
   }
 
-  private static List<Problem> config(SetPlan plan, Map<String, JsonNode> parameters) {
-    return UnitRules.config(plan.engine(), document(plan, parameters));
+  private static List<Problem> checkConfig(SetPlan plan, Map<String, JsonNode> parameters) {
+    return UnitRules.checkConfig(plan.engine(), document(plan, parameters));
   }
 
   /** All units are configured alike, so the first stands for them. */
   private static InstanceDocument document(SetPlan plan, Map<String, JsonNode> parameters) {
-    Unit unit = UnitObjects.fresh(plan, 0);
+    Unit unit = UnitObjects.newUnit(plan, 0);
     EngineContainer container = EngineContainer.of(unit).orElseThrow();
-    return Documents.of(
-        new UnitSubject(unit, container, plan.engine(), plan.version(), parameters, plan.shared()));
+    return UnitDocuments.of(
+        new UnitSubject(
+            unit, container, plan.engine(), plan.version(), parameters, plan.sharedPorts()));
   }
 }

@@ -18,9 +18,9 @@ import io.upm.api.UnitSetSpec;
 import io.upm.api.UnitSpec;
 import io.upm.api.UpdateStrategySpec;
 import io.upm.api.VolumeClaimTemplate;
-import io.upm.runtime.kube.Canonical;
-import io.upm.runtime.kube.HandedOn;
-import io.upm.runtime.unit.InheritedMetadata;
+import io.upm.runtime.kube.CanonicalJson;
+import io.upm.runtime.kube.PropagatedLabels;
+import io.upm.runtime.unit.pod.InheritedMetadata;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -39,32 +39,35 @@ public final class UnitObjects {
    * @param update whether it gets the current template; a new Unit always does
    * @param leaving whether it is about to be removed
    */
-  record Wish(int ordinal, int count, @Nullable Unit live, boolean update, boolean condemned) {}
+  record DesiredUnit(
+      int ordinal, int count, @Nullable Unit live, boolean update, boolean leaving) {}
 
   /** Builds a Unit as it would be created. */
-  public static Unit fresh(SetPlan plan, int ordinal) {
+  public static Unit newUnit(SetPlan plan, int ordinal) {
     return unit(
-        plan, new Wish(ordinal, plan.spec().units(), null, true, false), plan.spec().restoreFrom());
+        plan,
+        new DesiredUnit(ordinal, plan.spec().units(), null, true, false),
+        plan.spec().restoreFrom());
   }
 
-  static Unit unit(SetPlan plan, Wish wish, @Nullable RestoreFromSpec restore) {
-    String name = Names.unit(plan.name(), wish.ordinal());
+  static Unit unit(SetPlan plan, DesiredUnit desired, @Nullable RestoreFromSpec restore) {
+    String name = Names.unit(plan.name(), desired.ordinal());
     String hash = plan.inputsHash(name);
-    Unit live = wish.live();
+    Unit live = desired.live();
     boolean sameInputs =
         live != null
-            && hash.equals(inputs(live))
-            && !(wish.update() && ParameterRestart.isDue(plan, live));
-    Unit keeps = sameInputs || !wish.update() ? live : null;
-    Unit older = sameInputs ? null : keeps;
+            && hash.equals(inputsHash(live))
+            && !(desired.update() && ParameterRestart.isDue(plan, live));
+    Unit keepsTemplate = sameInputs || !desired.update() ? live : null;
+    Unit outdated = sameInputs ? null : keepsTemplate;
     var unit = new Unit();
-    unit.setMetadata(metadata(plan, wish, name, keeps, hash));
+    unit.setMetadata(metadata(plan, desired, name, keepsTemplate, hash));
     PodTemplate template =
-        keeps != null
-            ? Templates.kept(plan, keeps)
+        keepsTemplate != null
+            ? PodTemplates.keptTemplate(plan, keepsTemplate)
             : live == null
-                ? Templates.template(plan, name)
-                : Templates.next(plan, name, live.getSpec().template());
+                ? PodTemplates.template(plan, name)
+                : PodTemplates.updatedTemplate(plan, name, live.getSpec().template());
     unit.setSpec(
         new UnitSpec(
             true,
@@ -73,11 +76,11 @@ public final class UnitObjects {
             null,
             null,
             mode(plan),
-            parameters(plan, older),
+            parameters(plan, outdated),
             template,
             claims(plan),
-            update(plan, wish),
-            retention(plan, wish),
+            podUpdatePolicy(plan, desired),
+            retention(plan, desired),
             null,
             null,
             restore));
@@ -85,7 +88,7 @@ public final class UnitObjects {
   }
 
   /** Returns the hash of the inputs that a Unit's template was built from. */
-  static String inputs(Unit unit) {
+  static String inputsHash(Unit unit) {
     return annotation(unit, Names.ANNOTATION_INPUTS);
   }
 
@@ -106,47 +109,48 @@ public final class UnitObjects {
    *     otherwise null
    */
   private static ObjectMeta metadata(
-      SetPlan plan, Wish wish, String name, @Nullable Unit keeps, String hash) {
+      SetPlan plan, DesiredUnit desired, String name, @Nullable Unit keepsTemplate, String hash) {
     ObjectMeta set = plan.set().getMetadata();
-    SortedMap<String, String> labels = HandedOn.toOwned(set.getLabels());
+    SortedMap<String, String> labels = PropagatedLabels.forOwned(set.getLabels());
     labels.put(Names.LABEL_SET, plan.name());
     labels.put(Names.LABEL_UNIT, name);
-    labels.put(Names.LABEL_ORDINAL, Integer.toString(wish.ordinal()));
-    labels.put(Names.LABEL_COUNT, Integer.toString(wish.count()));
+    labels.put(Names.LABEL_ORDINAL, Integer.toString(desired.ordinal()));
+    labels.put(Names.LABEL_COUNT, Integer.toString(desired.count()));
     return new ObjectMetaBuilder()
         .withName(name)
         .withNamespace(plan.namespace())
         .withLabels(labels)
-        .withAnnotations(annotations(plan, keeps, hash))
+        .withAnnotations(annotations(plan, keepsTemplate, hash))
         .withOwnerReferences(Owners.controller(plan.set()))
         .build();
   }
 
   private static SortedMap<String, String> annotations(
-      SetPlan plan, @Nullable Unit keeps, String hash) {
+      SetPlan plan, @Nullable Unit keepsTemplate, String hash) {
     SortedMap<String, String> annotations =
         InheritedMetadata.inheritable(plan.set().getMetadata().getAnnotations());
     annotations.put(Names.ANNOTATION_ENGINE, plan.spec().type());
     annotations.put(
         Names.ANNOTATION_ENGINE_VERSION,
-        keeps == null ? plan.version().toString() : version(keeps));
-    annotations.put(Names.ANNOTATION_INPUTS, keeps == null ? hash : inputs(keeps));
+        keepsTemplate == null ? plan.version().toString() : version(keepsTemplate));
+    annotations.put(
+        Names.ANNOTATION_INPUTS, keepsTemplate == null ? hash : inputsHash(keepsTemplate));
     String startedWith =
-        keeps == null
-            ? ParameterRestart.record(plan)
-            : annotation(keeps, Names.ANNOTATION_PARAMETERS);
+        keepsTemplate == null
+            ? ParameterRestart.serializeParameters(plan)
+            : annotation(keepsTemplate, Names.ANNOTATION_PARAMETERS);
     if (!startedWith.isEmpty() && !startedWith.equals("{}")) {
       annotations.put(Names.ANNOTATION_PARAMETERS, startedWith);
     }
     List<String> organizations = organizations(plan.spec());
     if (!organizations.isEmpty()) {
       annotations.put(
-          Names.ANNOTATION_CERTIFICATE_ORGANIZATION, Canonical.tree(organizations).toString());
+          Names.ANNOTATION_CERTIFICATE_ORGANIZATION, CanonicalJson.tree(organizations).toString());
     }
     if (!plan.spec().pluginVersion().isEmpty()) {
       annotations.put(Names.ANNOTATION_PLUGIN_VERSION, plan.spec().pluginVersion());
     }
-    plan.conventions()
+    plan.legacyLabels()
         .mode()
         .ifPresent(mode -> annotations.put(Names.ANNOTATION_MODE_BY_LABEL, mode));
     return annotations;
@@ -164,14 +168,14 @@ public final class UnitObjects {
 
   private static @Nullable String mode(SetPlan plan) {
     SetTopologySpec topology = plan.spec().topology();
-    return topology == null ? plan.conventions().mode().orElse(null) : topology.mode();
+    return topology == null ? plan.legacyLabels().mode().orElse(null) : topology.mode();
   }
 
   /** A Unit with an older version keeps its parameters, which were validated for that version. */
-  private static Map<String, JsonNode> parameters(SetPlan plan, @Nullable Unit older) {
-    return older == null || version(older).equals(plan.version().toString())
+  private static Map<String, JsonNode> parameters(SetPlan plan, @Nullable Unit outdated) {
+    return outdated == null || version(outdated).equals(plan.version().toString())
         ? plan.spec().parameters()
-        : older.getSpec().parameters();
+        : outdated.getSpec().parameters();
   }
 
   private static List<VolumeClaimTemplate> claims(SetPlan plan) {
@@ -194,18 +198,18 @@ public final class UnitObjects {
    * A Unit whose Pod is outdated because of OnDelete keeps that policy until the rollout reaches
    * it. Otherwise a change of strategy would replace all Pods at once.
    */
-  private static UnitSpec.PodUpdate update(SetPlan plan, Wish wish) {
+  private static UnitSpec.PodUpdate podUpdatePolicy(SetPlan plan, DesiredUnit desired) {
     if (UpdateStrategySpec.orDefault(plan.spec().updateStrategy()).onDelete()) {
       return UnitSpec.PodUpdate.ON_DELETE;
     }
-    return wish.live() != null && !wish.update() && !wish.live().getSpec().replacesPod()
+    return desired.live() != null && !desired.update() && !desired.live().getSpec().replacesPod()
         ? UnitSpec.PodUpdate.ON_DELETE
         : UnitSpec.PodUpdate.AUTOMATIC;
   }
 
-  private static UnitSpec.ClaimOwner retention(SetPlan plan, Wish wish) {
+  private static UnitSpec.ClaimOwner retention(SetPlan plan, DesiredUnit desired) {
     var policy = ClaimRetentionSpec.orDefault(plan.spec().persistentVolumeClaimRetentionPolicy());
-    if (wish.condemned() && policy.deletesWhenScaled()) {
+    if (desired.leaving() && policy.deletesWhenScaled()) {
       return UnitSpec.ClaimOwner.UNIT;
     }
     return policy.deletesWithSet() ? UnitSpec.ClaimOwner.UNIT_SET : UnitSpec.ClaimOwner.RETAIN;

@@ -23,12 +23,12 @@ import io.upm.api.UnitSetStatus;
 import io.upm.runtime.addon.AddOns;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.engine.SetRef;
+import io.upm.runtime.kube.DeletedResources;
+import io.upm.runtime.kube.ErrorBarrier;
 import io.upm.runtime.kube.Events;
-import io.upm.runtime.kube.FormerOperator;
-import io.upm.runtime.kube.Gone;
-import io.upm.runtime.kube.Guard;
 import io.upm.runtime.kube.LeanStore;
-import io.upm.runtime.kube.Nudges;
+import io.upm.runtime.kube.LegacyOperator;
+import io.upm.runtime.kube.ReconcileTrigger;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
 import io.upm.runtime.metrics.RuntimeMetrics;
@@ -75,14 +75,14 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   private final EngineRegistry engines;
   private final TopologyObjects topologies;
   private final AddOns addOns;
-  private final StatusWriter<UnitSetStatus, UnitSet> statuses;
+  private final StatusWriter<UnitSetStatus, UnitSet> statusWriter;
   private final RuntimeMetrics metrics;
   private final InstantSource clock;
   private final Events events;
-  private final FormerOperator former = new FormerOperator();
+  private final LegacyOperator legacyOperator = new LegacyOperator();
   private volatile @Nullable IndexerResourceCache<UnitSet> sets;
   private volatile boolean stopping;
-  private final Nudges<UnitSet> nudges = new Nudges<>("unitset-nudges");
+  private final ReconcileTrigger<UnitSet> trigger = new ReconcileTrigger<>("unitset-nudges");
 
   public UnitSetReconciler(
       ReconcilerEnvironment environment, EngineRegistry engines, TopologyObjects topologies) {
@@ -94,14 +94,14 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     this.proxies = new ProxySets(environment.client(), engines);
     this.engines = engines;
     this.topologies = topologies;
-    this.statuses =
+    this.statusWriter =
         new StatusWriter<UnitSetStatus, UnitSet>(
                 environment.events(),
                 environment.clock(),
                 UnitSet::new,
                 UnitSetStatus::conditions,
-                SetConditions.told())
-            .inCrowds(false);
+                SetConditions.eventTypes())
+            .throttled(false);
     this.metrics = environment.metrics();
     this.clock = environment.clock();
     this.events = environment.events();
@@ -159,33 +159,34 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   @Override
   public List<EventSource<?, UnitSet>> prepareEventSources(EventSourceContext<UnitSet> context) {
     sets = context.getPrimaryCache();
-    topologies.onChange(nudges::nudge);
+    topologies.onChange(trigger::requestReconcile);
     engines.onChange(type ->
         context
             .getPrimaryCache()
             .list(set -> set.getSpec() != null && type.equals(set.getSpec().type()))
-            .forEach(nudges::nudge));
-    addOns.open(
-        new AddOns.Interest(
+            .forEach(trigger::requestReconcile));
+    addOns.start(
+        new AddOns.Listener(
             Names.LABEL_SET,
-            object -> setOf(object).forEach(id -> nudges.nudge(id)),
+            object -> setOf(object).forEach(id -> trigger.requestReconcile(id)),
             () ->
                 context
                     .getPrimaryCache()
                     .list(set -> set.getSpec() != null && usesAddOns(set.getSpec()))
-                    .forEach(nudges::nudge)));
-    var budgets = new Budgets(context);
+                    .forEach(trigger::requestReconcile)));
+    var budgets = new DisruptionBudgetSource(context);
     observer.watch(budgets);
     return List.of(
         children(Unit.class, context),
         children(Service.class, context),
         budgets.source(),
-        nudges.source());
+        trigger.source());
   }
 
   @Override
   public UpdateControl<UnitSet> reconcile(UnitSet set, Context<UnitSet> context) {
-    return metrics.reconciliation("UnitSet", () -> Guard.contain(set, () -> look(set, context)));
+    return metrics.reconciliation(
+        "UnitSet", () -> ErrorBarrier.wrapErrors(set, () -> reconcileOnce(set, context)));
   }
 
   /** Must be called before the informers stop, because existing objects then seem to be missing. */
@@ -197,11 +198,11 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   public ErrorStatusUpdateControl<UnitSet> updateErrorStatus(
       UnitSet set, Context<UnitSet> context, Exception failure) {
     return SetFault.status(set, failure, clock.instant())
-        .map(status -> statuses.writeFailure(set, status))
-        .orElseGet(() -> Gone.orRetry(set, failure));
+        .map(status -> statusWriter.writeFailure(set, status))
+        .orElseGet(() -> DeletedResources.errorControl(set, failure));
   }
 
-  private UpdateControl<UnitSet> look(UnitSet set, Context<UnitSet> context) {
+  private UpdateControl<UnitSet> reconcileOnce(UnitSet set, Context<UnitSet> context) {
     if (set.getSpec() == null) {
       return UpdateControl.noUpdate();
     }
@@ -210,8 +211,8 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
             .getSecondaryResourcesAsStream(Unit.class)
             .filter(unit -> Owners.controls(set, unit))
             .toList();
-    if (FormerOperator.runs(set, units)) {
-      events.publish(set, former.note(set).stream().toList(), clock.instant());
+    if (LegacyOperator.manages(set, units)) {
+      events.publish(set, legacyOperator.noteOnce(set).stream().toList(), clock.instant());
       return UpdateControl.noUpdate();
     }
     ObservedSet view = observer.observe(set, context);
@@ -219,7 +220,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
       return UpdateControl.noUpdate();
     }
     SetDecision decision = DecideUnitSet.decide(view);
-    if (decision.asksForSuccessor(view)) {
+    if (decision.needsSuccessor(view)) {
       view = observer.withSuccessor(view);
       decision = DecideUnitSet.decide(view);
     }
@@ -230,19 +231,22 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     }
     List<String> failures = act(view, decision);
     UnitSetStatus status = SetReport.status(view, decision, failures);
-    return statuses.write(set, status, recheck(view, decision, failures));
+    return statusWriter.write(set, status, recheck(view, decision, failures));
   }
 
   /**
    * Certificates are renewed even while a set is paused or invalid, because its units keep running.
    */
   private UpdateControl<UnitSet> actInGroup(
-      GroupMembership member, ObservedSet view, SetDecision alone) {
-    boolean valid = alone.problems().isEmpty();
+      GroupMembership member, ObservedSet view, SetDecision ungrouped) {
+    boolean valid = ungrouped.problems().isEmpty();
     Map<String, String> holds =
-        groupRollouts.holds(
-            member, valid ? setsOfGroup(member) : List.of(), view.units(), alone.roll().now());
-    SetDecision decision = holds.isEmpty() ? alone : DecideUnitSet.decide(view, holds);
+        groupRollouts.heldBackUnits(
+            member,
+            valid ? setsOfGroup(member) : List.of(),
+            view.units(),
+            ungrouped.rollout().updateNow());
+    SetDecision decision = holds.isEmpty() ? ungrouped : DecideUnitSet.decide(view, holds);
     var failures = new ArrayList<String>();
     if ((valid || !view.units().isEmpty())
         && !view.set().isMarkedForDeletion()
@@ -253,7 +257,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     Duration latest = holds.isEmpty() ? GroupSecrets.CHECK_INTERVAL : RETRY;
     Duration next =
         recheck(view, decision, failures).filter(due -> due.compareTo(latest) < 0).orElse(latest);
-    return statuses.write(
+    return statusWriter.write(
         view.set(), SetReport.status(view, decision, failures), Optional.of(next));
   }
 
@@ -261,13 +265,13 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     UnitSet set = view.set();
     var failures = new ArrayList<>(actor.act(view, decision));
     if (decision.problems().isEmpty()
-        && decision.standstill().isEmpty()
+        && decision.haltReason().isEmpty()
         && !set.isMarkedForDeletion()) {
       var proxy = new ResourceID(ProxyPlan.nameFor(set), set.getMetadata().getNamespace());
       failures.addAll(proxies.reconcile(set, Objects.requireNonNull(sets).get(proxy)));
     }
     // A database reverts edits of its proxy, and recreates the proxy's Secret.
-    ProxySets.databaseOf(ResourceID.fromResource(set)).ifPresent(nudges::nudge);
+    ProxySets.databaseOf(ResourceID.fromResource(set)).ifPresent(trigger::requestReconcile);
     return failures;
   }
 
@@ -293,7 +297,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     if (!failures.isEmpty()) {
       return Optional.of(RETRY);
     }
-    return SetConditions.nextLook(view)
+    return SetConditions.nextRecheck(view)
         .or(() -> Optional.ofNullable(view.set().getSpec().proxy()).map(_ -> PROXY_CHECK));
   }
 

@@ -53,7 +53,7 @@ final class UnitState {
   }
 
   /** Whether one of the Unit's PVCs is being deleted, and would be gone with its Pod. */
-  static boolean losesVolume(Unit unit) {
+  static boolean hasTerminatingPvc(Unit unit) {
     return unit.getMetadata().getDeletionTimestamp() == null
         && unit.getStatus() != null
         && Conditions.find(unit.getStatus().conditions(), ConditionTypes.VOLUMES_KEPT).isPresent();
@@ -66,26 +66,26 @@ final class UnitState {
 
   /** Whether the engine needs a restart before all its parameters are in effect. */
   static boolean needsRestart(Unit unit) {
-    return config(unit).filter(Reasons.RESTART_NEEDED::equals).isPresent();
+    return configReason(unit).filter(Reasons.RESTART_NEEDED::equals).isPresent();
   }
 
   /**
    * Whether the configuration was applied, even if someone has changed the engine's settings since.
    */
-  static boolean hasConfig(Unit unit) {
-    return config(unit)
+  static boolean hasAppliedConfig(Unit unit) {
+    return configReason(unit)
         .filter(reason -> reason.equals(Reasons.APPLIED) || reason.equals(Reasons.DRIFTED))
         .isPresent();
   }
 
   /** Whether the engine keeps its previous parameters, because it refused the new ones. */
   static boolean refusesConfig(Unit unit) {
-    return config(unit).filter(REFUSED::equals).isPresent();
+    return configReason(unit).filter(REFUSED::equals).isPresent();
   }
 
   /** Returns how the configuration differs from the spec, or empty if it is just being applied. */
-  static Optional<String> otherwise(Unit unit) {
-    return config(unit).filter(reason -> !reason.equals(Reasons.HANDING_OVER)).isPresent()
+  static Optional<String> configProblem(Unit unit) {
+    return configReason(unit).filter(reason -> !reason.equals(Reasons.HANDING_OVER)).isPresent()
         ? Conditions.find(unit.getStatus().conditions(), ConditionTypes.CONFIG_APPLIED)
             .filter(condition -> Conditions.FALSE.equals(condition.getStatus()))
             .map(condition ->
@@ -94,7 +94,7 @@ final class UnitState {
   }
 
   /** Returns the reason of {@code ConfigApplied}, if the status describes the current spec. */
-  private static Optional<String> config(Unit unit) {
+  private static Optional<String> configReason(Unit unit) {
     return isObserved(unit)
         ? Conditions.find(unit.getStatus().conditions(), ConditionTypes.CONFIG_APPLIED)
             .map(condition -> condition.getReason())
@@ -106,8 +106,8 @@ final class UnitState {
    * it isn't ready. Condition times are whole seconds, so the result is up to a second late, and
    * never early.
    */
-  static Optional<Instant> lasting(Unit unit, Duration time) {
-    if (!isReady(unit) || time.isZero()) {
+  static Optional<Instant> availableAt(Unit unit, Duration minReady) {
+    if (!isReady(unit) || minReady.isZero()) {
       return Optional.empty();
     }
     return Stream.of(ConditionTypes.READY, ConditionTypes.UPDATED)
@@ -115,15 +115,15 @@ final class UnitState {
         .filter(condition -> Conditions.TRUE.equals(condition.getStatus()))
         .map(condition -> Instant.parse(condition.getLastTransitionTime()))
         .max(Instant::compareTo)
-        .map(since -> since.plus(time).plusSeconds(1));
+        .map(since -> since.plus(minReady).plusSeconds(1));
   }
 
   /** Whether the Unit has been ready for the given time. Also true if it isn't ready at all. */
-  static boolean hasLasted(Unit unit, Duration time, Instant now) {
-    return lasting(unit, time).map(then -> !now.isBefore(then)).orElse(true);
+  static boolean isAvailable(Unit unit, Duration minReady, Instant now) {
+    return availableAt(unit, minReady).map(then -> !now.isBefore(then)).orElse(true);
   }
 
-  static String trouble(Unit unit) {
+  static String whyNotReady(Unit unit) {
     return unit.getStatus() == null
         ? "it was just created"
         : Conditions.find(unit.getStatus().conditions(), ConditionTypes.READY)

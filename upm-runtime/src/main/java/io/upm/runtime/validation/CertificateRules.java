@@ -14,7 +14,7 @@ import java.util.List;
  */
 final class CertificateRules {
   /** The limit in X.509. */
-  private static final int LONGEST_ORGANIZATION = 64;
+  private static final int MAX_ORGANIZATION_LENGTH = 64;
 
   private CertificateRules() {}
 
@@ -31,12 +31,12 @@ final class CertificateRules {
                   + " /CERT_MOUNT"));
     }
     if (secret != null && secret.organization() != null) {
-      organization("spec.certificateSecret.organization", secret.organization(), problems);
+      checkOrganization("spec.certificateSecret.organization", secret.organization(), problems);
     }
     if (profile != null) {
       var seen = new HashSet<String>();
       for (String organization : profile.organizations()) {
-        organization("spec.certificateProfile.organizations", organization, problems);
+        checkOrganization("spec.certificateProfile.organizations", organization, problems);
         if (!seen.add(organization)) {
           problems.add(
               new Problem(
@@ -49,15 +49,15 @@ final class CertificateRules {
     return problems;
   }
 
-  private static void organization(String field, String name, List<Problem> problems) {
-    boolean plain = name.codePoints().noneMatch(Character::isISOControl);
-    if (name.isBlank() || name.length() > LONGEST_ORGANIZATION || !plain) {
+  private static void checkOrganization(String field, String name, List<Problem> problems) {
+    boolean printable = name.codePoints().noneMatch(Character::isISOControl);
+    if (name.isBlank() || name.length() > MAX_ORGANIZATION_LENGTH || !printable) {
       problems.add(
           new Problem(
               field,
-              plain ? name : "",
+              printable ? name : "",
               "use a name of 1 to %d characters, without line breaks"
-                  .formatted(LONGEST_ORGANIZATION)));
+                  .formatted(MAX_ORGANIZATION_LENGTH)));
     }
   }
 }

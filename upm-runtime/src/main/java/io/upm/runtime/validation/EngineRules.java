@@ -27,7 +27,7 @@ public final class EngineRules {
 
   private static final Pattern EDITION = Pattern.compile("[a-z0-9]([a-z0-9.-]*[a-z0-9])?");
 
-  private static final String NO_TYPE =
+  private static final String NO_PLUGIN_MESSAGE =
       "no plugin is active, so no type is available; \"upm plugin list\" shows"
           + " why, and \"upm plugin install\" installs one";
 
@@ -39,10 +39,10 @@ public final class EngineRules {
     if (subject.engine().isEmpty()) {
       problems.add(typeProblem(spec.type(), subject.engines()));
     } else {
-      plugin(subject, subject.engine().get(), problems);
-      version(subject, subject.engine().get(), problems);
-      mode(subject, subject.engine().get().descriptor(), problems);
-      votes(subject, subject.engine().get()).ifPresent(problems::add);
+      checkPluginVersion(subject, subject.engine().get(), problems);
+      checkVersion(subject, subject.engine().get(), problems);
+      checkMode(subject, subject.engine().get().descriptor(), problems);
+      checkModeChange(subject, subject.engine().get()).ifPresent(problems::add);
     }
     String edition = spec.edition();
     if (edition != null && !edition.isEmpty() && !EDITION.matcher(edition).matches()) {
@@ -53,10 +53,13 @@ public final class EngineRules {
               "use only lower-case letters, digits, dots and dashes, because it is part"
                   + " of the image tag"));
     }
-    subject.served().flatMap(served -> edition(spec, served)).ifPresent(problems::add);
-    problems.addAll(ParameterValues.shape("spec.parameters", spec.parameters()));
     subject
-        .served()
+        .supportedVersion()
+        .flatMap(served -> checkEdition(spec, served))
+        .ifPresent(problems::add);
+    problems.addAll(ParameterValues.checkScalars("spec.parameters", spec.parameters()));
+    subject
+        .supportedVersion()
         .ifPresent(served -> {
           var catalog = served.engine().parameters(served.version());
           var parameters = ParameterValues.text(spec.parameters(), catalog);
@@ -73,7 +76,8 @@ public final class EngineRules {
    * An edition with its own versions can only be combined with those versions, and they require
    * that edition.
    */
-  private static Optional<Problem> edition(UnitSetSpec spec, SetSubject.Served served) {
+  private static Optional<Problem> checkEdition(
+      UnitSetSpec spec, SetSubject.SupportedVersion served) {
     Engine engine = served.engine();
     String given = Objects.requireNonNullElse(spec.edition(), "");
     Optional<String> required = engine.edition(served.version());
@@ -106,7 +110,9 @@ public final class EngineRules {
       Engine engine, EngineVersion version, Map<String, String> values) {
     return engine.parameters(version).check(values).stream()
         .map(problem ->
-            problem.field().equals("spec.parameters") ? advised(problem, engine, version) : problem)
+            problem.field().equals("spec.parameters")
+                ? withHint(problem, engine, version)
+                : problem)
         .toList();
   }
 
@@ -114,7 +120,7 @@ public final class EngineRules {
    * An unknown name may be one that users know from the engine's configuration files, so the plugin
    * can suggest an alternative.
    */
-  private static Problem advised(Problem problem, Engine engine, EngineVersion version) {
+  private static Problem withHint(Problem problem, Engine engine, EngineVersion version) {
     String list = "upm explain %s %s".formatted(engine.descriptor().engine(), version);
     return new Problem(
         problem.field(),
@@ -134,13 +140,16 @@ public final class EngineRules {
    */
   public static Problem typeProblem(String type, Collection<String> types) {
     return new Problem(
-        "spec.type", type, types.isEmpty() ? NO_TYPE : "use one of " + String.join(", ", types));
+        "spec.type",
+        type,
+        types.isEmpty() ? NO_PLUGIN_MESSAGE : "use one of " + String.join(", ", types));
   }
 
-  private static void plugin(SetSubject subject, Engine engine, List<Problem> problems) {
-    String wanted = subject.spec().pluginVersion();
-    if (!wanted.isEmpty() && engine.inVersion(wanted).isEmpty()) {
-      problems.add(pluginProblem("spec.plugin.version", wanted, engine));
+  private static void checkPluginVersion(
+      SetSubject subject, Engine engine, List<Problem> problems) {
+    String desired = subject.spec().pluginVersion();
+    if (!desired.isEmpty() && engine.inVersion(desired).isEmpty()) {
+      problems.add(pluginProblem("spec.plugin.version", desired, engine));
     }
   }
 
@@ -152,7 +161,7 @@ public final class EngineRules {
         "use an installed version of the plugin: " + String.join(", ", engine.versions()));
   }
 
-  private static void version(SetSubject subject, Engine engine, List<Problem> problems) {
+  private static void checkVersion(SetSubject subject, Engine engine, List<Problem> problems) {
     Optional<String> unquoted = VersionText.unquoted(subject.spec().version());
     if (unquoted.isPresent()) {
       problems.add(
@@ -161,10 +170,13 @@ public final class EngineRules {
               unquoted.get(),
               "put the version in quotes, because YAML reads an unquoted 17.10 as the"
                   + " number 17.1"));
-    } else if (subject.served().isEmpty()) {
+    } else if (subject.supportedVersion().isEmpty()) {
       problems.add(versionProblem("spec.version", subject.spec().version(), engine.descriptor()));
     }
-    subject.served().flatMap(served -> path(subject, served)).ifPresent(problems::add);
+    subject
+        .supportedVersion()
+        .flatMap(served -> checkUpgradePath(subject, served))
+        .ifPresent(problems::add);
   }
 
   /**
@@ -172,18 +184,19 @@ public final class EngineRules {
    * partial upgrade, reverting to the version of the remaining units is always allowed, even if the
    * upgraded units can't follow.
    */
-  private static Optional<Problem> path(SetSubject subject, SetSubject.Served served) {
-    EngineVersion wanted = served.version();
-    if (subject.surroundings().preparedFor().equals(wanted.toString())) {
+  private static Optional<Problem> checkUpgradePath(
+      SetSubject subject, SetSubject.SupportedVersion served) {
+    EngineVersion desired = served.version();
+    if (subject.surroundings().preparedFor().equals(desired.toString())) {
       return Optional.empty();
     }
-    Set<EngineVersion> present = subject.surroundings().versions();
-    boolean reverts = present.stream().anyMatch(one -> one.compareTo(wanted) <= 0);
-    return present.stream()
-        .filter(one -> one.compareTo(wanted) != 0)
-        .filter(one -> !reverts || one.compareTo(wanted) < 0)
+    Set<EngineVersion> running = subject.surroundings().versions();
+    boolean reverts = running.stream().anyMatch(one -> one.compareTo(desired) <= 0);
+    return running.stream()
+        .filter(one -> one.compareTo(desired) != 0)
+        .filter(one -> !reverts || one.compareTo(desired) < 0)
         .sorted()
-        .flatMap(one -> served.engine().versionObstacle(one, wanted).stream())
+        .flatMap(one -> served.engine().versionObstacle(one, desired).stream())
         .findFirst()
         .map(allowed -> new Problem("spec.version", subject.spec().version(), allowed));
   }
@@ -202,23 +215,23 @@ public final class EngineRules {
     return "%s (from %s to before %s)".formatted(series.name(), series.since(), series.until());
   }
 
-  private static void mode(
+  private static void checkMode(
       SetSubject subject, EngineDescriptor descriptor, List<Problem> problems) {
     Optional<String> variable = subject.variable(MODE_VARIABLE);
     variable
         .filter(mode -> descriptor.mode(mode).isEmpty())
         .ifPresent(mode ->
-            problems.add(new Problem("spec.env." + MODE_VARIABLE, mode, modes(descriptor))));
+            problems.add(new Problem("spec.env." + MODE_VARIABLE, mode, allowedModes(descriptor))));
     SetTopologySpec topology = subject.spec().topology();
     if (topology == null) {
       return;
     }
     Optional<Mode> mode = descriptor.mode(topology.mode());
     if (mode.isEmpty()) {
-      problems.add(new Problem("spec.topology.mode", topology.mode(), modes(descriptor)));
+      problems.add(new Problem("spec.topology.mode", topology.mode(), allowedModes(descriptor)));
       return;
     }
-    topologyMode(subject, mode.get(), problems);
+    checkTopologyMode(subject, mode.get(), problems);
     variable
         .filter(other -> !other.equals(topology.mode()))
         .ifPresent(other ->
@@ -234,28 +247,29 @@ public final class EngineRules {
    * Rejects leaving a mode whose members vote. Members that leave with their votes would cost the
    * others their quorum, or form a second one.
    */
-  private static Optional<Problem> votes(SetSubject subject, Engine engine) {
+  private static Optional<Problem> checkModeChange(SetSubject subject, Engine engine) {
     SetTopologySpec topology = subject.spec().topology();
-    String wanted = topology == null ? "" : topology.mode();
-    List<String> held = subject.surroundings().modes();
-    return held.stream()
+    String desired = topology == null ? "" : topology.mode();
+    List<String> currentModes = subject.surroundings().modes();
+    return currentModes.stream()
         .distinct()
-        .filter(mode -> held.size() > 1 && !mode.equals(wanted) && engine.membersVote(mode))
+        .filter(
+            mode -> currentModes.size() > 1 && !mode.equals(desired) && engine.membersVote(mode))
         .findFirst()
         .map(mode ->
             new Problem(
                 "spec.topology.mode",
-                wanted,
+                desired,
                 engine.group(subject.name(), mode, Map.of()).isPresent()
                     ? ("keep \"%s\", because the units hold the data or votes of that mode; add a"
                             + " UnitSet with the new mode to the cluster instead")
                         .formatted(mode)
                     : ("keep \"%s\", because the set has %d voting units; to leave that mode,"
                             + " first set spec.units to 1 and wait until the other units are removed")
-                        .formatted(mode, held.size())));
+                        .formatted(mode, currentModes.size())));
   }
 
-  private static void topologyMode(SetSubject subject, Mode mode, List<Problem> problems) {
+  private static void checkTopologyMode(SetSubject subject, Mode mode, List<Problem> problems) {
     if (mode.topologyKind().isEmpty()) {
       problems.add(
           new Problem(
@@ -272,7 +286,7 @@ public final class EngineRules {
     }
   }
 
-  private static String modes(EngineDescriptor descriptor) {
+  private static String allowedModes(EngineDescriptor descriptor) {
     return descriptor.modes().isEmpty()
         ? "%s has no modes, so omit this field".formatted(descriptor.displayName())
         : "use one of "

@@ -18,7 +18,7 @@ final class EnvironmentRules {
   private static final Pattern USER = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,31}");
 
   /** The prefix of the agent's variables. */
-  static final String RESERVED = "UPM_";
+  static final String RESERVED_PREFIX = "UPM_";
 
   /** The only agent variable that users may set. */
   static final String LOG_FORMAT = "UPM_LOG_FORMAT";
@@ -38,7 +38,7 @@ final class EnvironmentRules {
                 "spec.env.name",
                 name,
                 "use only letters, digits, \"_\", \"-\" and \".\", and don't start with a digit"));
-      } else if (name.startsWith(RESERVED) && !name.equals(LOG_FORMAT)) {
+      } else if (name.startsWith(RESERVED_PREFIX) && !name.equals(LOG_FORMAT)) {
         problems.add(
             new Problem(
                 "spec.env.name",
@@ -48,7 +48,7 @@ final class EnvironmentRules {
         problems.add(new Problem("spec.env.name", name, "each name must be unique"));
       }
       if (name.equals(LOG_FORMAT)) {
-        logFormat(variable).ifPresent(problems::add);
+        checkLogFormat(variable).ifPresent(problems::add);
       }
       if (variable.getValueFrom() != null
           && variable.getValue() != null
@@ -57,11 +57,11 @@ final class EnvironmentRules {
             new Problem("spec.env." + name, variable.getValue(), "set either value or valueFrom"));
       }
     }
-    subject.engine().ifPresent(engine -> users(subject, engine, problems));
+    subject.engine().ifPresent(engine -> checkUserNames(subject, engine, problems));
     return problems;
   }
 
-  private static Optional<Problem> logFormat(EnvVar variable) {
+  private static Optional<Problem> checkLogFormat(EnvVar variable) {
     String value = variable.getValue() == null ? "" : variable.getValue();
     return variable.getValueFrom() == null && LOG_FORMATS.contains(value)
         ? Optional.empty()
@@ -69,7 +69,7 @@ final class EnvironmentRules {
   }
 
   /** User names are restricted because they become file names and keys of a Secret. */
-  private static void users(SetSubject subject, Engine engine, List<Problem> problems) {
+  private static void checkUserNames(SetSubject subject, Engine engine, List<Problem> problems) {
     var names = new HashMap<String, Account>();
     for (Account account : engine.descriptor().accounts()) {
       String field = "spec.env." + account.variable();

@@ -15,7 +15,7 @@ final class LabelKeys {
 
   private LabelKeys() {}
 
-  static boolean areLike(String key) {
+  static boolean isValid(String key) {
     return KEY.matcher(key).matches();
   }
 }

@@ -37,7 +37,7 @@ public final class MonitorRules {
           "uppercase");
 
   /** The relabeling actions that need a target label. */
-  private static final Set<String> WRITING =
+  private static final Set<String> ACTIONS_WITH_TARGET =
       Set.of("replace", "keepequal", "dropequal", "lowercase", "uppercase");
 
   private MonitorRules() {}
@@ -67,7 +67,7 @@ public final class MonitorRules {
             new Problem(
                 FIELD + ".path", path, "use a path that begins with \"/\" and has no spaces"));
       }
-      endpoint.relabelConfigs().forEach(relabeling -> relabeling(relabeling, problems));
+      endpoint.relabelConfigs().forEach(relabeling -> checkRelabeling(relabeling, problems));
     }
     return problems;
   }
@@ -93,7 +93,7 @@ public final class MonitorRules {
     }
   }
 
-  private static void relabeling(Relabeling relabeling, List<Problem> problems) {
+  private static void checkRelabeling(Relabeling relabeling, List<Problem> problems) {
     String field = FIELD + ".relabelConfigs";
     String action = relabeling.action() == null ? "replace" : relabeling.action();
     if (!ACTIONS.contains(action)) {
@@ -105,7 +105,7 @@ public final class MonitorRules {
       return;
     }
     String target = relabeling.targetLabel() == null ? "" : relabeling.targetLabel();
-    if (WRITING.contains(action) && !LABEL.matcher(target).matches()) {
+    if (ACTIONS_WITH_TARGET.contains(action) && !LABEL.matcher(target).matches()) {
       problems.add(
           new Problem(
               field + ".targetLabel",

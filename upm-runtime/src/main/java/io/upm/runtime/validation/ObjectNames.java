@@ -9,11 +9,11 @@ final class ObjectNames {
 
   private static final Pattern NAME =
       Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*");
-  private static final int LONGEST = 253;
+  private static final int MAX_LENGTH = 253;
 
   private ObjectNames() {}
 
-  static boolean isOne(String name) {
-    return name.length() <= LONGEST && NAME.matcher(name).matches();
+  static boolean isValid(String name) {
+    return name.length() <= MAX_LENGTH && NAME.matcher(name).matches();
   }
 }

@@ -21,7 +21,7 @@ public final class ParameterValues {
   private static final String FIELD = "spec.parameters";
 
   /** Matches the other UnitSet and Unit fields that the configuration is computed from. */
-  private static final Pattern RECKONED =
+  private static final Pattern CONFIG_INPUT_FIELDS =
       Pattern.compile(
           "spec\\.(type|version|plugin|units|topology|resources|env|storages|emptyDir|extraVolume"
               + "|secret|template)\\b.*");
@@ -33,21 +33,22 @@ public final class ParameterValues {
    * differently.
    */
   public static SortedMap<String, JsonNode> merged(
-      Map<String, JsonNode> general, Map<String, JsonNode> own) {
-    Set<String> names = own.keySet().stream().map(ParameterValues::plain).collect(toSet());
-    var all = new TreeMap<>(general);
-    all.keySet().removeIf(name -> names.contains(plain(name)));
-    all.putAll(own);
+      Map<String, JsonNode> defaults, Map<String, JsonNode> overrides) {
+    Set<String> names =
+        overrides.keySet().stream().map(ParameterValues::normalize).collect(toSet());
+    var all = new TreeMap<>(defaults);
+    all.keySet().removeIf(name -> names.contains(normalize(name)));
+    all.putAll(overrides);
     return all;
   }
 
   /** Parameter names ignore case, and treat dashes and underscores alike. */
-  private static String plain(String name) {
+  private static String normalize(String name) {
     return name.replace('-', '_').toLowerCase(Locale.ROOT);
   }
 
   /** Returns a problem for each value that is not a string, a number or a boolean. */
-  public static List<Problem> shape(String field, Map<String, JsonNode> values) {
+  public static List<Problem> checkScalars(String field, Map<String, JsonNode> values) {
     return values.entrySet().stream()
         .filter(entry -> !entry.getValue().isValueNode() || entry.getValue().isNull())
         .map(entry ->
@@ -67,7 +68,7 @@ public final class ParameterValues {
     var texts = new TreeMap<String, String>();
     values.forEach((name, value) -> {
       if (value.isBoolean()) {
-        texts.put(name, word(catalog, name, value.booleanValue()));
+        texts.put(name, booleanText(catalog, name, value.booleanValue()));
       } else if (value.isFloatingPointNumber()) {
         texts.put(name, decimal(value.asText()));
       } else if (value.isValueNode() && !value.isNull()) {
@@ -88,7 +89,7 @@ public final class ParameterValues {
    * Returns the values without the rejected ones, so that the rest can still be validated. The
    * result is empty if another input of the configuration is invalid.
    */
-  public static Optional<SortedMap<String, JsonNode>> without(
+  public static Optional<SortedMap<String, JsonNode>> withoutRejected(
       List<Problem> problems, Map<String, JsonNode> values) {
     var rest = new TreeMap<>(values);
     for (Problem problem : problems) {
@@ -99,7 +100,7 @@ public final class ParameterValues {
                   ? problem.field().substring(FIELD.length() + 1)
                   : "";
       boolean known = values.containsKey(name);
-      if (!known && (!name.isEmpty() || RECKONED.matcher(problem.field()).matches())) {
+      if (!known && (!name.isEmpty() || CONFIG_INPUT_FIELDS.matcher(problem.field()).matches())) {
         return Optional.empty();
       }
       rest.remove(name);
@@ -107,16 +108,16 @@ public final class ParameterValues {
     return Optional.of(rest);
   }
 
-  private static String word(ParameterCatalog catalog, String name, boolean value) {
+  private static String booleanText(ParameterCatalog catalog, String name, boolean value) {
     String literal = Boolean.toString(value);
     return catalog
         .find(name)
-        .flatMap(
-            parameter -> accepted(parameter, value ? List.of("ON", "YES") : List.of("OFF", "NO")))
+        .flatMap(parameter ->
+            firstAccepted(parameter, value ? List.of("ON", "YES") : List.of("OFF", "NO")))
         .orElse(literal);
   }
 
-  private static Optional<String> accepted(Parameter parameter, List<String> words) {
+  private static Optional<String> firstAccepted(Parameter parameter, List<String> words) {
     return words.stream().filter(word -> parameter.check(word).isEmpty()).findFirst();
   }
 }

@@ -28,15 +28,15 @@ public final class PlacementRules {
     var problems = new ArrayList<Problem>();
     var spec = subject.spec();
     for (NodeAffinityPresetSpec preset : spec.nodeAffinityPreset()) {
-      preset(preset, problems);
+      checkPreset(preset, problems);
     }
     problems.addAll(SpreadRules.check(spec.topologySpreadConstraints()));
     if (spec.updateStrategy() != null) {
-      strategy(spec.updateStrategy(), problems);
+      checkStrategy(spec.updateStrategy(), problems);
     }
     String map = subject.annotations().get(Names.ANNOTATION_NODE_MAP);
     if (map != null) {
-      nodeMapProblem(map, problems);
+      checkNodeMap(map, problems);
     }
     return problems;
   }
@@ -61,8 +61,8 @@ public final class PlacementRules {
     return nodes;
   }
 
-  private static void preset(NodeAffinityPresetSpec preset, List<Problem> problems) {
-    if (!LabelKeys.areLike(preset.key())) {
+  private static void checkPreset(NodeAffinityPresetSpec preset, List<Problem> problems) {
+    if (!LabelKeys.isValid(preset.key())) {
       problems.add(new Problem("spec.nodeAffinityPreset.key", preset.key(), LabelKeys.ALLOWED));
     }
     String field = "spec.nodeAffinityPreset." + preset.key() + ".values";
@@ -79,7 +79,7 @@ public final class PlacementRules {
                     "use a label value of at most 63 letters, digits, \"-\", \"_\" and \".\"")));
   }
 
-  private static void strategy(UpdateStrategySpec strategy, List<Problem> problems) {
+  private static void checkStrategy(UpdateStrategySpec strategy, List<Problem> problems) {
     var rolling = strategy.rollingUpdate();
     if (rolling == null) {
       return;
@@ -100,7 +100,7 @@ public final class PlacementRules {
     }
   }
 
-  private static void nodeMapProblem(String map, List<Problem> problems) {
+  private static void checkNodeMap(String map, List<Problem> problems) {
     String field = "metadata.annotations." + Names.ANNOTATION_NODE_MAP;
     String allowed =
         "use a JSON object that maps unit names to node names, such as" + " {\"db-0\":\"node-a\"}";

@@ -11,38 +11,38 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates the fields that are copied into the Pods unchanged. */
 final class PodRules {
-  static final int LONGEST_WAIT = 86_400;
+  static final int MAX_MIN_READY_SECONDS = 86_400;
 
   private PodRules() {}
 
   static List<Problem> check(UnitSetSpec spec) {
     var problems = new ArrayList<Problem>();
-    name("spec.priorityClassName", spec.priorityClassName(), problems);
-    name("spec.serviceAccountName", spec.serviceAccountName(), problems);
-    pullSecrets(spec.imagePullSecrets(), problems);
-    resizing(spec.resizePolicy(), problems);
+    checkName("spec.priorityClassName", spec.priorityClassName(), problems);
+    checkName("spec.serviceAccountName", spec.serviceAccountName(), problems);
+    checkPullSecrets(spec.imagePullSecrets(), problems);
+    checkResizePolicies(spec.resizePolicy(), problems);
     Integer wait = spec.minReadySeconds();
-    if (wait != null && (wait < 0 || wait > LONGEST_WAIT)) {
+    if (wait != null && (wait < 0 || wait > MAX_MIN_READY_SECONDS)) {
       problems.add(
           new Problem(
               "spec.minReadySeconds",
               wait.toString(),
-              "use a number of seconds from 0 to " + LONGEST_WAIT));
+              "use a number of seconds from 0 to " + MAX_MIN_READY_SECONDS));
     }
     return problems;
   }
 
-  private static void name(String field, @Nullable String name, List<Problem> problems) {
-    if (name != null && !name.isEmpty() && !ObjectNames.isOne(name)) {
+  private static void checkName(String field, @Nullable String name, List<Problem> problems) {
+    if (name != null && !name.isEmpty() && !ObjectNames.isValid(name)) {
       problems.add(new Problem(field, name, ObjectNames.ALLOWED));
     }
   }
 
-  private static void pullSecrets(List<ImagePullSecretSpec> secrets, List<Problem> problems) {
+  private static void checkPullSecrets(List<ImagePullSecretSpec> secrets, List<Problem> problems) {
     var seen = new HashSet<String>();
     for (ImagePullSecretSpec secret : secrets) {
       String name = secret.name() == null ? "" : secret.name();
-      if (!ObjectNames.isOne(name)) {
+      if (!ObjectNames.isValid(name)) {
         problems.add(new Problem("spec.imagePullSecrets.name", name, ObjectNames.ALLOWED));
       } else if (!seen.add(name)) {
         problems.add(new Problem("spec.imagePullSecrets.name", name, "each name must be unique"));
@@ -50,7 +50,7 @@ final class PodRules {
     }
   }
 
-  private static void resizing(List<ResizePolicySpec> policies, List<Problem> problems) {
+  private static void checkResizePolicies(List<ResizePolicySpec> policies, List<Problem> problems) {
     var seen = new HashSet<ResizePolicySpec.Resource>();
     for (ResizePolicySpec policy : policies) {
       ResizePolicySpec.Resource resource = policy.resourceName();

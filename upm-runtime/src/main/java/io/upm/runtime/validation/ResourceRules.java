@@ -33,10 +33,12 @@ public final class ResourceRules {
     }
     resources
         .requests()
-        .forEach((name, request) -> order(name, request, resources.limits().get(name), problems));
+        .forEach((name, request) ->
+            checkRequestWithinLimit(name, request, resources.limits().get(name), problems));
     subject
         .engine()
-        .ifPresent(engine -> floor(engine.descriptor().minimum(), limits(resources), problems));
+        .ifPresent(
+            engine -> checkMinimum(engine.descriptor().minimum(), limits(resources), problems));
     return problems;
   }
 
@@ -82,7 +84,7 @@ public final class ResourceRules {
     });
   }
 
-  private static void order(
+  private static void checkRequestWithinLimit(
       String name, Quantity request, @Nullable Quantity limit, List<Problem> problems) {
     if (limit != null && amount(request).compareTo(amount(limit)) > 0) {
       problems.add(
@@ -93,7 +95,7 @@ public final class ResourceRules {
     }
   }
 
-  private static void floor(Limits minimum, Limits limits, List<Problem> problems) {
+  private static void checkMinimum(Limits minimum, Limits limits, List<Problem> problems) {
     if (limits.memoryBytes() > 0 && limits.memoryBytes() < minimum.memoryBytes()) {
       problems.add(
           new Problem(

@@ -21,30 +21,32 @@ public final class RestoreRules {
     if (from == null) {
       return List.of();
     }
-    Set<String> restorers = engine.restorers().keySet();
-    String action = from.actionName(restorers);
-    if (!restorers.contains(action)) {
+    Set<String> restoreActions = engine.restorers().keySet();
+    String action = from.actionName(restoreActions);
+    if (!restoreActions.contains(action)) {
       return List.of(
           new Problem(
               FIELD + ".action",
               action,
-              restorers.isEmpty()
+              restoreActions.isEmpty()
                   ? "%s has no restore action".formatted(engine.descriptor().engine())
-                  : "use a restore action: " + String.join(", ", restorers)));
+                  : "use a restore action: " + String.join(", ", restoreActions)));
     }
-    return from.backup() == null ? parameters(from, engine) : beside(from, engine, action);
+    return from.backup() == null
+        ? checkWithoutBackup(from, engine)
+        : checkWithBackup(from, engine, action);
   }
 
-  private static List<Problem> parameters(RestoreFromSpec from, Engine engine) {
+  private static List<Problem> checkWithoutBackup(RestoreFromSpec from, Engine engine) {
     return ActionRules.check(engine, from.call("", engine.descriptor().engine())).stream()
-        .map(RestoreRules::here)
+        .map(RestoreRules::underRestoreFrom)
         .toList();
   }
 
   /**
    * Missing parameters are not reported, because the Backup may provide them and may not exist yet.
    */
-  private static List<Problem> beside(RestoreFromSpec from, Engine engine, String action) {
+  private static List<Problem> checkWithBackup(RestoreFromSpec from, Engine engine, String action) {
     JsonNode given = from.parameterTree();
     if (given.has(BackupDescriptor.SOURCE)) {
       return List.of(
@@ -59,11 +61,11 @@ public final class RestoreRules {
             engine, new GrpcCallSpec("", type, action, given, null, null, null, null, null))
         .stream()
         .filter(problem -> !problem.value().isEmpty())
-        .map(RestoreRules::here)
+        .map(RestoreRules::underRestoreFrom)
         .toList();
   }
 
-  private static Problem here(Problem problem) {
+  private static Problem underRestoreFrom(Problem problem) {
     return new Problem(
         problem.field().replaceFirst("^spec", FIELD), problem.value(), problem.allowed());
   }

@@ -63,9 +63,9 @@ public final class SecretRules {
                 "specify a Secret with the passwords of " + String.join(", ", users)));
       }
     } else {
-      present(subject, "spec.secret.name", secret.name(), users, problems);
+      checkSecret(subject, "spec.secret.name", secret.name(), users, problems);
       if (secret.cipher() != null) {
-        present(
+        checkSecret(
             subject,
             "spec.secret.cipher.name",
             secret.cipher().name(),
@@ -75,12 +75,12 @@ public final class SecretRules {
     }
     CertificateSecretSpec certificate = subject.spec().certificateSecret();
     if (certificate != null) {
-      present(subject, "spec.certificateSecret.name", certificate.name(), List.of(), problems);
+      checkSecret(subject, "spec.certificateSecret.name", certificate.name(), List.of(), problems);
     }
     CertificateProfileSpec profile = subject.spec().certificateProfile();
     if (profile != null) {
       String root = profile.rootSecret() == null ? "" : profile.rootSecret();
-      present(subject, ROOT_SECRET, root, List.of("tls.crt", "tls.key"), problems);
+      checkSecret(subject, ROOT_SECRET, root, List.of("tls.crt", "tls.key"), problems);
     }
     return problems;
   }
@@ -95,7 +95,7 @@ public final class SecretRules {
         .toList();
   }
 
-  private static void present(
+  private static void checkSecret(
       SetSubject subject, String field, String name, List<String> keys, List<Problem> problems) {
     if (!NAME.matcher(name).matches()) {
       problems.add(new Problem(field, name, NAME_ALLOWED));
@@ -105,8 +105,8 @@ public final class SecretRules {
       return;
     }
     Map<String, Set<String>> secrets = subject.surroundings().secrets().get();
-    Set<String> present = secrets.get(name);
-    if (present == null) {
+    Set<String> existingKeys = secrets.get(name);
+    if (existingKeys == null) {
       problems.add(
           new Problem(
               field,
@@ -117,7 +117,7 @@ public final class SecretRules {
                       .formatted(quoted(keys))));
       return;
     }
-    List<String> missing = keys.stream().filter(key -> !present.contains(key)).toList();
+    List<String> missing = keys.stream().filter(key -> !existingKeys.contains(key)).toList();
     if (!missing.isEmpty()) {
       problems.add(new Problem(field, name, "this Secret lacks %s".formatted(quoted(missing))));
     }

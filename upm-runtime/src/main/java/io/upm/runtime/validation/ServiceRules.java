@@ -19,24 +19,25 @@ final class ServiceRules {
               + "(\\."
               + OCTET
               + "){3}/(3[0-2]|[12]?\\d)|[0-9a-fA-F:]{2,39}/(12[0-8]|1[01]\\d|[1-9]?\\d)");
-  private static final String BALANCED =
+  private static final String NEEDS_LOAD_BALANCER =
       "it requires type: LoadBalancer, so set that or omit this field";
 
   private ServiceRules() {}
 
   static List<Problem> check(UnitSetSpec spec) {
     var problems = new ArrayList<Problem>();
-    service("spec.externalService", spec.externalService(), problems);
-    service("spec.unitService", spec.unitService(), problems);
+    checkService("spec.externalService", spec.externalService(), problems);
+    checkService("spec.unitService", spec.unitService(), problems);
     return problems;
   }
 
-  private static void service(String field, @Nullable ServiceSpec service, List<Problem> problems) {
+  private static void checkService(
+      String field, @Nullable ServiceSpec service, List<Problem> problems) {
     if (service == null) {
       return;
     }
     service.annotations().keySet().stream()
-        .filter(key -> !LabelKeys.areLike(key))
+        .filter(key -> !LabelKeys.isValid(key))
         .forEach(key -> problems.add(new Problem(field + ".annotations", key, LabelKeys.ALLOWED)));
     if (service.externalTrafficPolicy() != null && service.typeOrDefault() == Type.CLUSTER_IP) {
       problems.add(
@@ -45,21 +46,22 @@ final class ServiceRules {
               service.externalTrafficPolicy().text(),
               "it requires type: NodePort or LoadBalancer, so set that or omit this field"));
     }
-    balancer(field, service, problems);
+    checkLoadBalancer(field, service, problems);
   }
 
-  private static void balancer(String field, ServiceSpec service, List<Problem> problems) {
-    boolean balanced = service.typeOrDefault() == Type.LOAD_BALANCER;
+  private static void checkLoadBalancer(String field, ServiceSpec service, List<Problem> problems) {
+    boolean isLoadBalancer = service.typeOrDefault() == Type.LOAD_BALANCER;
     String balancer = service.loadBalancerClass();
-    if (balancer != null && !LabelKeys.areLike(balancer)) {
+    if (balancer != null && !LabelKeys.isValid(balancer)) {
       problems.add(new Problem(field + ".loadBalancerClass", balancer, LabelKeys.ALLOWED));
-    } else if (balancer != null && !balanced) {
-      problems.add(new Problem(field + ".loadBalancerClass", balancer, BALANCED));
+    } else if (balancer != null && !isLoadBalancer) {
+      problems.add(new Problem(field + ".loadBalancerClass", balancer, NEEDS_LOAD_BALANCER));
     }
     Boolean ports = service.allocateLoadBalancerNodePorts();
-    if (ports != null && !balanced) {
+    if (ports != null && !isLoadBalancer) {
       problems.add(
-          new Problem(field + ".allocateLoadBalancerNodePorts", ports.toString(), BALANCED));
+          new Problem(
+              field + ".allocateLoadBalancerNodePorts", ports.toString(), NEEDS_LOAD_BALANCER));
     }
     var seen = new HashSet<String>();
     for (String range : service.loadBalancerSourceRanges()) {
@@ -69,8 +71,8 @@ final class ServiceRules {
                 field + ".loadBalancerSourceRanges",
                 range,
                 "use a network in CIDR notation, such as 10.0.0.0/8"));
-      } else if (!balanced) {
-        problems.add(new Problem(field + ".loadBalancerSourceRanges", range, BALANCED));
+      } else if (!isLoadBalancer) {
+        problems.add(new Problem(field + ".loadBalancerSourceRanges", range, NEEDS_LOAD_BALANCER));
       } else if (!seen.add(range)) {
         problems.add(
             new Problem(field + ".loadBalancerSourceRanges", range, "each network must be unique"));

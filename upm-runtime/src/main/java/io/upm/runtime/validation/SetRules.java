@@ -20,9 +20,9 @@ public final class SetRules {
   /** Returns all problems; empty if the UnitSet is valid. */
   public static List<Problem> check(SetSubject subject) {
     return Stream.of(
-            name(subject),
+            checkNameAndUnits(subject),
             EngineRules.check(subject),
-            backend(subject),
+            checkBackend(subject),
             ResourceRules.check(subject),
             EnvironmentRules.check(subject),
             VolumeRules.check(subject),
@@ -41,7 +41,7 @@ public final class SetRules {
         .toList();
   }
 
-  private static List<Problem> name(SetSubject subject) {
+  private static List<Problem> checkNameAndUnits(SetSubject subject) {
     var problems = new ArrayList<Problem>();
     String name = subject.name();
     if (!NAME.matcher(name).matches()) {
@@ -52,13 +52,13 @@ public final class SetRules {
               "use a letter, then lower-case letters, digits and dashes, because Services"
                   + " are named after it"));
     }
-    if (name.length() > Names.LIMIT - LONGEST_SUFFIX) {
+    if (name.length() > Names.MAX_NAME_LENGTH - LONGEST_SUFFIX) {
       problems.add(
           new Problem(
               "metadata.name",
               name,
               "use at most %d characters, because names of at most %d are derived from it"
-                  .formatted(Names.LIMIT - LONGEST_SUFFIX, Names.LIMIT)));
+                  .formatted(Names.MAX_NAME_LENGTH - LONGEST_SUFFIX, Names.MAX_NAME_LENGTH)));
     }
     int units = subject.spec().units();
     if (units < 1 || units > MAXIMUM_UNITS) {
@@ -72,7 +72,7 @@ public final class SetRules {
   }
 
   /** The mode of a proxy needs a backend, and no other mode has one. */
-  private static List<Problem> backend(SetSubject subject) {
+  private static List<Problem> checkBackend(SetSubject subject) {
     SetTopologySpec topology = subject.spec().topology();
     if (topology == null || subject.engine().isEmpty()) {
       return List.of();

@@ -39,7 +39,7 @@ public record SetSubject(
    */
   public record Surroundings(
       Optional<Map<String, Set<String>>> secrets,
-      Map<String, HeldVolume> volumes,
+      Map<String, ExistingVolume> volumes,
       List<UnitData> data,
       Set<EngineVersion> versions,
       List<String> modes,
@@ -55,7 +55,7 @@ public record SetSubject(
 
     /** Creates the context of a set that has no running unit. */
     public Surroundings(
-        Optional<Map<String, Set<String>>> secrets, Map<String, HeldVolume> volumes) {
+        Optional<Map<String, Set<String>>> secrets, Map<String, ExistingVolume> volumes) {
       this(secrets, volumes, List.of(), Set.of(), List.of(), "");
     }
   }
@@ -66,7 +66,7 @@ public record SetSubject(
    * @param size a Kubernetes quantity
    * @param storageClass the requested class; empty for the default
    */
-  public record HeldVolume(String size, String storageClass) {}
+  public record ExistingVolume(String size, String storageClass) {}
 
   /** Returns the spec's version if it can be parsed. */
   public Optional<EngineVersion> version() {
@@ -74,13 +74,15 @@ public record SetSubject(
   }
 
   /** Returns the engine and version if the engine is available and supports the version. */
-  public Optional<Served> served() {
+  public Optional<SupportedVersion> supportedVersion() {
     return engine.flatMap(found ->
-        version().filter(found.descriptor()::serves).map(version -> new Served(found, version)));
+        version()
+            .filter(found.descriptor()::serves)
+            .map(version -> new SupportedVersion(found, version)));
   }
 
   /** An engine with a version that it supports. */
-  public record Served(Engine engine, EngineVersion version) {}
+  public record SupportedVersion(Engine engine, EngineVersion version) {}
 
   /** Returns the literal value of an environment variable. */
   public Optional<String> variable(String name) {

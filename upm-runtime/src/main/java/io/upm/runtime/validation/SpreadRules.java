@@ -18,7 +18,7 @@ final class SpreadRules {
     var seen = new HashSet<String>();
     for (TopologySpreadSpec constraint : constraints) {
       String key = constraint.topologyKey() == null ? "" : constraint.topologyKey();
-      if (!LabelKeys.areLike(key)) {
+      if (!LabelKeys.isValid(key)) {
         problems.add(new Problem(FIELD + "topologyKey", key, LabelKeys.ALLOWED));
       } else if (!seen.add(key + " " + constraint.whenUnsatisfiable())) {
         problems.add(
@@ -27,12 +27,13 @@ final class SpreadRules {
                 key,
                 "each combination of topologyKey and whenUnsatisfiable must be unique"));
       }
-      numbers(FIELD + key, constraint, problems);
+      checkConstraint(FIELD + key, constraint, problems);
     }
     return problems;
   }
 
-  private static void numbers(String field, TopologySpreadSpec constraint, List<Problem> problems) {
+  private static void checkConstraint(
+      String field, TopologySpreadSpec constraint, List<Problem> problems) {
     if (constraint.maxSkew() < 1) {
       problems.add(
           new Problem(

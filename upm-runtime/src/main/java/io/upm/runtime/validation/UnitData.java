@@ -19,19 +19,19 @@ import java.util.stream.Collectors;
  * @param lastSent the parameters that were last sent to the unit
  * @param startedWith the parameters that its Pod was created with
  */
-public record UnitData(Map<String, JsonNode> told, Map<String, String> startedWith) {
+public record UnitData(Map<String, JsonNode> lastSent, Map<String, String> startedWith) {
   public UnitData {
-    told = Map.copyOf(told);
+    lastSent = Map.copyOf(lastSent);
     startedWith = Map.copyOf(startedWith);
   }
 
   /** Returns a problem for each desired value that is incompatible with the existing data. */
-  List<Problem> check(ParameterCatalog catalog, Map<String, String> wanted) {
+  List<Problem> check(ParameterCatalog catalog, Map<String, String> desired) {
     Set<String> others =
-        catalog.checkChange(startedWith, wanted).stream()
+        catalog.checkChange(startedWith, desired).stream()
             .map(Problem::field)
             .collect(Collectors.toSet());
-    return catalog.checkChange(ParameterValues.text(told, catalog), wanted).stream()
+    return catalog.checkChange(ParameterValues.text(lastSent, catalog), desired).stream()
         .filter(problem -> others.contains(problem.field()))
         .toList();
   }

@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.upm.api.EmptyDirSpec;
 import io.upm.api.ExtraVolumeSpec;
 import io.upm.api.StorageSpec;
-import io.upm.runtime.kube.Canonical;
-import io.upm.runtime.validation.SetSubject.HeldVolume;
+import io.upm.runtime.kube.CanonicalJson;
+import io.upm.runtime.validation.SetSubject.ExistingVolume;
 import io.upm.spi.Problem;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ final class VolumeRules {
   private static final List<String> RESERVED_PATHS =
       List.of("/opt/upm", "/etc/upm", "/run/upm", "/tmp", "/proc", "/sys", "/dev", "/CERT_MOUNT");
 
-  private static final Set<String> ROOTS =
+  private static final Set<String> SYSTEM_DIRECTORIES =
       Set.of("/bin", "/etc", "/lib", "/lib64", "/sbin", "/usr");
 
   private final List<Problem> problems = new ArrayList<>();
@@ -57,27 +57,27 @@ final class VolumeRules {
     var rules = new VolumeRules();
     var spec = subject.spec();
     for (StorageSpec storage : spec.storages()) {
-      rules.storage(storage, subject.surroundings().volumes().get(storage.name()));
+      rules.checkStorage(storage, subject.surroundings().volumes().get(storage.name()));
     }
     for (EmptyDirSpec directory : spec.emptyDir()) {
-      rules.emptyDir(directory);
+      rules.checkEmptyDir(directory);
     }
     for (ExtraVolumeSpec extra : spec.extraVolume()) {
-      rules.extra(extra);
+      rules.checkExtraVolume(extra);
     }
     if (spec.secret() != null) {
-      rules.mount("spec.secret.mountPath", spec.secret().mountPath());
+      rules.checkMount("spec.secret.mountPath", spec.secret().mountPath());
     }
-    rules.required(subject);
-    rules.overlaps();
+    rules.checkRequiredVolumes(subject);
+    rules.checkOverlaps();
     return rules.problems;
   }
 
-  private void storage(StorageSpec storage, @Nullable HeldVolume existing) {
+  private void checkStorage(StorageSpec storage, @Nullable ExistingVolume existing) {
     String field = "spec.storages." + storage.name();
-    name("spec.storages.name", storage.name());
-    mount(field + ".mountPath", storage.mountPath());
-    Optional<BigDecimal> size = size(field + ".size", storage.size());
+    checkName("spec.storages.name", storage.name());
+    checkMount(field + ".mountPath", storage.mountPath());
+    Optional<BigDecimal> size = checkSize(field + ".size", storage.size());
     if (existing == null) {
       return;
     }
@@ -95,8 +95,8 @@ final class VolumeRules {
     }
     if (size.isPresent()) {
       Sizes.bytes(existing.size())
-          .filter(present -> size.get().compareTo(present) < 0)
-          .ifPresent(present ->
+          .filter(current -> size.get().compareTo(current) < 0)
+          .ifPresent(current ->
               problems.add(
                   new Problem(
                       field + ".size",
@@ -107,22 +107,22 @@ final class VolumeRules {
     }
   }
 
-  private void emptyDir(EmptyDirSpec directory) {
+  private void checkEmptyDir(EmptyDirSpec directory) {
     String field = "spec.emptyDir." + directory.name();
-    name("spec.emptyDir.name", directory.name());
-    mount(field + ".mountPath", directory.mountPath());
+    checkName("spec.emptyDir.name", directory.name());
+    checkMount(field + ".mountPath", directory.mountPath());
     if (directory.size() != null) {
-      size(field + ".size", directory.size());
+      checkSize(field + ".size", directory.size());
     }
   }
 
-  private void extra(ExtraVolumeSpec extra) {
+  private void checkExtraVolume(ExtraVolumeSpec extra) {
     Volume volume = extra.volume();
     String name = volume == null || volume.getName() == null ? "" : volume.getName();
     String field = "spec.extraVolume." + name;
-    name("spec.extraVolume.volume.name", name);
-    mount(field + ".volumeMountPath", extra.volumeMountPath());
-    int sources = volume == null ? 0 : Canonical.tree(volume).size() - (name.isEmpty() ? 0 : 1);
+    checkName("spec.extraVolume.volume.name", name);
+    checkMount(field + ".volumeMountPath", extra.volumeMountPath());
+    int sources = volume == null ? 0 : CanonicalJson.tree(volume).size() - (name.isEmpty() ? 0 : 1);
     if (sources != 1) {
       problems.add(
           new Problem(
@@ -132,7 +132,7 @@ final class VolumeRules {
     }
   }
 
-  private void name(String field, String name) {
+  private void checkName(String field, String name) {
     if (!NAME.matcher(name).matches()) {
       problems.add(
           new Problem(field, name, "use at most 63 lower-case letters, digits and dashes"));
@@ -148,7 +148,7 @@ final class VolumeRules {
     }
   }
 
-  private Optional<BigDecimal> size(String field, String size) {
+  private Optional<BigDecimal> checkSize(String field, String size) {
     Optional<BigDecimal> bytes = Sizes.bytes(size);
     if (bytes.isEmpty()) {
       problems.add(new Problem(field, size, Sizes.ALLOWED));
@@ -156,15 +156,17 @@ final class VolumeRules {
     return bytes;
   }
 
-  private void mount(String field, @Nullable String path) {
+  private void checkMount(String field, @Nullable String path) {
     String given = path == null ? "" : path;
     if (!PATH.matcher(given).matches() || given.contains("/..") || given.contains("/./")) {
       problems.add(new Problem(field, given, PATH_ALLOWED));
       return;
     }
     Optional<String> reserved =
-        RESERVED_PATHS.stream().filter(own -> inside(given, own) || inside(own, given)).findFirst();
-    if (reserved.isPresent() || ROOTS.contains(given)) {
+        RESERVED_PATHS.stream()
+            .filter(own -> isInside(given, own) || isInside(own, given))
+            .findFirst();
+    if (reserved.isPresent() || SYSTEM_DIRECTORIES.contains(given)) {
       problems.add(
           new Problem(
               field,
@@ -176,12 +178,12 @@ final class VolumeRules {
     mounts.add(new Mount(field, given));
   }
 
-  private void overlaps() {
+  private void checkOverlaps() {
     for (int i = 0; i < mounts.size(); i++) {
       for (int j = i + 1; j < mounts.size(); j++) {
         Mount one = mounts.get(i);
         Mount other = mounts.get(j);
-        if (inside(one.path(), other.path()) || inside(other.path(), one.path())) {
+        if (isInside(one.path(), other.path()) || isInside(other.path(), one.path())) {
           problems.add(
               new Problem(
                   other.field(),
@@ -192,7 +194,7 @@ final class VolumeRules {
     }
   }
 
-  private void required(SetSubject subject) {
+  private void checkRequiredVolumes(SetSubject subject) {
     if (subject.engine().isEmpty()) {
       return;
     }
@@ -215,7 +217,7 @@ final class VolumeRules {
     }
   }
 
-  private static boolean inside(String path, String directory) {
+  private static boolean isInside(String path, String directory) {
     return path.equals(directory) || path.startsWith(directory + "/");
   }
 }

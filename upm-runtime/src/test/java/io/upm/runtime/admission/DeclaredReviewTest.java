@@ -23,8 +23,8 @@ class DeclaredReviewTest {
   private static final String REFUSED = "spec.options: \"glow\" is not allowed: write gloss";
 
   private Set<String> late = Set.of();
-  private final Review review =
-      new Review(
+  private final AdmissionValidator review =
+      new AdmissionValidator(
           TestManifests.SERIALIZATION,
           new AcmeEngine(),
           (kind, spec) -> Optional.empty(),
@@ -34,7 +34,7 @@ class DeclaredReviewTest {
   /** There is one, in one namespace. */
   private static final class Sets implements SetLookup {
     @Override
-    public Surroundings holdings(SetRef set) {
+    public Surroundings existingState(SetRef set) {
       return Surroundings.UNKNOWN;
     }
 
@@ -104,7 +104,7 @@ class DeclaredReviewTest {
     request.putObject("kind").put("kind", kind);
     request.set("object", object);
     request.set("oldObject", old);
-    return review.judge(request).problems().stream().map(Problem::sentence).toList();
+    return review.validate(request).problems().stream().map(Problem::sentence).toList();
   }
 
   private static ObjectNode plugin(String source) {

@@ -18,15 +18,15 @@ import org.junit.jupiter.api.Test;
 class ReviewWarningsTest {
   private final AcmeEngine engine = new AcmeEngine();
   private UnitSet stored = TestManifests.set("spec/units=1");
-  private final Review review =
-      new Review(
+  private final AdmissionValidator review =
+      new AdmissionValidator(
           TestManifests.SERIALIZATION,
           engine,
           (kind, spec) -> Optional.empty(),
           Set::of,
           new SetLookup() {
             @Override
-            public Surroundings holdings(SetRef set) {
+            public Surroundings existingState(SetRef set) {
               return Surroundings.UNKNOWN;
             }
 
@@ -41,7 +41,7 @@ class ReviewWarningsTest {
     ObjectNode request = TestManifests.tree("kind: {kind: UnitSet}");
     request.set("object", TestManifests.tree(TestManifests.SET));
 
-    assertThat(review.judge(request).warnings())
+    assertThat(review.validate(request).warnings())
         .singleElement()
         .asString()
         .contains("3 units and no spec.topology");
@@ -49,8 +49,8 @@ class ReviewWarningsTest {
 
   @Test
   void warnsWhenTheSetIsScaled() {
-    Review.Verdict verdict =
-        review.judge(
+    AdmissionValidator.Verdict verdict =
+        review.validate(
             TestManifests.tree(
                 """
                 kind: {kind: Scale}
@@ -77,12 +77,12 @@ class ReviewWarningsTest {
     assertThat(warnings("spec/units=1", "spec/unitService={type: ClusterIP}")).isEmpty();
     assertThat(warnings("spec/topology={mode: pair}", exposed)).isEmpty();
     ObjectNode request = creation("spec/units=1", exposed);
-    assertThat(review.judge(request).problems())
+    assertThat(review.validate(request).problems())
         .extracting("field")
         .containsExactly("spec.topology.mode");
 
     request.set("oldObject", TestManifests.tree(TestManifests.SET, "spec/units=1"));
-    assertThat(review.judge(request).warnings())
+    assertThat(review.validate(request).warnings())
         .singleElement()
         .asString()
         .contains("spec.unitService", "spec.topology.mode to pair");
@@ -90,7 +90,7 @@ class ReviewWarningsTest {
 
   @Test
   void refusesASetThatCanNeverJoinItsCluster() {
-    assertThat(joining("db")).isEqualTo(new Review.Verdict(List.of(), List.of()));
+    assertThat(joining("db")).isEqualTo(new AdmissionValidator.Verdict(List.of(), List.of()));
     assertThat(joining("db", "spec/version='2.1'", "spec/edition=fork").problems())
         .singleElement()
         .asString()
@@ -113,7 +113,7 @@ class ReviewWarningsTest {
     request.set(
         "oldObject",
         TestManifests.tree(TestManifests.SET, "metadata/generation=1", status.formatted("True")));
-    assertThat(review.judge(request).problems())
+    assertThat(review.validate(request).problems())
         .singleElement()
         .asString()
         .contains("which the units are part of");
@@ -121,7 +121,7 @@ class ReviewWarningsTest {
     request.set(
         "oldObject",
         TestManifests.tree(TestManifests.SET, "metadata/generation=1", status.formatted("False")));
-    assertThat(review.judge(request).problems()).isEmpty();
+    assertThat(review.validate(request).problems()).isEmpty();
   }
 
   @Test
@@ -136,14 +136,15 @@ class ReviewWarningsTest {
         .contains("spec.secret.name differs");
   }
 
-  private Review.Verdict joining(String cluster, String... changes) {
+  private AdmissionValidator.Verdict joining(String cluster, String... changes) {
     engine.withGroupsAndEditions();
     Stream<String> joins =
         Stream.of(
             "metadata/name=more",
             "spec/units=1",
             "spec/env/+={name: GROUP, value: %s}".formatted(cluster));
-    return review.judge(creation(Stream.concat(joins, Stream.of(changes)).toArray(String[]::new)));
+    return review.validate(
+        creation(Stream.concat(joins, Stream.of(changes)).toArray(String[]::new)));
   }
 
   private static ObjectNode creation(String... changes) {
@@ -153,7 +154,7 @@ class ReviewWarningsTest {
   }
 
   private List<String> warnings(String... changes) {
-    Review.Verdict verdict = review.judge(creation(changes));
+    AdmissionValidator.Verdict verdict = review.validate(creation(changes));
     assertThat(verdict.problems()).isEmpty();
     return verdict.warnings();
   }

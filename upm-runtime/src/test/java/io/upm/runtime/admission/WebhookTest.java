@@ -9,7 +9,7 @@ import io.upm.api.TestManifests;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.pki.TestAuthority;
 import io.upm.runtime.testing.AcmeEngine;
-import io.upm.runtime.validation.SetSubject.HeldVolume;
+import io.upm.runtime.validation.SetSubject.ExistingVolume;
 import io.upm.runtime.validation.SetSubject.Surroundings;
 import io.upm.runtime.validation.UnitData;
 import io.upm.spi.Problem;
@@ -49,7 +49,7 @@ class WebhookTest {
   private WebhookServer bound() {
     var certificate = new ServingCertificate(authority, Clock.systemUTC(), "localhost");
     var review =
-        new Review(
+        new AdmissionValidator(
             TestManifests.SERIALIZATION,
             engine,
             (kind, spec) ->
@@ -63,7 +63,7 @@ class WebhookTest {
             set ->
                 new Surroundings(
                     Optional.empty(),
-                    Map.of("data", new HeldVolume("10Gi", "standard")),
+                    Map.of("data", new ExistingVolume("10Gi", "standard")),
                     List.of(new UnitData(Map.of(), Map.of())),
                     Set.of(EngineVersion.parse("1.1")),
                     List.of("pair", "pair"),
@@ -400,7 +400,7 @@ class WebhookTest {
         CertificateFactory.getInstance("X.509")
             .generateCertificate(
                 new ByteArrayInputStream(
-                    authority.authorityPem().getBytes(StandardCharsets.US_ASCII))));
+                    authority.caCertificatePem().getBytes(StandardCharsets.US_ASCII))));
     var managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     managers.init(trusted);
     SSLContext tls = SSLContext.getInstance("TLS");

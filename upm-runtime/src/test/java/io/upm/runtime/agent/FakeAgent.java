@@ -78,7 +78,7 @@ final class FakeAgent implements AutoCloseable {
     SslContextBuilder tls =
         SslContextBuilder.forServer(
                 stream(certificate.certificate()), stream(certificate.privateKey()))
-            .trustManager(stream(authority.authorityPem()))
+            .trustManager(stream(authority.caCertificatePem()))
             .clientAuth(ClientAuth.REQUIRE);
     Server started =
         NettyServerBuilder.forAddress(new InetSocketAddress(address, port))

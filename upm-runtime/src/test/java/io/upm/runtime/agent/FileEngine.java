@@ -1,7 +1,7 @@
 package io.upm.runtime.agent;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.host.plugin.PluginKey;
+import io.upm.host.archive.PluginKey;
 import io.upm.runtime.engine.BackupRemoval;
 import io.upm.runtime.engine.DataCheck;
 import io.upm.runtime.engine.Engine;

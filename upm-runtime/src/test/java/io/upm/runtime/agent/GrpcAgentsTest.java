@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.grpc.Status;
 import io.upm.agent.protocol.v1.HealthReport;
 import io.upm.agent.protocol.v1.ProcessState;
-import io.upm.host.plugin.PluginKey;
+import io.upm.host.archive.PluginKey;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.pki.SettableClock;
 import io.upm.runtime.pki.TestAuthority;

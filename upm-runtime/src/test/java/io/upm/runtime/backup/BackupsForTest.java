@@ -57,7 +57,7 @@ final class BackupsForTest {
   }
 
   static BackupView view(Backup backup, Optional<GrpcCall> call, Instant now, Candidate... units) {
-    boolean over = backup.getStatus() != null && backup.getStatus().over();
+    boolean over = backup.getStatus() != null && backup.getStatus().finished();
     return new BackupView(
         backup,
         List.of(),
@@ -71,7 +71,7 @@ final class BackupsForTest {
 
   /** The call of a backup, as its status says it is. */
   static GrpcCall call(Backup backup, GrpcCallStatus.Phase phase, Map<String, String> values) {
-    GrpcCall call = BackupCalls.maker(backup, "orders-1", NOW);
+    GrpcCall call = BackupCalls.backupCall(backup, "orders-1", NOW);
     call.setStatus(
         new GrpcCallStatus(
             1L,
@@ -79,7 +79,7 @@ final class BackupsForTest {
             null,
             "it is said",
             NOW.toString(),
-            phase.isLast() ? NOW.plusSeconds(60).toString() : null,
+            phase.isTerminal() ? NOW.plusSeconds(60).toString() : null,
             1,
             "operation",
             "1.0.0",

@@ -58,7 +58,7 @@ class DecideBackupTest {
     assertThat(decision.step()).isEqualTo(Step.NONE);
     assertThat(decision.message())
         .contains("a Unit of UnitSet orders is the primary, or a healthy");
-    assertThat(decision.lacking().orElseThrow().unblock()).isEqualTo("upm status orders");
+    assertThat(decision.blocker().orElseThrow().unblock()).isEqualTo("upm status orders");
   }
 
   @Test
@@ -73,10 +73,10 @@ class DecideBackupTest {
 
   @Test
   void theCallNeedsCurrentDataUnlessAUserNamedTheUnit() {
-    assertThat(BackupCalls.maker(backup(""), "orders-1", NOW).getMetadata().getAnnotations())
+    assertThat(BackupCalls.backupCall(backup(""), "orders-1", NOW).getMetadata().getAnnotations())
         .containsKey(Names.ANNOTATION_CURRENT_DATA);
     assertThat(
-            BackupCalls.maker(backup("unit: orders-1"), "orders-1", NOW)
+            BackupCalls.backupCall(backup("unit: orders-1"), "orders-1", NOW)
                 .getMetadata()
                 .getAnnotations())
         .isEmpty();
@@ -91,7 +91,7 @@ class DecideBackupTest {
     with(backup, BackupReport.status(view, DecideBackup.decide(view)));
     var failed = new Candidate("orders-1", "orders", 1, true, false, "", true, true);
 
-    assertThat(PickUnit.failedLast(backup.getSpec(), Stream.of(backup)))
+    assertThat(BackupUnitSelector.unitsWhoseLastBackupFailed(backup.getSpec(), Stream.of(backup)))
         .containsExactly(failed.name());
     assertThat(picked("", SOURCE, failed)).isEqualTo("orders-0");
     assertThat(picked("", failed)).isEqualTo("orders-1");
@@ -108,7 +108,7 @@ class DecideBackupTest {
 
     assertThat(waiting.step()).isEqualTo(Step.NONE);
     assertThat(waiting.message()).isEqualTo("waiting until a Unit of UnitSet orders is ready");
-    assertThat(waiting.recheck()).contains(DecideBackup.PAUSE);
+    assertThat(waiting.recheck()).contains(DecideBackup.POLL_INTERVAL);
     assertThat(late.phase()).isEqualTo(Phase.FAILED);
     assertThat(late.message()).isEqualTo("its deadline of 60 s has expired");
   }
@@ -137,7 +137,7 @@ class DecideBackupTest {
     Backup backup = backup("");
     BackupView view = view(backup, Optional.empty(), SOURCE, REPLICA);
     BackupDecision decision = DecideBackup.decide(view);
-    assertThat(decision.step()).isEqualTo(Step.MAKE);
+    assertThat(decision.step()).isEqualTo(Step.CREATE_CALL);
 
     // A crash before the status is written: the same call again, by its name.
     assertThat(DecideBackup.decide(view)).isEqualTo(decision);
@@ -209,7 +209,7 @@ class DecideBackupTest {
             view(
                 backup,
                 Optional.of(call),
-                NOW.plusSeconds(60).plus(DecideBackup.REMOVE_AGAIN),
+                NOW.plusSeconds(60).plus(DecideBackup.REMOVE_RETRY_DELAY),
                 elsewhere));
     BackupDecision done =
         DecideBackup.decide(
@@ -225,14 +225,14 @@ class DecideBackupTest {
         .isEqualTo("waiting until a Unit of acme is ready to delete the stored data");
     assertThat(failed.step()).isEqualTo(Step.NONE);
     assertThat(failed.message()).isEqualTo("cannot delete the stored data, will retry: it is said");
-    assertThat(again.step()).isEqualTo(Step.REMOVE_AGAIN);
+    assertThat(again.step()).isEqualTo(Step.RETRY_REMOVE);
     assertThat(done.step()).isEqualTo(Step.DELETE);
   }
 
   @Test
   void theRemoverGetsThePlaceAndWhatItTakesOfTheParameters() {
     GrpcCall call =
-        BackupCalls.remover(backup(""), "orders-1", "s3://b/x/", BackupsForTest.REMOVAL);
+        BackupCalls.discardCall(backup(""), "orders-1", "s3://b/x/", BackupsForTest.REMOVAL);
 
     assertThat(call.getMetadata().getName()).isEqualTo("nightly-01234567-discard");
     assertThat(call.getSpec().action()).isEqualTo("shred");

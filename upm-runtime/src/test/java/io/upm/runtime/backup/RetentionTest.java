@@ -113,8 +113,8 @@ class RetentionTest {
   }
 
   private static void tested(Backup backup, @Nullable Boolean passed) {
-    TrialStatus trial = TrialStatus.pending("").judged(passed, Map.of());
-    backup.setStatus(backup.getStatus().with(trial, List.of()));
+    TrialStatus trial = TrialStatus.pending("").withResult(passed, Map.of());
+    backup.setStatus(backup.getStatus().withTrial(trial, List.of()));
   }
 
   @Test
@@ -122,7 +122,7 @@ class RetentionTest {
     BackupSchedule nightly = schedule("0 2 * * *", BEGAN, "failedHistoryLimit: 2");
     List<Backup> failed = backups(nightly, Phase.FAILED, 4);
 
-    assertThat(Retention.forgotten(failed, nightly.getSpec()))
+    assertThat(Retention.excessFailed(failed, nightly.getSpec()))
         .extracting(backup -> backup.getMetadata().getName())
         .containsExactly("nightly-202611020200", "nightly-202611010200");
     assertThat(Retention.expired(failed, nightly.getSpec(), NOW)).isEmpty();
@@ -135,10 +135,13 @@ class RetentionTest {
     Backup last = at("s3://b/3/", "s3://b/2/");
     List<Backup> all = List.of(full, next, last);
 
-    assertThat(Retention.free(all, Retention.bases(all.stream()))).containsExactly(last);
-    assertThat(Retention.free(List.of(full, next), Retention.bases(Stream.of(full, next))))
+    assertThat(Retention.withoutDependents(all, Retention.bases(all.stream())))
+        .containsExactly(last);
+    assertThat(
+            Retention.withoutDependents(
+                List.of(full, next), Retention.bases(Stream.of(full, next))))
         .containsExactly(next);
-    assertThat(Retention.free(List.of(full), Retention.bases(Stream.of(full))))
+    assertThat(Retention.withoutDependents(List.of(full), Retention.bases(Stream.of(full))))
         .containsExactly(full);
     assertThat(Retention.bases(Stream.of(new Backup()))).isEmpty();
   }
@@ -195,14 +198,14 @@ class RetentionTest {
     Retention.lastSuccess(all).ifPresent(one -> assertThat(expired).doesNotContain(one));
     assertThat(expired)
         .allMatch(one -> one.getStatus().phase() == Phase.SUCCEEDED)
-        .allMatch(one -> Retention.ended(one).isBefore(now.minus(Duration.ofHours(span))));
+        .allMatch(one -> Retention.completionTime(one).isBefore(now.minus(Duration.ofHours(span))));
     var left = new HashSet<>(all);
     expired.forEach(left::remove);
     Instant since = now.minus(Duration.ofHours(span));
     if (!expired.isEmpty()) {
       assertThat(left)
           .as("the whole time can be restored")
-          .anyMatch(one -> succeeded(one) && !Retention.ended(one).isAfter(since));
+          .anyMatch(one -> succeeded(one) && !Retention.completionTime(one).isAfter(since));
     }
     long succeeded = all.stream().filter(RetentionTest::succeeded).count();
     assertThat(left.stream().filter(RetentionTest::succeeded).count())

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.TrialStatus;
-import io.upm.runtime.backup.TrialDecision.Step;
+import io.upm.runtime.backup.TestRestoreDecision.Step;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -40,14 +40,14 @@ class TrialPropertyTest {
     var world = new TrialWorld("verify: {}");
     int deletions = 0;
     for (Event event : events) {
-      if (!DecideTrial.concerns(world.backup)) {
+      if (!DecideTestRestore.needsWork(world.backup)) {
         break;
       }
       deletions += event == Event.SET_DELETED && world.set.isPresent() ? 1 : 0;
       happen(world, event);
       assertNotedBeforeItIsMade(world);
     }
-    for (int look = 0; look < 20 && DecideTrial.concerns(world.backup); look++) {
+    for (int look = 0; look < 20 && DecideTestRestore.needsWork(world.backup); look++) {
       world.check = new TrialWorld("").check;
       world.plugin = true;
       world.collect();
@@ -55,7 +55,7 @@ class TrialPropertyTest {
       world.now = world.now.plus(Duration.ofHours(7));
     }
 
-    assertThat(DecideTrial.concerns(world.backup)).isFalse();
+    assertThat(DecideTestRestore.needsWork(world.backup)).isFalse();
     assertThat(world.set).isEmpty();
     assertThat(world.claims).isEmpty();
     assertThat(Collections.frequency(world.made, "set")).isLessThanOrEqualTo(1 + deletions);
@@ -85,7 +85,7 @@ class TrialPropertyTest {
         world.check = new TrialWorld("").check;
       }
       case SET_DELETED -> world.set = Optional.empty();
-      case DISCARDED -> world.backup.setSpec(world.backup.getSpec().toDiscard());
+      case DISCARDED -> world.backup.setSpec(world.backup.getSpec().withDiscard());
       case SIX_HOURS -> world.now = world.now.plus(Duration.ofHours(6));
       case COLLECTED -> world.collect();
     }
@@ -100,9 +100,9 @@ class TrialPropertyTest {
   /** Whatever is there, the status says that it may be. */
   private static void assertNotedBeforeItIsMade(TrialWorld world) {
     if (world.set.isPresent()) {
-      assertThat(Objects.requireNonNull(world.trial()).begun()).isTrue();
+      assertThat(Objects.requireNonNull(world.trial()).inProgress()).isTrue();
     }
-    if (DecideTrial.concerns(world.backup) && world.decide().step() == Step.REMOVE_SET) {
+    if (DecideTestRestore.needsWork(world.backup) && world.decide().step() == Step.REMOVE_SET) {
       assertThat(Objects.requireNonNull(world.trial()).phase())
           .isEqualTo(TrialStatus.Phase.REMOVING);
     }

@@ -71,14 +71,14 @@ final class TrialWorld {
     backup.setStatus(BackupReport.status(view, DecideBackup.decide(view)));
   }
 
-  TrialView view() {
-    return new TrialView(
+  TestRestoreView view() {
+    return new TestRestoreView(
         backup,
         plugin,
         check,
         original,
         before,
-        new TrialView.Made(
+        new TestRestoreView.Created(
             set,
             unit.map(TrialWorld::unit),
             restored.map(this::restore).stream().toList(),
@@ -87,28 +87,28 @@ final class TrialWorld {
         now);
   }
 
-  TrialDecision decide() {
-    return DecideTrial.decide(view());
+  TestRestoreDecision decide() {
+    return DecideTestRestore.decide(view());
   }
 
   /** Decides, acts and tells. */
-  TrialDecision look() {
-    TrialDecision decision = decide();
+  TestRestoreDecision look() {
+    TestRestoreDecision decision = decide();
     act(decision);
     tell(decision);
     return decision;
   }
 
-  void act(TrialDecision decision) {
+  void act(TestRestoreDecision decision) {
     switch (decision.step()) {
-      case MAKE_SET -> {
-        set = Optional.of(TrialObjects.set(backup, original.orElseThrow().getSpec()));
+      case CREATE_SET -> {
+        set = Optional.of(TestRestoreObjects.set(backup, original.orElseThrow().getSpec()));
         claims = List.of(SET + "-0-data");
         unit = Optional.of(UnitStatus.Phase.PENDING);
         made.add("set");
       }
-      case MAKE_CHECK -> {
-        checker = Optional.of(TrialObjects.checker(backup, decision.status(), CHECK, now));
+      case CREATE_CHECK -> {
+        checker = Optional.of(TestRestoreObjects.checkCall(backup, decision.status(), CHECK, now));
         made.add("check");
       }
       case REMOVE_SET -> {
@@ -121,8 +121,8 @@ final class TrialWorld {
     }
   }
 
-  void tell(TrialDecision decision) {
-    backup.setStatus(TrialReport.status(backup, decision.status(), now));
+  void tell(TestRestoreDecision decision) {
+    backup.setStatus(TestRestoreReport.status(backup, decision.status(), now));
   }
 
   /** What becomes of a UnitSet's units and claims when it is gone. */

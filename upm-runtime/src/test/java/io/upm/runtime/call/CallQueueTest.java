@@ -29,9 +29,9 @@ class CallQueueTest {
     GrpcCall second = call("second", "db-0", 2);
     GrpcCall other = call("other", "db-1", 3);
 
-    assertThat(queue.before(first)).isEmpty();
-    assertThat(queue.before(second)).contains(first);
-    assertThat(queue.before(other)).isEmpty();
+    assertThat(queue.blockingCall(first)).isEmpty();
+    assertThat(queue.blockingCall(second)).contains(first);
+    assertThat(queue.blockingCall(other)).isEmpty();
   }
 
   @Test
@@ -41,7 +41,7 @@ class CallQueueTest {
     calls.updated = Optional.of(first);
 
     assertThat(queue.of(CallQueue.unitOf(first))).containsExactly(second);
-    assertThat(queue.before(second)).contains(first);
+    assertThat(queue.blockingCall(second)).contains(first);
   }
 
   @Test
@@ -50,13 +50,13 @@ class CallQueueTest {
     GrpcCall second = call("second", "db-0", 2);
     GrpcCall place = ofTopology(call("place", "db-0", 3));
     GrpcCall later = ofTopology(call("later", "db-0", 4));
-    assertThat(queue.before(place)).as("it can begin").contains(first);
+    assertThat(queue.blockingCall(place)).as("it can begin").contains(first);
 
     putOff.add(first);
 
-    assertThat(queue.before(place)).isEmpty();
-    assertThat(queue.before(later)).contains(place);
-    assertThat(queue.before(second)).contains(first);
+    assertThat(queue.blockingCall(place)).isEmpty();
+    assertThat(queue.blockingCall(later)).contains(place);
+    assertThat(queue.blockingCall(second)).contains(first);
   }
 
   @Test
@@ -66,7 +66,7 @@ class CallQueueTest {
     place.setStatus(
         TestManifests.SERIALIZATION.unmarshal("{\"phase\": \"Running\"}", GrpcCallStatus.class));
 
-    assertThat(queue.before(first)).contains(place);
+    assertThat(queue.blockingCall(first)).contains(place);
   }
 
   @Test
@@ -74,11 +74,11 @@ class CallQueueTest {
     GrpcCall backup = call("backup", "db-0", 1);
     backup.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_CURRENT_DATA, "true"));
     GrpcCall rebuild = call("rebuild", "db-0", 2);
-    assertThat(queue.before(rebuild)).contains(backup);
+    assertThat(queue.blockingCall(rebuild)).contains(backup);
 
     putOff.add(backup);
 
-    assertThat(queue.before(rebuild)).isEmpty();
+    assertThat(queue.blockingCall(rebuild)).isEmpty();
   }
 
   private static GrpcCall ofTopology(GrpcCall call) {

@@ -6,13 +6,13 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
-import io.upm.runtime.agent.Following.End;
-import io.upm.runtime.agent.Following.Heard;
-import io.upm.runtime.agent.Following.Phase;
-import io.upm.runtime.agent.Following.Report;
+import io.upm.runtime.agent.OperationWatch.Phase;
+import io.upm.runtime.agent.OperationWatch.Report;
+import io.upm.runtime.agent.OperationWatch.State;
+import io.upm.runtime.agent.OperationWatch.StopReason;
 import io.upm.runtime.call.CallDecision.Step;
-import io.upm.runtime.call.CallView.Lacking;
-import io.upm.runtime.call.CallView.Word;
+import io.upm.runtime.call.CallView.Blocker;
+import io.upm.runtime.call.CallView.WatchSnapshot;
 import io.upm.spi.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +39,7 @@ class DecideCallTest {
   void waitsForWhatIsLackingAndSaysSo() {
     CallDecision decision =
         decide(
-            call(spec()), Optional.of(new Lacking("there is a Unit db-0", "")), Optional.empty());
+            call(spec()), Optional.of(new Blocker("there is a Unit db-0", "")), Optional.empty());
 
     assertThat(decision.step()).isEqualTo(Step.NONE);
     assertThat(decision.message()).isEqualTo("waiting until there is a Unit db-0");
@@ -67,10 +67,10 @@ class DecideCallTest {
 
   @Test
   void anAgentThatHasSomethingElseToDoIsAskedAgainAfterAPause() {
-    var busy = heard(Optional.empty(), End.NOT_NOW, "operation x runs");
+    var busy = heard(Optional.empty(), StopReason.DEFERRED, "operation x runs");
 
     assertThat(decide(call(spec()), MADE.plusSeconds(1), busy).step()).isEqualTo(Step.NONE);
-    CallDecision later = decide(call(spec()), MADE.plus(DecideCall.PAUSE), busy);
+    CallDecision later = decide(call(spec()), MADE.plus(DecideCall.RETRY_DELAY), busy);
     assertThat(later.step()).isEqualTo(Step.BEGIN);
     assertThat(later.message()).contains("operation x runs");
   }
@@ -78,7 +78,7 @@ class DecideCallTest {
   @Test
   void whatAnAgentRefusesHasFailed() {
     CallDecision decision =
-        decide(call(spec()), MADE, heard(Optional.empty(), End.REFUSED, "no such action"));
+        decide(call(spec()), MADE, heard(Optional.empty(), StopReason.REFUSED, "no such action"));
 
     assertThat(decision.phase()).isEqualTo(GrpcCallStatus.Phase.FAILED);
     assertThat(decision.message()).isEqualTo("no such action");
@@ -92,8 +92,8 @@ class DecideCallTest {
     CallDecision decision =
         decide(
             call(spec()),
-            MADE.plus(DecideCall.PAUSE),
-            heard(Optional.empty(), End.BROKEN, "unavailable"));
+            MADE.plus(DecideCall.RETRY_DELAY),
+            heard(Optional.empty(), StopReason.BROKEN, "unavailable"));
 
     assertThat(decision.step()).isEqualTo(Step.BEGIN);
     assertThat(decision.attempt()).isEqualTo(1);
@@ -110,7 +110,7 @@ class DecideCallTest {
   @Test
   void oneThatRanAndThatItsAgentDoesNotKnowHasFailedAndIsNotBegunAgain() {
     CallDecision decision =
-        decide(running(spec()), MADE, heard(Optional.empty(), End.UNKNOWN, "not found"));
+        decide(running(spec()), MADE, heard(Optional.empty(), StopReason.UNKNOWN, "not found"));
 
     assertThat(decision.phase()).isEqualTo(GrpcCallStatus.Phase.FAILED);
     assertThat(decision.message()).contains("its progress is unknown");
@@ -118,7 +118,7 @@ class DecideCallTest {
 
   @Test
   void aFailureThatMayPassIsTriedAgainAsOftenAsIsWanted() {
-    var failed = heard(Optional.of(report(Phase.FAILED, true)), End.NONE, "");
+    var failed = heard(Optional.of(report(Phase.FAILED, true)), StopReason.NONE, "");
 
     CallDecision first = decide(call(spec(2, null, false)), MADE, failed);
     assertThat(first.phase()).isEqualTo(GrpcCallStatus.Phase.PENDING);
@@ -135,7 +135,7 @@ class DecideCallTest {
         decide(
             call(spec(2, null, false)),
             MADE,
-            heard(Optional.of(report(Phase.FAILED, false)), End.NONE, ""));
+            heard(Optional.of(report(Phase.FAILED, false)), StopReason.NONE, ""));
 
     assertThat(decision.phase()).isEqualTo(GrpcCallStatus.Phase.FAILED);
   }
@@ -143,7 +143,7 @@ class DecideCallTest {
   @Test
   void cancellingEndsAtOnceWhatHasNotBegunAndAsksTheAgentOtherwise() {
     GrpcCallSpec cancelled = spec(0, null, true);
-    var runs = heard(Optional.of(report(Phase.RUNNING, false)), End.NONE, "");
+    var runs = heard(Optional.of(report(Phase.RUNNING, false)), StopReason.NONE, "");
 
     assertThat(decide(call(cancelled), Optional.empty(), Optional.empty()).phase())
         .isEqualTo(GrpcCallStatus.Phase.CANCELLED);
@@ -154,7 +154,7 @@ class DecideCallTest {
         decide(
             call(cancelled),
             MADE,
-            heard(Optional.of(report(Phase.CANCELLED, false)), End.NONE, ""));
+            heard(Optional.of(report(Phase.CANCELLED, false)), StopReason.NONE, ""));
     assertThat(ended.phase()).isEqualTo(GrpcCallStatus.Phase.CANCELLED);
   }
 
@@ -168,18 +168,20 @@ class DecideCallTest {
             new CallView(
                 call(bounded),
                 List.of(),
-                Optional.of(new Lacking("there is a Unit db-0", "")),
+                Optional.of(new Blocker("there is a Unit db-0", "")),
                 false,
                 Optional.empty(),
                 after));
     assertThat(waited.phase()).isEqualTo(GrpcCallStatus.Phase.FAILED);
     assertThat(waited.message())
         .isEqualTo("its deadline of 60 s has expired while waiting until there is a Unit db-0");
-    var runs = heard(Optional.of(report(Phase.RUNNING, false)), End.NONE, "");
+    var runs = heard(Optional.of(report(Phase.RUNNING, false)), StopReason.NONE, "");
     assertThat(decide(call(bounded), after, runs).step()).isEqualTo(Step.CANCEL);
     CallDecision ended =
         decide(
-            call(bounded), after, heard(Optional.of(report(Phase.CANCELLED, false)), End.NONE, ""));
+            call(bounded),
+            after,
+            heard(Optional.of(report(Phase.CANCELLED, false)), StopReason.NONE, ""));
     assertThat(ended.phase()).isEqualTo(GrpcCallStatus.Phase.FAILED);
     assertThat(ended.message()).isEqualTo("its deadline of 60 s has expired");
     assertThat(decide(call(bounded), MADE.plusSeconds(20), runs).recheck())
@@ -194,24 +196,25 @@ class DecideCallTest {
     GrpcCall call = call(new GrpcCallSpec("db-0", "acme", "polish", null, null, 10, null, 3, true));
     call.setStatus(status(phase, 1, MADE.toString()));
 
-    CallDecision before = decide(call, MADE.plusSeconds(4), Optional.<Word>empty());
+    CallDecision before = decide(call, MADE.plusSeconds(4), Optional.<WatchSnapshot>empty());
     assertThat(before.step()).isEqualTo(Step.FORGET);
     assertThat(before.recheck()).contains(Duration.ofSeconds(6));
-    assertThat(decide(call, MADE.plusSeconds(10), Optional.<Word>empty()).step())
+    assertThat(decide(call, MADE.plusSeconds(10), Optional.<WatchSnapshot>empty()).step())
         .isEqualTo(Step.DELETE);
   }
 
   private static CallDecision decide(
-      GrpcCall call, Optional<Lacking> lacking, Optional<Word> heard) {
+      GrpcCall call, Optional<Blocker> lacking, Optional<WatchSnapshot> heard) {
     return DecideCall.decide(new CallView(call, List.of(), lacking, true, heard, MADE));
   }
 
-  private static CallDecision decide(GrpcCall call, Instant now, Optional<Word> heard) {
+  private static CallDecision decide(GrpcCall call, Instant now, Optional<WatchSnapshot> heard) {
     return DecideCall.decide(new CallView(call, List.of(), Optional.empty(), true, heard, now));
   }
 
-  private static Optional<Word> heard(Optional<Report> report, End end, String problem) {
-    return Optional.of(new Word(new Heard(report, end, problem), MADE));
+  private static Optional<WatchSnapshot> heard(
+      Optional<Report> report, StopReason end, String problem) {
+    return Optional.of(new WatchSnapshot(new State(report, end, problem), MADE));
   }
 
   private static Report report(Phase phase, boolean retryable) {

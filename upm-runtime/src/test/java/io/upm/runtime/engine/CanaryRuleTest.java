@@ -13,7 +13,7 @@ class CanaryRuleTest {
     var rule = new CanaryRule(percent, Map.of());
     return IntStream.range(0, 10_000)
         .mapToObj(i -> new SetRef("team-" + i % 7, "db-" + i))
-        .filter(set -> rule.takes(set, Map.of()))
+        .filter(set -> rule.selects(set, Map.of()))
         .map(SetRef::fullName)
         .collect(Collectors.toSet());
   }
@@ -36,9 +36,9 @@ class CanaryRuleTest {
     var rule = new CanaryRule(0, Map.of("tier", "test", "team", "a"));
     var set = new SetRef("team", "db");
 
-    assertThat(rule.takes(set, Map.of("tier", "test", "team", "a", "more", "x"))).isTrue();
-    assertThat(rule.takes(set, Map.of("tier", "test"))).isFalse();
-    assertThat(rule.takes(set, Map.of("tier", "test", "team", "b"))).isFalse();
-    assertThat(rule.takes(set, Map.of())).isFalse();
+    assertThat(rule.selects(set, Map.of("tier", "test", "team", "a", "more", "x"))).isTrue();
+    assertThat(rule.selects(set, Map.of("tier", "test"))).isFalse();
+    assertThat(rule.selects(set, Map.of("tier", "test", "team", "b"))).isFalse();
+    assertThat(rule.selects(set, Map.of())).isFalse();
   }
 }

@@ -19,6 +19,6 @@ class ImageNameTest {
     "'', ''"
   })
   void saysTheRegistry(String image, String inFull) {
-    assertThat(ImageName.inFull(image)).isEqualTo(inFull);
+    assertThat(ImageName.fullyQualified(image)).isEqualTo(inFull);
   }
 }

@@ -3,8 +3,8 @@ package io.upm.runtime.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.host.archive.PluginArchive;
 import io.upm.host.plugin.LoadedPlugin;
-import io.upm.host.plugin.PluginArchive;
 import io.upm.host.plugin.PluginHost;
 import io.upm.host.plugin.PluginPhase;
 import io.upm.runtime.leak.LeakyDrivers;
@@ -104,12 +104,12 @@ final class LeakTest {
           .dontCatchUncaughtExceptions()
           .atMost(LIMIT)
           .untilAsserted(() -> assertThat(plugin.phase()).isEqualTo(PluginPhase.LEAKED));
-      assertThat(HeapRetention.explain(plugin.remains(), directory))
+      assertThat(HeapRetention.explain(plugin.loaderReference(), directory))
           .hasValueSatisfying(one -> assertThat(one).contains(holder));
     } finally {
       hostThread
           .submit(() -> {
-            call(Objects.requireNonNull(plugin.remains().get()), type + "$Undo", leak);
+            call(Objects.requireNonNull(plugin.loaderReference().get()), type + "$Undo", leak);
             return true;
           })
           .get();

@@ -47,7 +47,7 @@ final class PluginDirectoryTest {
     try (var plugins = open()) {
       assertThat(plugins.find("toy").orElseThrow().plugin().version()).isEqualTo("1.10.0");
       assertThat(plugins.states())
-          .extracting(PluginState::file, PluginState::phase, PluginState::serves)
+          .extracting(PluginState::file, PluginState::phase, PluginState::isActive)
           .containsExactly(
               org.assertj.core.api.Assertions.tuple("a.zip", PluginPhase.VERIFIED, false),
               org.assertj.core.api.Assertions.tuple("b.zip", PluginPhase.ACTIVE, true));
@@ -154,8 +154,8 @@ final class PluginDirectoryTest {
       assertThat(toy.image(EngineVersion.parse("1.2.3"))).isEqualTo("mirror/exact");
       assertThat(toy.image(EngineVersion.parse("1.4.0"))).isEqualTo("mirror/toy:1.4.0");
       assertThat(toy.image(EngineVersion.parse("2.0.0"))).isEqualTo("docker.io/library/toy:2.0.0");
-      assertThat(toy.formerImage(EngineVersion.parse("2.0.0"))).isEqualTo("toy:2.0.0");
-      assertThat(toy.formerImage(EngineVersion.parse("1.4.0"))).isEqualTo("mirror/toy:1.4.0");
+      assertThat(toy.legacyImage(EngineVersion.parse("2.0.0"))).isEqualTo("toy:2.0.0");
+      assertThat(toy.legacyImage(EngineVersion.parse("1.4.0"))).isEqualTo("mirror/toy:1.4.0");
       assertThatThrownBy(() -> toy.image(EngineVersion.parse("9.0")))
           .hasMessageContaining("toy 9.0 is not supported");
     }

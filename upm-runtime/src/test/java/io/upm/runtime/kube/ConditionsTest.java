@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.Conditions;
-import io.upm.api.Conditions.Wanted;
+import io.upm.api.Conditions.DesiredCondition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -16,9 +16,12 @@ class ConditionsTest {
 
   @Test
   void keepTheirTimeUntilTheirStatusChanges() {
-    List<Condition> old = Conditions.merge(null, List.of(Wanted.not("Ready", "A", "a")), 1L, THEN);
-    List<Condition> same = Conditions.merge(old, List.of(Wanted.not("Ready", "B", "b")), 2L, NOW);
-    List<Condition> other = Conditions.merge(same, List.of(Wanted.is("Ready", "C", "c")), 2L, NOW);
+    List<Condition> old =
+        Conditions.merge(null, List.of(DesiredCondition.not("Ready", "A", "a")), 1L, THEN);
+    List<Condition> same =
+        Conditions.merge(old, List.of(DesiredCondition.not("Ready", "B", "b")), 2L, NOW);
+    List<Condition> other =
+        Conditions.merge(same, List.of(DesiredCondition.is("Ready", "C", "c")), 2L, NOW);
 
     assertThat(same.getFirst().getLastTransitionTime()).isEqualTo("2026-11-21T11:00:00Z");
     assertThat(same.getFirst().getMessage()).isEqualTo("b");
@@ -27,9 +30,10 @@ class ConditionsTest {
 
   @Test
   void thatAreNotWantedAnyMoreGo() {
-    List<Condition> old = Conditions.merge(null, List.of(Wanted.is("Old", "A", "a")), 1L, THEN);
+    List<Condition> old =
+        Conditions.merge(null, List.of(DesiredCondition.is("Old", "A", "a")), 1L, THEN);
 
-    assertThat(Conditions.merge(old, List.of(Wanted.is("New", "A", "a")), 1L, NOW))
+    assertThat(Conditions.merge(old, List.of(DesiredCondition.is("New", "A", "a")), 1L, NOW))
         .extracting(Condition::getType)
         .containsExactly("New");
   }
@@ -38,13 +42,21 @@ class ConditionsTest {
   void areToldWhenTheyChange() {
     Set<String> told = Set.of("Ready", "Degraded");
     List<Condition> starting =
-        conditions(Wanted.not("Ready", "NoPod", "x"), Wanted.not("Degraded", "Healthy", "x"));
+        conditions(
+            DesiredCondition.not("Ready", "NoPod", "x"),
+            DesiredCondition.not("Degraded", "Healthy", "x"));
     List<Condition> ready =
-        conditions(Wanted.is("Ready", "AllReady", "y"), Wanted.not("Degraded", "Healthy", "x"));
+        conditions(
+            DesiredCondition.is("Ready", "AllReady", "y"),
+            DesiredCondition.not("Degraded", "Healthy", "x"));
     List<Condition> degraded =
-        conditions(Wanted.not("Ready", "Crashed", "z"), Wanted.is("Degraded", "Failed", "q"));
+        conditions(
+            DesiredCondition.not("Ready", "Crashed", "z"),
+            DesiredCondition.is("Degraded", "Failed", "q"));
     List<Condition> otherwise =
-        conditions(Wanted.not("Ready", "Crashed", "zz"), Wanted.is("Degraded", "Quota", "q"));
+        conditions(
+            DesiredCondition.not("Ready", "Crashed", "zz"),
+            DesiredCondition.is("Degraded", "Quota", "q"));
 
     assertThat(Events.transitions(null, starting, told)).isEmpty();
     assertThat(Events.transitions(starting, starting, told)).isEmpty();
@@ -64,18 +76,20 @@ class ConditionsTest {
     Set<String> told = Set.of("Ready", "ConfigApplied");
     List<Condition> made =
         conditions(
-            Wanted.not("Ready", "NoPod", "x"),
-            new Wanted("ConfigApplied", Conditions.UNKNOWN, "AgentNotConnected", "x"));
+            DesiredCondition.not("Ready", "NoPod", "x"),
+            new DesiredCondition("ConfigApplied", Conditions.UNKNOWN, "AgentNotConnected", "x"));
     List<Condition> starting =
         conditions(
-            Wanted.not("Ready", "EngineNotReady", "x"),
-            Wanted.not("ConfigApplied", "HandingOver", "x"));
+            DesiredCondition.not("Ready", "EngineNotReady", "x"),
+            DesiredCondition.not("ConfigApplied", "HandingOver", "x"));
     List<Condition> refused =
         conditions(
-            Wanted.not("Ready", "EngineNotReady", "x"),
-            Wanted.not("ConfigApplied", "Refused", "r"));
+            DesiredCondition.not("Ready", "EngineNotReady", "x"),
+            DesiredCondition.not("ConfigApplied", "Refused", "r"));
     List<Condition> ready =
-        conditions(Wanted.is("Ready", "Serving", "s"), Wanted.is("ConfigApplied", "Applied", "a"));
+        conditions(
+            DesiredCondition.is("Ready", "Serving", "s"),
+            DesiredCondition.is("ConfigApplied", "Applied", "a"));
 
     assertThat(Events.transitions(made, starting, told)).isEmpty();
     assertThat(Events.transitions(made, ready, told))
@@ -90,7 +104,7 @@ class ConditionsTest {
             new Events.Note(true, "HandingOver", "x"));
   }
 
-  private static List<Condition> conditions(Wanted... wanted) {
+  private static List<Condition> conditions(DesiredCondition... wanted) {
     return Conditions.merge(null, List.of(wanted), 1L, NOW);
   }
 }

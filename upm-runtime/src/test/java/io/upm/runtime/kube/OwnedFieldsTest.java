@@ -43,7 +43,7 @@ class OwnedFieldsTest {
           false | {"spec":{"absent":{}}}
           """)
   void comparePathsAndNeverValues(boolean covered, String desired) throws Exception {
-    assertThat(owned().cover(parse(desired))).isEqualTo(covered);
+    assertThat(owned().covers(parse(desired))).isEqualTo(covered);
   }
 
   @Test

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.upm.api.Conditions;
-import io.upm.api.Conditions.Wanted;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.Project;
 import io.upm.api.ProjectStatus;
 import io.upm.runtime.pki.SettableClock;
@@ -55,7 +55,7 @@ class StatusWriterTest {
     project.getMetadata().setResourceVersion("7");
 
     assertThat(version(writer)).isNull();
-    assertThat(version(writer.exact())).isEqualTo("7");
+    assertThat(version(writer.withOptimisticLock())).isEqualTo("7");
   }
 
   private @Nullable String version(StatusWriter<ProjectStatus, Project> used) {
@@ -145,14 +145,14 @@ class StatusWriterTest {
 
   /** One more makes a crowd. */
   private void gather(boolean firstWaits) {
-    writer = writer.inCrowds(firstWaits);
-    for (int other = 0; other < Crowd.SIZE; other++) {
+    writer = writer.throttled(firstWaits);
+    for (int other = 0; other < StatusThrottle.THRESHOLD; other++) {
       assertThat(write(named("other-" + other), starting("a")).isPatchStatus()).isTrue();
     }
   }
 
   private static ProjectStatus waiting(String reason) {
-    return status(Wanted.not("Ready", reason, "on its way"));
+    return status(DesiredCondition.not("Ready", reason, "on its way"));
   }
 
   @Test
@@ -170,7 +170,7 @@ class StatusWriterTest {
   void writesAtOnceWhatSomebodyWaitsFor() {
     write(project, starting("a"));
 
-    UpdateControl<Project> control = writer.writeAtOnce(project, starting("b"), LATER);
+    UpdateControl<Project> control = writer.writeImmediately(project, starting("b"), LATER);
 
     assertThat(control.isPatchStatus()).isTrue();
     assertThat(control.getScheduleDelay()).hasValue(60_000L);
@@ -220,14 +220,14 @@ class StatusWriterTest {
   }
 
   private static ProjectStatus starting(String message) {
-    return status(Wanted.not("Ready", "EngineNotReady", message));
+    return status(DesiredCondition.not("Ready", "EngineNotReady", message));
   }
 
   private static ProjectStatus ready() {
-    return status(Wanted.is("Ready", "Serving", "it serves"));
+    return status(DesiredCondition.is("Ready", "Serving", "it serves"));
   }
 
-  private static ProjectStatus status(Wanted ready) {
+  private static ProjectStatus status(DesiredCondition ready) {
     List<Condition> conditions = Conditions.merge(null, List.of(ready), 1L, Instant.EPOCH);
     return new ProjectStatus(1L, null, null, null, conditions);
   }

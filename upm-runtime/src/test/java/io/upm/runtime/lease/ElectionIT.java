@@ -67,7 +67,7 @@ class ElectionIT {
     assertThat(first.ends).singleElement().asString().startsWith("the lease is lost");
     assertThat(cluster.client().resource(note()).get()).isNull();
     standbys.forEach(Contender::awaitTurns);
-    assertThat(standbys).filteredOn(one -> one.term.leads()).hasSize(1);
+    assertThat(standbys).filteredOn(one -> one.term.isLeader()).hasSize(1);
     await()
         .atMost(SOON)
         .until(() -> standbys.stream().allMatch(one -> one.told.contains(holder())));
@@ -101,7 +101,7 @@ class ElectionIT {
     second.awaitTurns();
     now.addAndGet(Duration.ofSeconds(5).toNanos());
     FutureTask<ConfigMap> write = first.waitsToWrite();
-    await().atMost(SOON).until(second.term::leads);
+    await().atMost(SOON).until(second.term::isLeader);
     second.close();
     lease().patch("{\"spec\":{\"holderIdentity\":\"\"}}");
 
@@ -131,7 +131,7 @@ class ElectionIT {
   void fabric8sElectorReadsTheLease() {
     leader("a", 15);
 
-    var read = new LeaseLock(cluster.namespace(), Election.LEASE, "old").get(cluster.client());
+    var read = new LeaseLock(cluster.namespace(), LeaseElection.LEASE, "old").get(cluster.client());
 
     assertThat(read.getHolderIdentity()).isEqualTo("a");
     assertThat(read.getLeaseDuration()).hasSeconds(15);
@@ -144,11 +144,11 @@ class ElectionIT {
   }
 
   private Resource<Lease> lease() {
-    return cluster.client().leases().inNamespace(cluster.namespace()).withName(Election.LEASE);
+    return cluster.client().leases().inNamespace(cluster.namespace()).withName(LeaseElection.LEASE);
   }
 
   private String holder() {
-    return Vacancy.holder(lease().get());
+    return LeaseExpiry.holder(lease().get());
   }
 
   private ConfigMap note() {
@@ -165,20 +165,20 @@ class ElectionIT {
     private final List<String> ends = new CopyOnWriteArrayList<>();
     private final List<String> told = new CopyOnWriteArrayList<>();
     private final AtomicInteger requests = new AtomicInteger();
-    private final Term term;
+    private final LeaderTerm term;
     private final KubernetesClient client;
-    private final Election election;
+    private final LeaseElection election;
     private volatile boolean cut;
 
     Contender(String name, int seconds) {
-      term = new Term(Duration.ofSeconds(seconds), now::get, ends::add);
+      term = new LeaderTerm(Duration.ofSeconds(seconds), now::get, ends::add);
       client =
           new KubernetesClientBuilder()
               .withConfig(cluster.client().getConfiguration())
               .withHttpClientBuilderConsumer(
-                  http -> term.guard(http.addOrReplaceInterceptor("cut", this)))
+                  http -> term.installWriteGuard(http.addOrReplaceInterceptor("cut", this)))
               .build();
-      election = new Election(client, cluster.namespace(), name, term);
+      election = new LeaseElection(client, cluster.namespace(), name, term);
       election.start(told::add);
       contenders.add(this);
     }

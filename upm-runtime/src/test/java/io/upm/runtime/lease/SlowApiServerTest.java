@@ -76,7 +76,7 @@ class SlowApiServerTest {
     Write next = leader.nextWrite();
     assertThat(next.lease.getSpec().getLeaseDurationSeconds()).isEqualTo(13);
 
-    try (Term.Step _ = leader.term.step()) {
+    try (LeaderTerm.Step _ = leader.term.beginStep()) {
       for (int round = 0; round < 5; round++) {
         next.completeAfter(3200);
         next = leader.nextWrite();
@@ -90,10 +90,10 @@ class SlowApiServerTest {
     var replica = new Replica("a");
     replica.nextWrite().completeAfter(11_000);
     Write renewal = replica.nextWrite();
-    assertThat(replica.term.leads()).isFalse();
+    assertThat(replica.term.isLeader()).isFalse();
 
     renewal.completeAfter(5000);
-    await().atMost(SOON).until(replica.term::leads);
+    await().atMost(SOON).until(replica.term::isLeader);
     assertThat(replica.ends).isEmpty();
   }
 
@@ -103,7 +103,7 @@ class SlowApiServerTest {
     leader.nextWrite().completeAfter(3000);
     leader.nextWrite().complete();
     leader.nextWrite();
-    var unused = leader.term.step();
+    var unused = leader.term.beginStep();
     var standby = new Replica("b");
     standby.awaitReads();
 
@@ -117,12 +117,12 @@ class SlowApiServerTest {
 
     at(3000 + 12_000);
     standby.nextWrite().complete();
-    await().atMost(SOON).until(standby.term::leads);
+    await().atMost(SOON).until(standby.term::isLeader);
   }
 
   @Test
   void theLeaseReturnsToTheConfiguredOneAndNeverExceedsThatOfOlderStandbys() {
-    Duration usual = Term.USUAL_LEASE;
+    Duration usual = LeaderTerm.DEFAULT_LEASE;
     Duration quick = Duration.ofMillis(10);
     Duration minute = Duration.ofMinutes(1);
 
@@ -135,14 +135,14 @@ class SlowApiServerTest {
   private Replica leaderInMidStep() throws InterruptedException {
     var leader = new Replica("a");
     leader.nextWrite().complete();
-    await().atMost(SOON).until(leader.term::leads);
-    var unused = leader.term.step();
+    await().atMost(SOON).until(leader.term::isLeader);
+    var unused = leader.term.beginStep();
     return leader;
   }
 
   private void at(long millis) {
     now.set(Duration.ofMillis(millis).toNanos());
-    replicas.forEach(replica -> replica.term.look());
+    replicas.forEach(replica -> replica.term.checkExpiry());
   }
 
   private static @Nullable String versionOf(@Nullable Lease lease) {
@@ -187,12 +187,12 @@ class SlowApiServerTest {
     private final BlockingQueue<Write> writes = new LinkedBlockingQueue<>();
     private final List<String> ends = new CopyOnWriteArrayList<>();
     private final AtomicInteger reads = new AtomicInteger();
-    private final Term term = new Term(Term.USUAL_LEASE, now::get, ends::add);
-    private final Election election;
+    private final LeaderTerm term = new LeaderTerm(LeaderTerm.DEFAULT_LEASE, now::get, ends::add);
+    private final LeaseElection election;
     private @Nullable Write last;
 
     Replica(String name) {
-      election = new Election(this, "upm-system", name, term);
+      election = new LeaseElection(this, "upm-system", name, term);
       replicas.add(this);
       election.start(_ -> {});
     }

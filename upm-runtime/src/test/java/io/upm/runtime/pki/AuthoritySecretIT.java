@@ -24,14 +24,14 @@ final class AuthoritySecretIT {
     try (var api = ApiServer.open();
         var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Callable<CertificateAuthority> open =
-          () -> AuthoritySecret.open(api.client(), api.namespace(), clock);
+          () -> CaSecret.loadOrCreate(api.client(), api.namespace(), clock);
       var authorities = new ArrayList<CertificateAuthority>();
       for (var opened : threads.invokeAll(List.of(open, open, open, open))) {
         authorities.add(opened.get());
       }
       assertThat(authorities)
-          .extracting(CertificateAuthority::authorityPem)
-          .containsOnly(authorities.getFirst().authorityPem());
+          .extracting(CertificateAuthority::caCertificatePem)
+          .containsOnly(authorities.getFirst().caCertificatePem());
       String issued = authorities.get(0).forUnit("db", "demo-0").certificate();
       assertThat(authorities.get(3).isCurrent(issued, "db", "demo-0")).isTrue();
     }
@@ -44,13 +44,13 @@ final class AuthoritySecretIT {
           .resource(
               new SecretBuilder()
                   .withNewMetadata()
-                  .withName(AuthoritySecret.NAME)
+                  .withName(CaSecret.NAME)
                   .withNamespace(api.namespace())
                   .endMetadata()
                   .withStringData(Map.of("tls.crt", "x", "tls.key", "y"))
                   .build())
           .create();
-      assertThatThrownBy(() -> AuthoritySecret.open(api.client(), api.namespace(), clock))
+      assertThatThrownBy(() -> CaSecret.loadOrCreate(api.client(), api.namespace(), clock))
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("Secret %s/upm-ca".formatted(api.namespace()))
           .hasMessageContaining("not a certificate");

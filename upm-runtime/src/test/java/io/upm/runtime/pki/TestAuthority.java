@@ -7,6 +7,6 @@ public final class TestAuthority {
   private TestAuthority() {}
 
   public static CertificateAuthority create(InstantSource clock) {
-    return new KeyPairAuthority(KeyPairAuthority.newRoot(clock.instant()), clock);
+    return new InMemoryCa(InMemoryCa.newRoot(clock.instant()), clock);
   }
 }

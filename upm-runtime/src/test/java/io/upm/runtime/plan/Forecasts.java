@@ -8,7 +8,7 @@ import io.upm.api.Owners;
 import io.upm.api.TestManifests;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
-import io.upm.runtime.kube.Canonical;
+import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.testing.AcmeEngine;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.unit.AgentImage;
@@ -57,19 +57,19 @@ public final class Forecasts {
         "demo",
         "db",
         Verb.CHANGE,
-        FieldChanges.between(Canonical.tree(before), Canonical.tree(wanted)),
+        FieldChanges.between(CanonicalJson.tree(before), CanonicalJson.tree(wanted)),
         forecast.problems(),
         forecast.notes(),
         forecast.units(),
         forecast.files());
   }
 
-  PlanWorld world(UnitSet wanted, List<Unit> units) {
+  PlanInput world(UnitSet wanted, List<Unit> units) {
     var children = new HashMap<String, UnitView.Children>();
     for (Unit unit : units) {
       children.put(unit.getMetadata().getName(), made(unit));
     }
-    return new PlanWorld(
+    return new PlanInput(
         view(wanted, units),
         Optional.of(before),
         Optional.empty(),
@@ -91,7 +91,7 @@ public final class Forecasts {
                 Optional.of(engine),
                 UnitView.Sources.NONE,
                 UnitView.Children.NONE,
-                UnitView.Place.NONE,
+                UnitView.UnitPlacement.NONE,
                 Optional.empty(),
                 new AgentImage("agent:1", true),
                 Optional.empty(),

@@ -13,9 +13,9 @@ import io.upm.api.PluginPackageStatus.Rollout;
 import io.upm.api.PluginPackageStatus.RolloutPhase;
 import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.api.RolloutSpec;
-import io.upm.host.plugin.PluginArchive;
-import io.upm.runtime.engine.Breaker;
-import io.upm.runtime.engine.PluginTrial;
+import io.upm.host.archive.PluginArchive;
+import io.upm.runtime.engine.CircuitBreaker;
+import io.upm.runtime.engine.PluginLoadCheck;
 import io.upm.runtime.engine.ToyZip;
 import io.upm.spi.engine.EngineSeries;
 import java.io.IOException;
@@ -71,24 +71,28 @@ class DecideCanaryTest {
 
   /** Decides and writes what follows into the status. */
   private PluginPackageStatus look(
-      Duration after, Breaker.@Nullable Trip trip, Breaker.Tally tally, List<UnitSetUse> uses) {
+      Duration after,
+      CircuitBreaker.@Nullable Trip trip,
+      CircuitBreaker.CallCounts tally,
+      List<UnitSetUse> uses) {
     var findings =
-        new PluginTrial.Findings(
+        new PluginLoadCheck.Result(
             "toy",
             List.of(EngineSeries.of("1.x", "1.0", "2.0", "toy:{version}")),
             ">=0.1.0",
             List.of(),
             Set.of());
     var ready =
-        new Stages.State.Ready(new Staged(archive, Optional.of(findings), Optional.empty()));
+        new PluginDownloads.State.Ready(
+            new VerifiedBuild(archive, Optional.of(findings), Optional.empty()));
     PluginView view = DecidePluginTest.view(plugin, ready, uses);
     PluginView seen =
         new PluginView(
             plugin,
             List.of(),
             view.fulfilled(),
-            view.wanted(),
-            view.serving(),
+            view.desired(),
+            view.active(),
             view.engines(),
             Map.of(),
             List.of(),
@@ -102,7 +106,7 @@ class DecideCanaryTest {
   }
 
   private PluginPackageStatus look(Duration after) {
-    return look(after, null, new Breaker.Tally(100, 10), USES);
+    return look(after, null, new CircuitBreaker.CallCounts(100, 10), USES);
   }
 
   private static Rollout rollout(PluginPackageStatus status) {
@@ -142,7 +146,7 @@ class DecideCanaryTest {
     look(Duration.ZERO);
 
     PluginPackageStatus failed =
-        look(Duration.ofMinutes(1), null, new Breaker.Tally(100, 11), USES);
+        look(Duration.ofMinutes(1), null, new CircuitBreaker.CallCounts(100, 11), USES);
 
     assertThat(failed.version()).isEqualTo("1.0.0");
     assertThat(rollout(failed).phase()).isEqualTo(RolloutPhase.ROLLED_BACK);
@@ -163,8 +167,8 @@ class DecideCanaryTest {
     PluginPackageStatus failed =
         look(
             Duration.ofMinutes(1),
-            new Breaker.Trip("decide", 5, 10, "no idea"),
-            new Breaker.Tally(1000, 5),
+            new CircuitBreaker.Trip("decide", 5, 10, "no idea"),
+            new CircuitBreaker.CallCounts(1000, 5),
             USES);
 
     assertThat(failed.version()).isEqualTo("1.0.0");
@@ -174,9 +178,10 @@ class DecideCanaryTest {
   @Test
   void waitsForAUnitSetThatTriesIt() {
     List<UnitSetUse> none = List.of(use("other", "", Map.of()));
-    look(Duration.ZERO, null, Breaker.Tally.NONE, none);
+    look(Duration.ZERO, null, CircuitBreaker.CallCounts.NONE, none);
 
-    PluginPackageStatus waiting = look(Duration.ofHours(1), null, Breaker.Tally.NONE, none);
+    PluginPackageStatus waiting =
+        look(Duration.ofHours(1), null, CircuitBreaker.CallCounts.NONE, none);
 
     assertThat(waiting.version()).isEqualTo("1.0.0");
     assertThat(Objects.requireNonNull(waiting.waitingFor()).unblock()).contains("spec.rollout");

@@ -11,10 +11,10 @@ import io.upm.api.PluginPackageSpec.SignaturePolicy;
 import io.upm.api.PluginPackageStatus;
 import io.upm.api.PluginPackageStatus.Phase;
 import io.upm.api.PluginPackageStatus.VersionStatus;
-import io.upm.host.plugin.PluginArchive;
-import io.upm.host.plugin.PluginKey;
-import io.upm.runtime.definition.Definitions;
-import io.upm.runtime.engine.PluginTrial;
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginKey;
+import io.upm.runtime.definition.CrdParser;
+import io.upm.runtime.engine.PluginLoadCheck;
 import io.upm.runtime.engine.ToyZip;
 import io.upm.runtime.toy.ToyManager;
 import io.upm.spi.engine.EngineSeries;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DecidePluginTest {
   static final Instant NOW = Instant.parse("2026-11-21T12:00:00Z");
-  private static final Wishes WISHES = new Wishes(SignaturePolicy.IF_PRESENT);
+  private static final DesiredBuilds WISHES = new DesiredBuilds(SignaturePolicy.IF_PRESENT);
 
   @TempDir private Path directory;
 
@@ -77,7 +77,8 @@ class DecidePluginTest {
     return plugin;
   }
 
-  static PluginView view(Plugin plugin, Stages.@Nullable State wanted, List<UnitSetUse> uses) {
+  static PluginView view(
+      Plugin plugin, PluginDownloads.@Nullable State wanted, List<UnitSetUse> uses) {
     PluginPackageStatus status = plugin.getStatus();
     Map<String, PluginKey> engines =
         status == null || status.digest() == null
@@ -85,7 +86,7 @@ class DecidePluginTest {
             : Map.of(
                 "toy",
                 new PluginKey(
-                    "toy", String.valueOf(status.version()), Wishes.bare(status.digest())));
+                    "toy", String.valueOf(status.version()), DesiredBuilds.bare(status.digest())));
     return new PluginView(
         plugin,
         PluginRules.check(plugin).stream().toList(),
@@ -101,8 +102,8 @@ class DecidePluginTest {
         NOW);
   }
 
-  private static Stages.State running(long bytes, long of, @Nullable String trouble) {
-    return new Stages.State.Running(NOW, bytes, of, Optional.ofNullable(trouble));
+  private static PluginDownloads.State running(long bytes, long of, @Nullable String trouble) {
+    return new PluginDownloads.State.Running(NOW, bytes, of, Optional.ofNullable(trouble));
   }
 
   @Test
@@ -111,7 +112,7 @@ class DecidePluginTest {
         DecidePlugin.decide(view(plugin("1.0.0", null, null, entry("1.0.0", 1)), null, List.of()));
 
     assertThat(decision.ready()).isEqualTo(Conditions.TRUE);
-    assertThat(decision.serve()).isEmpty();
+    assertThat(decision.activate()).isEmpty();
   }
 
   @Test
@@ -141,15 +142,15 @@ class DecidePluginTest {
   @Test
   void wantsTheDigestOfTheSpecElseTheOneThatWasFetchedFirst() {
     Plugin seen = plugin("1.0.0", null, null, entry("1.1.0", 2), entry("1.0.0", 1));
-    assertThat(WISHES.wanted(seen).digest()).contains(digest(1));
-    assertThat(WISHES.wanted(seen).pinned()).isTrue();
+    assertThat(WISHES.fromSpec(seen).digest()).contains(digest(1));
+    assertThat(WISHES.fromSpec(seen).pinned()).isTrue();
     assertThat(WISHES.fulfilled(seen)).isFalse();
 
     Plugin given = plugin("1.0.0", "sha256:" + digest(9), null, entry("1.0.0", 1));
-    assertThat(WISHES.wanted(given).digest()).contains(digest(9));
-    assertThat(WISHES.wanted(given).pinned()).isFalse();
+    assertThat(WISHES.fromSpec(given).digest()).contains(digest(9));
+    assertThat(WISHES.fromSpec(given).pinned()).isFalse();
     assertThat(WISHES.fulfilled(given)).isFalse();
-    assertThat(WISHES.wanted(plugin("2.0.0", null, null, entry("1.0.0", 1))).digest()).isEmpty();
+    assertThat(WISHES.fromSpec(plugin("2.0.0", null, null, entry("1.0.0", 1))).digest()).isEmpty();
   }
 
   @Test
@@ -178,8 +179,8 @@ class DecidePluginTest {
         view.plugin(),
         view.problems(),
         view.fulfilled(),
-        view.wanted(),
-        view.serving(),
+        view.desired(),
+        view.active(),
         view.engines(),
         view.builds(),
         definitions,
@@ -190,21 +191,21 @@ class DecidePluginTest {
   }
 
   private static JsonNode definition(String yaml) {
-    return Definitions.tree(Definitions.read(yaml));
+    return CrdParser.tree(CrdParser.read(yaml));
   }
 
-  private Stages.State ready(String version, String yaml) throws IOException {
+  private PluginDownloads.State ready(String version, String yaml) throws IOException {
     Path zip = directory.resolve(version + ".zip");
     ToyZip.sound("toy", version, "1").with("crds/toy.yaml", yaml).write(zip);
     var findings =
-        new PluginTrial.Findings(
+        new PluginLoadCheck.Result(
             "toy",
             List.of(EngineSeries.of("1.x", "1.0", "2.0", "toy:{version}")),
             ">=0.1.0",
             List.of(definition(yaml)),
             Set.of());
-    return new Stages.State.Ready(
-        new Staged(PluginArchive.read(zip), Optional.of(findings), Optional.empty()));
+    return new PluginDownloads.State.Ready(
+        new VerifiedBuild(PluginArchive.read(zip), Optional.of(findings), Optional.empty()));
   }
 
   @Test
@@ -215,22 +216,22 @@ class DecidePluginTest {
     PluginView view = view(plugin, ready("1.1.0", narrow), List.of());
 
     PluginDecision refused = DecidePlugin.decide(with(view, List.of(definition(wide))));
-    assertThat(refused.serve()).isEmpty();
+    assertThat(refused.activate()).isEmpty();
     assertThat(refused.reason()).isEqualTo("NarrowsKind");
     assertThat(refused.message()).contains("ToyReplication: spec.misbehave was removed");
     assertThat(refused.unblock())
         .hasValueSatisfying(text -> assertThat(text).contains("spec.version"));
 
-    assertThat(DecidePlugin.decide(with(view, List.of(definition(narrow)))).serve()).isPresent();
+    assertThat(DecidePlugin.decide(with(view, List.of(definition(narrow)))).activate()).isPresent();
     String gone = wide.replace("toyreplications.", "others.");
     assertThat(DecidePlugin.decide(with(view, List.of(definition(gone)))).message())
         .contains("kind ToyReplication is removed");
 
-    Stages.State.Ready known = (Stages.State.Ready) ready("0.9.0", narrow);
-    String digest = known.staged().archive().key().digest();
-    VersionStatus before = entry("0.9.0", Wishes.prefixed(digest));
+    PluginDownloads.State.Ready known = (PluginDownloads.State.Ready) ready("0.9.0", narrow);
+    String digest = known.verified().archive().key().digest();
+    VersionStatus before = entry("0.9.0", DesiredBuilds.prefixed(digest));
     PluginView back =
         view(plugin("0.9.0", null, null, entry("1.0.0", 1), before), known, List.of());
-    assertThat(DecidePlugin.decide(with(back, List.of(definition(wide)))).serve()).isPresent();
+    assertThat(DecidePlugin.decide(with(back, List.of(definition(wide)))).activate()).isPresent();
   }
 }

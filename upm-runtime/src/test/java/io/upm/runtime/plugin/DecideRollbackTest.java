@@ -13,7 +13,7 @@ import io.upm.api.PluginPackageStatus.Rollout;
 import io.upm.api.PluginPackageStatus.RolloutPhase;
 import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.api.RolloutSpec;
-import io.upm.runtime.engine.Breaker;
+import io.upm.runtime.engine.CircuitBreaker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +23,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class DecideRollbackTest {
-  private static final Breaker.Trip TRIP = new Breaker.Trip("decide", 5, 6, "no idea");
+  private static final CircuitBreaker.Trip TRIP =
+      new CircuitBreaker.Trip("decide", 5, 6, "no idea");
   private static final Map<String, PluginView.Calls> FAILING = Map.of(digest(2), failing());
 
   private static PluginView.Calls failing() {
-    return new PluginView.Calls(Optional.of(TRIP), new Breaker.Tally(6, 5));
+    return new PluginView.Calls(Optional.of(TRIP), new CircuitBreaker.CallCounts(6, 5));
   }
 
   /** Version 1.1.0 was rolled out a minute ago. */
@@ -70,8 +71,8 @@ class DecideRollbackTest {
         plugin,
         view.problems(),
         view.fulfilled(),
-        view.wanted(),
-        view.serving(),
+        view.desired(),
+        view.active(),
         view.engines(),
         view.builds(),
         List.of(),
@@ -111,10 +112,10 @@ class DecideRollbackTest {
     assertThat(later.rollout()).isEqualTo(rollout);
     assertThat(Conditions.find(later.conditions(), "Ready").orElseThrow().getReason())
         .isEqualTo("RolledBack");
-    assertThat(DecideRollback.tookBack(plugin)).isTrue();
+    assertThat(DecideRollback.rolledBack(plugin)).isTrue();
 
     plugin.getMetadata().setGeneration(3L);
-    assertThat(DecideRollback.tookBack(plugin)).as("after a change of the spec").isFalse();
+    assertThat(DecideRollback.rolledBack(plugin)).as("after a change of the spec").isFalse();
   }
 
   @Test

@@ -51,7 +51,7 @@ class DecideProjectTest {
 
     assertThat(decision.namespace()).isPresent();
     assertThat(decision.account()).isEmpty();
-    assertThat(decision.makesKey()).isFalse();
+    assertThat(decision.createsKey()).isFalse();
   }
 
   @Test
@@ -60,26 +60,26 @@ class DecideProjectTest {
 
     assertThat(decision.account().orElseThrow().getMetadata().getName())
         .isEqualTo("team-a-serviceaccount");
-    assertThat(decision.makesKey()).isTrue();
+    assertThat(decision.createsKey()).isTrue();
     assertThat(decision.namespace().orElseThrow().getMetadata().getOwnerReferences()).isEmpty();
   }
 
   @Test
   void makesAKeyOnceForANamespace() {
     project.setStatus(told("uid-1"));
-    assertThat(decide().makesKey()).isFalse();
-    assertThat(decide().trouble()).contains("was deleted: restore it");
+    assertThat(decide().createsKey()).isFalse();
+    assertThat(decide().requiredAction()).contains("was deleted: restore it");
 
     project.setStatus(told("uid-of-a-namespace-before"));
-    assertThat(decide().makesKey()).isTrue();
+    assertThat(decide().createsKey()).isTrue();
   }
 
   @Test
   void leavesAKeyThatCannotBeUsed() {
     key = KeyState.UNUSABLE;
 
-    assertThat(decide().makesKey()).isFalse();
-    assertThat(decide().trouble()).contains("AES_SECRET_KEY", "32 characters");
+    assertThat(decide().createsKey()).isFalse();
+    assertThat(decide().requiredAction()).contains("AES_SECRET_KEY", "32 characters");
   }
 
   @Test
@@ -102,21 +102,21 @@ class DecideProjectTest {
     ProjectDecision decision = decide();
 
     assertThat(decision.namespace()).isEmpty();
-    assertThat(decision.makesKey()).isFalse();
-    assertThat(decision.trouble()).contains("is being deleted");
+    assertThat(decision.createsKey()).isFalse();
+    assertThat(decision.requiredAction()).contains("is being deleted");
   }
 
   @Test
   void makesAnAuthorityWithCertManagerAndSaysWhenThereIsNone() {
     project.setSpec(new ProjectSpec(AUTHORITY));
-    assertThat(decide().authority()).isEmpty();
+    assertThat(decide().caObjects()).isEmpty();
     assertThat(decide().missing()).containsExactly(AddOnKind.ISSUER, AddOnKind.CERTIFICATE);
-    assertThat(decide().trouble()).contains("spec.ca needs cert-manager");
+    assertThat(decide().requiredAction()).contains("spec.ca needs cert-manager");
 
     addOns = Set.of(AddOnKind.ISSUER, AddOnKind.CERTIFICATE);
-    authority = decide().authority();
+    authority = decide().caObjects();
     assertThat(authority).extracting(one -> one.getKind()).containsExactly("Issuer", "Certificate");
-    assertThat(decide().trouble()).isEmpty();
+    assertThat(decide().requiredAction()).isEmpty();
 
     project.setSpec(new ProjectSpec(null));
     assertThat(decide().surplus()).isEqualTo(authority);

@@ -40,7 +40,7 @@ class DecideProvisionPropertyTest {
     var world = new ProvisionWorld();
     events.forEach(world::happen);
     assertThat(world.dropped).isZero();
-    boolean wanted = world.user.getSpec().dropped();
+    boolean wanted = world.user.getSpec().dropsOnDelete();
     boolean held = !world.user.getMetadata().getFinalizers().isEmpty();
 
     world.delete();

@@ -19,9 +19,9 @@ import io.upm.api.GrpcCallStatus.Phase;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.ProvisionStatus;
-import io.upm.runtime.provision.ProvisionDecision.Hold;
+import io.upm.runtime.provision.PrimaryUnit.Candidate;
+import io.upm.runtime.provision.ProvisionDecision.FinalizerChange;
 import io.upm.runtime.provision.ProvisionDecision.Step;
-import io.upm.runtime.provision.Writer.Candidate;
 import io.upm.spi.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,8 +32,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DecideProvisionTest {
-  private static final Writer OTHER = new Writer(Optional.of("orders-1"), "");
-  private static final Writer NOBODY = new Writer(Optional.empty(), "a Unit is ready");
+  private static final PrimaryUnit OTHER = new PrimaryUnit(Optional.of("orders-1"), "");
+  private static final PrimaryUnit NOBODY = new PrimaryUnit(Optional.empty(), "a Unit is ready");
 
   @Test
   void oneCallGivesItToTheUnitThatTakesWritesAndThenNothingIsDone() {
@@ -42,7 +42,7 @@ class DecideProvisionTest {
     ProvisionView first = noted(view(user));
     ProvisionDecision decision = DecideProvision.decide(first);
 
-    assertThat(decision.step()).isEqualTo(Step.MAKE);
+    assertThat(decision.step()).isEqualTo(Step.CREATE_CALL);
     assertThat(decision.reason()).isEqualTo("Applying");
     assertThat(Objects.requireNonNull(first.status()).call())
         .isEqualTo(decision.order().orElseThrow().name());
@@ -71,8 +71,8 @@ class DecideProvisionTest {
     ProvisionDecision settled = DecideProvision.decide(later);
     assertThat(settled.step()).isEqualTo(Step.NONE);
     assertThat(settled.order()).isEmpty();
-    assertThat(settled.recheck()).contains(DecideProvision.LOOK);
-    assertThat(DecideProvision.over(later, settled)).as("its end is known").hasSize(1);
+    assertThat(settled.recheck()).contains(DecideProvision.SECRET_POLL_INTERVAL);
+    assertThat(DecideProvision.obsoleteCalls(later, settled)).as("its end is known").hasSize(1);
     assertThat(ProvisionReport.status(later, settled).applied()).isEqualTo(status.applied());
   }
 
@@ -86,7 +86,7 @@ class DecideProvisionTest {
     assertThat(away.ready()).isTrue();
     assertThat(away.step()).isEqualTo(Step.NONE);
     assertThat(moved.ready()).isTrue();
-    assertThat(moved.step()).isEqualTo(Step.MAKE);
+    assertThat(moved.step()).isEqualTo(Step.CREATE_CALL);
     assertThat(moved.order().orElseThrow().unit()).isEqualTo("orders-1");
   }
 
@@ -100,11 +100,11 @@ class DecideProvisionTest {
     ProvisionView other = noted(view(user, SOURCE, "8", NOW, begun));
     ProvisionDecision decision = DecideProvision.decide(other);
 
-    assertThat(decision.step()).isEqualTo(Step.MAKE);
-    assertThat(DecideProvision.over(other, decision)).containsExactly(begun);
+    assertThat(decision.step()).isEqualTo(Step.CREATE_CALL);
+    assertThat(DecideProvision.obsoleteCalls(other, decision)).containsExactly(begun);
 
     user.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_APPLY, "now"));
-    assertThat(DecideProvision.decide(noted(view(user, begun))).step()).isEqualTo(Step.MAKE);
+    assertThat(DecideProvision.decide(noted(view(user, begun))).step()).isEqualTo(Step.CREATE_CALL);
   }
 
   @Test
@@ -119,7 +119,7 @@ class DecideProvisionTest {
         DecideProvision.decide(
             noted(view(user, SOURCE, "7", NOW.plusSeconds(19), done(view(user(""))))));
 
-    assertThat(back.step()).isEqualTo(Step.MAKE);
+    assertThat(back.step()).isEqualTo(Step.CREATE_CALL);
     assertThat(back.order().orElseThrow().hash())
         .isEqualTo(Objects.requireNonNull(first.applied()).hash());
   }
@@ -132,9 +132,9 @@ class DecideProvisionTest {
     ProvisionView back = noted(view(user, SOURCE, "7", NOW.plusSeconds(19), other));
     ProvisionDecision decision = DecideProvision.decide(back);
 
-    assertThat(decision.step()).isEqualTo(Step.MAKE);
+    assertThat(decision.step()).isEqualTo(Step.CREATE_CALL);
     assertThat(decision.ready()).isFalse();
-    assertThat(DecideProvision.over(back, decision)).containsExactly(other);
+    assertThat(DecideProvision.obsoleteCalls(back, decision)).containsExactly(other);
   }
 
   @Test
@@ -149,7 +149,7 @@ class DecideProvisionTest {
     assertThat(Objects.requireNonNull(user.getStatus().applied()).values())
         .isEqualTo(Map.of("account", "a"));
 
-    Instant end = NOW.plus(DecideProvision.OVERLAP);
+    Instant end = NOW.plus(DecideProvision.PASSWORD_OVERLAP);
     ProvisionDecision early = DecideProvision.decide(view(user, SOURCE, "8", end.minusSeconds(20)));
     assertThat(early.step()).isEqualTo(Step.NONE);
     assertThat(early.recheck()).contains(Duration.ofSeconds(20));
@@ -157,7 +157,7 @@ class DecideProvisionTest {
     ProvisionView due = noted(view(user, SOURCE, "8", end));
     ProvisionDecision settling = DecideProvision.decide(due);
     assertThat(settling.ready()).isTrue();
-    assertThat(settling.step()).isEqualTo(Step.MAKE);
+    assertThat(settling.step()).isEqualTo(Step.CREATE_CALL);
     assertThat(settling.order().orElseThrow().parameters().path("discardFormer").asBoolean())
         .isTrue();
 
@@ -175,7 +175,7 @@ class DecideProvisionTest {
     ProvisionDecision decision = DecideProvision.decide(noSecret);
     assertThat(decision.message())
         .isEqualTo("waiting until there is a Secret keys with a value for the key app");
-    assertThat(decision.recheck()).contains(DecideProvision.PAUSE);
+    assertThat(decision.recheck()).contains(DecideProvision.POLL_INTERVAL);
     assertThat(ProvisionReport.status(noSecret, decision).waitingFor())
         .extracting("predicate", "unblock")
         .containsExactly("there is a Secret keys with a value for the key app", "create it");
@@ -195,7 +195,7 @@ class DecideProvisionTest {
                 true,
                 view.type(),
                 view.provision(),
-                view.writer(),
+                view.primary(),
                 view.secretVersion(),
                 List.of(),
                 List.of(),
@@ -213,28 +213,29 @@ class DecideProvisionTest {
     GrpcCall failed = call(view(user), Phase.FAILED, 4, Map.of());
 
     assertThat(DecideProvision.decide(view(user, refused)).reason()).isEqualTo("Failed");
-    assertThat(at(user, DecideProvision.AGAIN, refused).step()).isEqualTo(Step.NONE);
-    assertThat(at(user, DecideProvision.REFUSED_AGAIN, refused).step()).isEqualTo(Step.MAKE_AGAIN);
-    assertThat(at(user, DecideProvision.AGAIN, failed).step()).isEqualTo(Step.MAKE_AGAIN);
+    assertThat(at(user, DecideProvision.RETRY_DELAY, refused).step()).isEqualTo(Step.NONE);
+    assertThat(at(user, DecideProvision.REFUSED_RETRY_DELAY, refused).step())
+        .isEqualTo(Step.RETRY_CALL);
+    assertThat(at(user, DecideProvision.RETRY_DELAY, failed).step()).isEqualTo(Step.RETRY_CALL);
 
     ProvisionView view = view(user, failed);
     user.setStatus(ProvisionReport.status(view, DecideProvision.decide(view)));
-    ProvisionDecision again = at(user, DecideProvision.AGAIN.plusSeconds(1));
-    assertThat(again.step()).isEqualTo(Step.MAKE);
+    ProvisionDecision again = at(user, DecideProvision.RETRY_DELAY.plusSeconds(1));
+    assertThat(again.step()).isEqualTo(Step.CREATE_CALL);
     assertThat(again.message()).isEqualTo("it is said");
   }
 
   @Test
   void onlyWhatIsToBeDroppedIsHeld() {
-    assertThat(DecideProvision.decide(view(user(""))).hold()).isEqualTo(Hold.AS_IT_IS);
-    assertThat(DecideProvision.decide(view(user("deletionPolicy: Retain"))).hold())
-        .isEqualTo(Hold.AS_IT_IS);
+    assertThat(DecideProvision.decide(view(user(""))).finalizer()).isEqualTo(FinalizerChange.NONE);
+    assertThat(DecideProvision.decide(view(user("deletionPolicy: Retain"))).finalizer())
+        .isEqualTo(FinalizerChange.NONE);
     DatabaseUser user = user("deletionPolicy: Delete");
-    assertThat(DecideProvision.decide(view(user)).hold()).isEqualTo(Hold.ADD);
+    assertThat(DecideProvision.decide(view(user)).finalizer()).isEqualTo(FinalizerChange.ADD);
     user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
-    assertThat(DecideProvision.decide(view(user)).hold()).isEqualTo(Hold.AS_IT_IS);
+    assertThat(DecideProvision.decide(view(user)).finalizer()).isEqualTo(FinalizerChange.NONE);
     user.setSpec(user("").getSpec());
-    assertThat(DecideProvision.decide(view(user)).hold()).isEqualTo(Hold.REMOVE);
+    assertThat(DecideProvision.decide(view(user)).finalizer()).isEqualTo(FinalizerChange.REMOVE);
   }
 
   @Test
@@ -243,8 +244,8 @@ class DecideProvisionTest {
     ProvisionView view = noted(view(user));
     ProvisionDecision decision = DecideProvision.decide(view);
 
-    assertThat(decision.step()).isEqualTo(Step.MAKE);
-    assertThat(decision.hold()).isEqualTo(Hold.AS_IT_IS);
+    assertThat(decision.step()).isEqualTo(Step.CREATE_CALL);
+    assertThat(decision.finalizer()).isEqualTo(FinalizerChange.NONE);
     GrpcCall call = decision.order().orElseThrow().call(view);
     assertThat(call.getMetadata().getName()).endsWith("-drop");
     assertThat(call.getMetadata().getOwnerReferences()).isEmpty();
@@ -253,24 +254,27 @@ class DecideProvisionTest {
     assertThat(call.getSpec().parameterTree().toString())
         .isEqualTo("{\"name\":\"app\",\"host\":\"10.%\"}");
 
-    assertThat(DecideProvision.decide(view(user, done(view))).hold()).isEqualTo(Hold.REMOVE);
+    assertThat(DecideProvision.decide(view(user, done(view))).finalizer())
+        .isEqualTo(FinalizerChange.REMOVE);
     GrpcCall failed = call(view, Phase.FAILED, 1, Map.of());
-    assertThat(DecideProvision.decide(view(user, failed)).hold()).isEqualTo(Hold.AS_IT_IS);
-    assertThat(at(user, DecideProvision.AGAIN, failed).step()).isEqualTo(Step.MAKE_AGAIN);
+    assertThat(DecideProvision.decide(view(user, failed)).finalizer())
+        .isEqualTo(FinalizerChange.NONE);
+    assertThat(at(user, DecideProvision.RETRY_DELAY, failed).step()).isEqualTo(Step.RETRY_CALL);
   }
 
   @Test
   void nothingWaitsForWhatIsGone() {
     DatabaseUser never = leaving(user("deletionPolicy: Delete"));
-    assertThat(DecideProvision.decide(view(never)).hold()).isEqualTo(Hold.REMOVE);
+    assertThat(DecideProvision.decide(view(never)).finalizer()).isEqualTo(FinalizerChange.REMOVE);
 
     DatabaseUser retained = leaving(given(user("deletionPolicy: Retain")));
-    assertThat(DecideProvision.decide(view(retained)).hold()).isEqualTo(Hold.REMOVE);
+    assertThat(DecideProvision.decide(view(retained)).finalizer())
+        .isEqualTo(FinalizerChange.REMOVE);
 
     DatabaseUser user = leaving(given(user("deletionPolicy: Delete")));
     ProvisionDecision waiting = DecideProvision.decide(view(user, NOBODY, "", NOW));
-    assertThat(waiting.hold()).isEqualTo(Hold.AS_IT_IS);
-    assertThat(waiting.lacking().orElseThrow().unblock())
+    assertThat(waiting.finalizer()).isEqualTo(FinalizerChange.NONE);
+    assertThat(waiting.blocker().orElseThrow().unblock())
         .isEqualTo("upm status orders; or set spec.deletionPolicy to Retain");
     ProvisionView view = view(user, NOBODY, "", NOW);
     var gone =
@@ -280,22 +284,24 @@ class DecideProvisionTest {
             false,
             Optional.empty(),
             Optional.empty(),
-            view.writer(),
+            view.primary(),
             Optional.empty(),
             List.of(),
             List.of(),
             NOW);
-    assertThat(DecideProvision.decide(gone).hold()).isEqualTo(Hold.REMOVE);
+    assertThat(DecideProvision.decide(gone).finalizer()).isEqualTo(FinalizerChange.REMOVE);
   }
 
   @Test
   void aDatabaseHasOptionsAndNoSecret() {
-    Declared declared = Declared.of(database("name: shelf_eu, options: {order: big, ink: blue}"));
+    Declaration declared =
+        Declaration.of(database("name: shelf_eu, options: {order: big, ink: blue}"));
 
     assertThat(declared.parameters().toString())
         .isEqualTo("{\"name\":\"shelf_eu\",\"options\":{\"ink\":\"blue\",\"order\":\"big\"}}");
     assertThat(declared.password()).isEmpty();
-    assertThat(Declared.of(database("")).parameters().toString()).isEqualTo("{\"name\":\"shelf\"}");
+    assertThat(Declaration.of(database("")).parameters().toString())
+        .isEqualTo("{\"name\":\"shelf\"}");
   }
 
   @Test
@@ -304,18 +310,19 @@ class DecideProvisionTest {
     var other = new Candidate("orders-1", true);
     var away = new Candidate("orders-1", false);
 
-    assertThat(Writer.pick("orders", List.of(ready), Optional.empty()).unit()).contains("orders-0");
-    assertThat(Writer.pick("orders", List.of(ready, other), Optional.of("orders-1")).unit())
+    assertThat(PrimaryUnit.pick("orders", List.of(ready), Optional.empty()).unit())
+        .contains("orders-0");
+    assertThat(PrimaryUnit.pick("orders", List.of(ready, other), Optional.of("orders-1")).unit())
         .contains("orders-1");
-    assertThat(Writer.pick("orders", List.of(ready, away), Optional.of("orders-1")).awaited())
+    assertThat(PrimaryUnit.pick("orders", List.of(ready, away), Optional.of("orders-1")).awaited())
         .isEqualTo("the primary, Unit orders-1, is ready");
-    assertThat(Writer.pick("orders", List.of(ready, other), Optional.of("")).awaited())
+    assertThat(PrimaryUnit.pick("orders", List.of(ready, other), Optional.of("")).awaited())
         .isEqualTo("UnitSet orders has a primary");
-    assertThat(Writer.pick("orders", List.of(ready, other), Optional.of("outside")).awaited())
+    assertThat(PrimaryUnit.pick("orders", List.of(ready, other), Optional.of("outside")).awaited())
         .isEqualTo("a Unit of UnitSet orders is the primary, which is currently outside");
-    assertThat(Writer.pick("orders", List.of(ready, other), Optional.empty()).awaited())
+    assertThat(PrimaryUnit.pick("orders", List.of(ready, other), Optional.empty()).awaited())
         .isEqualTo("UnitSet orders has a topology, which determines its primary");
-    assertThat(Writer.pick("orders", List.of(), Optional.empty()).awaited())
+    assertThat(PrimaryUnit.pick("orders", List.of(), Optional.empty()).awaited())
         .isEqualTo("UnitSet orders has a Unit");
   }
 

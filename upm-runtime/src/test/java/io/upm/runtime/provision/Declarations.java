@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Declarations {
   static final Instant NOW = Instant.parse("2026-11-22T02:00:00Z");
   static final Provision PROVISION = new Provision("invite", "dismiss", "%");
-  static final Writer SOURCE = new Writer(Optional.of("orders-0"), "");
+  static final PrimaryUnit SOURCE = new PrimaryUnit(Optional.of("orders-0"), "");
 
   private Declarations() {}
 
@@ -75,9 +75,9 @@ final class Declarations {
   }
 
   static ProvisionView view(
-      DatabaseUser user, Writer writer, String secretVersion, Instant now, GrpcCall... calls) {
+      DatabaseUser user, PrimaryUnit writer, String secretVersion, Instant now, GrpcCall... calls) {
     return new ProvisionView(
-        Declared.of(user),
+        Declaration.of(user),
         List.of(),
         true,
         Optional.of("acme"),
@@ -94,10 +94,10 @@ final class Declarations {
     return new ProvisionView(
         view.declared(),
         view.problems(),
-        view.setThere(),
+        view.setExists(),
         view.type(),
         view.provision(),
-        view.writer(),
+        view.primary(),
         view.secretVersion(),
         view.calls(),
         view.servers(),
@@ -111,12 +111,12 @@ final class Declarations {
     DatabaseUser user = (DatabaseUser) view.declared().object();
     user.setStatus(ProvisionReport.status(view, DecideProvision.decide(view)));
     return new ProvisionView(
-        Declared.of(user),
+        Declaration.of(user),
         view.problems(),
-        view.setThere(),
+        view.setExists(),
         view.type(),
         view.provision(),
-        view.writer(),
+        view.primary(),
         view.secretVersion(),
         view.calls(),
         view.servers(),
@@ -128,7 +128,7 @@ final class Declarations {
   /** The call that is made in a view, as its status says it is. */
   static GrpcCall call(
       ProvisionView view, GrpcCallStatus.Phase phase, int attempt, Map<String, String> values) {
-    ProvisionOrder order = DecideProvision.decide(view).order().orElseThrow();
+    ProvisionCall order = DecideProvision.decide(view).order().orElseThrow();
     GrpcCall call = order.call(view);
     call.setStatus(
         new GrpcCallStatus(
@@ -137,7 +137,7 @@ final class Declarations {
             null,
             "it is said",
             view.now().toString(),
-            phase.isLast() ? view.now().toString() : null,
+            phase.isTerminal() ? view.now().toString() : null,
             attempt,
             "operation",
             "1.0.0",

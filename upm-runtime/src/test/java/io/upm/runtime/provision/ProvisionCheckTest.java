@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 class ProvisionCheckTest {
   private static final Instant BEFORE = NOW.minusSeconds(60);
   private static final Instant LATER = NOW.plusSeconds(60);
-  private static final Instant DUE = NOW.plus(CheckTurns.INTERVAL);
-  private static final Writer NOBODY = new Writer(Optional.empty(), "a Unit is ready");
+  private static final Instant DUE = NOW.plus(DriftCheckScheduler.INTERVAL);
+  private static final PrimaryUnit NOBODY = new PrimaryUnit(Optional.empty(), "a Unit is ready");
 
   private final DatabaseUser user = given(user(""));
   private Timing timing = timing(BEFORE, BEFORE, DUE);
@@ -43,7 +43,7 @@ class ProvisionCheckTest {
 
     assertThat(DecideProvision.decide(recreated))
         .extracting(ProvisionDecision::step, ProvisionDecision::ready)
-        .containsExactly(Step.MAKE, false);
+        .containsExactly(Step.CREATE_CALL, false);
 
     noted(at(LATER, done(recreated)));
     assertThat(DecideProvision.decide(at(LATER)))
@@ -66,7 +66,7 @@ class ProvisionCheckTest {
   void isNotReadyWhileItsSetIsGone() {
     var gone =
         new ProvisionView(
-            Declared.of(user),
+            Declaration.of(user),
             List.of(),
             true,
             Optional.empty(),
@@ -86,7 +86,7 @@ class ProvisionCheckTest {
 
     assertThat(DecideProvision.decide(noted(at(LATER))))
         .extracting(ProvisionDecision::step, ProvisionDecision::ready)
-        .containsExactly(Step.MAKE, true);
+        .containsExactly(Step.CREATE_CALL, true);
   }
 
   @Test
@@ -102,7 +102,7 @@ class ProvisionCheckTest {
     timing = timing(BEFORE, LATER, DUE);
 
     ProvisionView restarted = noted(at(LATER));
-    assertThat(DecideProvision.decide(restarted).step()).isEqualTo(Step.MAKE);
+    assertThat(DecideProvision.decide(restarted).step()).isEqualTo(Step.CREATE_CALL);
 
     noted(at(LATER, call(restarted, Phase.SUCCEEDED, 1, kept)));
     assertThat(user.getStatus().formerPasswordUntil()).isEqualTo(end);
@@ -118,14 +118,15 @@ class ProvisionCheckTest {
     ProvisionView due = noted(at(DUE));
     assertThat(DecideProvision.decide(due))
         .extracting(ProvisionDecision::step, ProvisionDecision::ready)
-        .containsExactly(Step.MAKE, true);
+        .containsExactly(Step.CREATE_CALL, true);
     assertThat(DecideProvision.decide(view(user, NOBODY, "7", DUE)).ready()).isTrue();
 
     GrpcCall call = done(due);
     noted(at(DUE, call));
-    timing = timing(BEFORE, BEFORE, DUE.plus(CheckTurns.INTERVAL));
+    timing = timing(BEFORE, BEFORE, DUE.plus(DriftCheckScheduler.INTERVAL));
     ProvisionView after = at(DUE, call);
-    assertThat(DecideProvision.over(after, DecideProvision.decide(after))).containsExactly(call);
+    assertThat(DecideProvision.obsoleteCalls(after, DecideProvision.decide(after)))
+        .containsExactly(call);
   }
 
   @Test
@@ -140,7 +141,8 @@ class ProvisionCheckTest {
   void noComparisonExtendsTheTimeOfAPreviousPassword() {
     noted(at(DUE, call(noted(at(DUE)), Phase.SUCCEEDED, 1, Map.of("formerPasswordKept", "true"))));
 
-    assertThat(DecideProvision.decide(at(DUE.plus(CheckTurns.INTERVAL))).order()).isEmpty();
+    assertThat(DecideProvision.decide(at(DUE.plus(DriftCheckScheduler.INTERVAL))).order())
+        .isEmpty();
   }
 
   /** It would hold up a restore, which needs the engine stopped. */
@@ -152,24 +154,27 @@ class ProvisionCheckTest {
 
     assertThat(over(view(user, NOBODY, "7", DUE, queued))).containsExactly(queued);
     assertThat(over(view(user, NOBODY, "7", DUE, running))).isEmpty();
-    assertThat(DecideProvision.decide(at(DUE)).step()).isEqualTo(Step.MAKE);
+    assertThat(DecideProvision.decide(at(DUE)).step()).isEqualTo(Step.CREATE_CALL);
   }
 
   @Test
   void thousandsOfObjectsTakeTurnsAtAFixedPace() {
-    var turns = new CheckTurns();
+    var turns = new DriftCheckScheduler();
     assertThat(turns.next("0", NOW, LATER)).isEqualTo(DUE);
 
     List<Instant> times =
         IntStream.range(0, 5000).mapToObj(uid -> turns.next("" + uid, NOW, DUE)).toList();
 
-    assertThat(times).doesNotHaveDuplicates().startsWith(DUE, DUE.plus(CheckTurns.PACE));
+    assertThat(times)
+        .doesNotHaveDuplicates()
+        .startsWith(DUE, DUE.plus(DriftCheckScheduler.SLOT_SPACING));
     assertThat(turns.next("7", NOW, DUE.plusSeconds(1))).isEqualTo(times.get(7));
-    assertThat(turns.next("0", DUE, DUE.plus(CheckTurns.INTERVAL))).isAfter(times.getLast());
+    assertThat(turns.next("0", DUE, DUE.plus(DriftCheckScheduler.INTERVAL)))
+        .isAfter(times.getLast());
   }
 
   private static List<GrpcCall> over(ProvisionView view) {
-    return DecideProvision.over(view, DecideProvision.decide(view));
+    return DecideProvision.obsoleteCalls(view, DecideProvision.decide(view));
   }
 
   private ProvisionView at(Instant now, GrpcCall... calls) {

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.api.DatabaseUser;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus.Phase;
-import io.upm.runtime.provision.ProvisionDecision.Hold;
+import io.upm.runtime.provision.ProvisionDecision.FinalizerChange;
 import io.upm.runtime.provision.ProvisionView.Timing;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ class ProvisionRenameTest {
         DecideProvision.decide(Declarations.with(view(old), true, Timing.NONE));
 
     assertThat(decision.order()).isEmpty();
-    assertThat(decision.hold()).isEqualTo(Hold.REMOVE);
+    assertThat(decision.finalizer()).isEqualTo(FinalizerChange.REMOVE);
   }
 
   @Test
@@ -37,7 +37,7 @@ class ProvisionRenameTest {
     ProvisionDecision decision = DecideProvision.decide(view(old));
 
     assertThat(decision.order()).isEmpty();
-    assertThat(decision.hold()).isEqualTo(Hold.AS_IT_IS);
+    assertThat(decision.finalizer()).isEqualTo(FinalizerChange.NONE);
     assertThat(decision.recheck()).contains(DecideProvision.DROP_DELAY);
   }
 
@@ -48,29 +48,29 @@ class ProvisionRenameTest {
     ProvisionDecision decision =
         DecideProvision.decide(Declarations.with(view(old, drop), true, Timing.NONE));
 
-    assertThat(decision.hold()).isEqualTo(Hold.REMOVE);
-    assertThat(ProvisionOrder.isOpenDrop(drop)).isTrue();
+    assertThat(decision.finalizer()).isEqualTo(FinalizerChange.REMOVE);
+    assertThat(ProvisionCall.isOpenDrop(drop)).isTrue();
   }
 
   @Test
   void onlyAnotherObjectOfTheSameNameAndHostIsAlike() {
-    Declared same = named("same", "name: app, host: '%'");
-    Declared released = named("released", "name: app");
+    Declaration same = named("same", "name: app, host: '%'");
+    Declaration released = named("released", "name: app");
     released.meta().setDeletionTimestamp(NOW.toString());
-    List<Declared> all =
+    List<Declaration> all =
         List.of(
-            Declared.of(old),
+            Declaration.of(old),
             same,
             released,
             named("near", "name: app, host: h"),
             named("other", ""));
 
-    assertThat(Declared.of(old).alike(all, "%")).containsExactly(same);
+    assertThat(Declaration.of(old).duplicates(all, "%")).containsExactly(same);
   }
 
-  private static Declared named(String name, String more) {
+  private static Declaration named(String name, String more) {
     DatabaseUser user = user(more);
     user.getMetadata().setName(name);
-    return Declared.of(user);
+    return Declaration.of(user);
   }
 }

@@ -6,7 +6,7 @@ import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.GrpcCallStatus.Phase;
 import io.upm.api.Names;
-import io.upm.runtime.provision.ProvisionDecision.Hold;
+import io.upm.runtime.provision.ProvisionDecision.FinalizerChange;
 import io.upm.runtime.provision.ProvisionDecision.Step;
 import io.upm.spi.action.ProvisionDescriptor;
 import java.time.Duration;
@@ -62,7 +62,7 @@ final class ProvisionWorld {
       case CALL_FAILS -> finish(Phase.FAILED);
       case SPEC_CHANGES -> spec(1, true);
       case SPEC_CHANGES_BACK -> spec(0, true);
-      case POLICY_CHANGES -> spec(0, !user.getSpec().dropped());
+      case POLICY_CHANGES -> spec(0, !user.getSpec().dropsOnDelete());
       case SECRET_CHANGES -> secret++;
       case UNIT_CHANGES ->
           writer = Optional.of(writer.equals(Optional.of("orders-0")) ? "orders-1" : "orders-0");
@@ -86,7 +86,7 @@ final class ProvisionWorld {
     ProvisionView view =
         Declarations.view(
             user,
-            new Writer(writer, writer.isPresent() ? "" : "a Unit is ready"),
+            new PrimaryUnit(writer, writer.isPresent() ? "" : "a Unit is ready"),
             String.valueOf(secret),
             now,
             calls.values().toArray(GrpcCall[]::new));
@@ -96,7 +96,7 @@ final class ProvisionWorld {
         setThere,
         view.type(),
         view.provision(),
-        view.writer(),
+        view.primary(),
         view.secretVersion(),
         view.calls(),
         view.servers(),
@@ -118,26 +118,26 @@ final class ProvisionWorld {
   private ProvisionDecision look(Life life) {
     ProvisionView view = view();
     ProvisionDecision decision = DecideProvision.decide(view);
-    switch (decision.hold()) {
+    switch (decision.finalizer()) {
       case ADD -> user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
       case REMOVE -> {
         user.getMetadata().setFinalizers(List.of());
-        gone = view.declared().leaving();
+        gone = view.declared().isBeingDeleted();
       }
-      case AS_IT_IS -> {
+      case NONE -> {
         // Nothing.
       }
     }
-    DecideProvision.over(view, decision).forEach(this::remove);
+    DecideProvision.obsoleteCalls(view, decision).forEach(this::remove);
     if (life == Life.UNTIL_STEP) {
       return decision;
     }
-    String name = decision.order().map(ProvisionOrder::name).orElse("");
-    if (decision.step() == Step.MAKE && !calls.containsKey(name)) {
+    String name = decision.order().map(ProvisionCall::name).orElse("");
+    if (decision.step() == Step.CREATE_CALL && !calls.containsKey(name)) {
       calls.put(name, decision.order().orElseThrow().call(view));
       made++;
     }
-    if (decision.step() == Step.MAKE_AGAIN) {
+    if (decision.step() == Step.RETRY_CALL) {
       calls.remove(name);
     }
     if (life == Life.ON) {
@@ -201,7 +201,7 @@ final class ProvisionWorld {
 
   /** What the engine is to have now. */
   String wanted() {
-    return Declared.of(user).parameters() + " " + secret;
+    return Declaration.of(user).parameters() + " " + secret;
   }
 
   /** Everything goes well from here on. */
@@ -220,6 +220,6 @@ final class ProvisionWorld {
   }
 
   static boolean isQuiet(ProvisionDecision decision) {
-    return decision.step() == Step.NONE && decision.hold() == Hold.AS_IT_IS;
+    return decision.step() == Step.NONE && decision.finalizer() == FinalizerChange.NONE;
   }
 }

@@ -1,7 +1,7 @@
 package io.upm.runtime.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.host.plugin.PluginKey;
+import io.upm.host.archive.PluginKey;
 import io.upm.runtime.engine.ActionSummary;
 import io.upm.runtime.engine.BackupRemoval;
 import io.upm.runtime.engine.DataCheck;
@@ -274,7 +274,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   }
 
   @Override
-  public String formerImage(EngineVersion version) {
+  public String legacyImage(EngineVersion version) {
     return formerPrefix.orElse(imagePrefix) + version;
   }
 

@@ -5,8 +5,8 @@ import io.upm.runtime.agent.AgentTarget;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.Agents;
 import io.upm.runtime.agent.DesiredAgent;
-import io.upm.runtime.agent.Following;
-import io.upm.runtime.agent.OperationOrder;
+import io.upm.runtime.agent.OperationRequest;
+import io.upm.runtime.agent.OperationWatch;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
@@ -85,7 +85,7 @@ public final class PretendedAgents implements Agents {
 
   /** Operations are what a test makes of them; one that should run here already is not known. */
   @Override
-  public Optional<Following> follow(UnitKey unit, OperationOrder order, Runnable onChange) {
+  public Optional<OperationWatch> follow(UnitKey unit, OperationRequest order, Runnable onChange) {
     return view(unit)
         .map(agent ->
             order.begun() && !operations.containsKey(order.id())
@@ -145,6 +145,6 @@ public final class PretendedAgents implements Agents {
         1,
         new Health(serves, serves, "source", "", Map.of(), Map.of()),
         AgentView.Config.applied("cd".repeat(32), wanted.revision()),
-        AgentView.Accounts.TAKEN);
+        AgentView.Accounts.APPLIED);
   }
 }

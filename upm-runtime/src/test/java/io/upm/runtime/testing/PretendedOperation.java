@@ -1,11 +1,11 @@
 package io.upm.runtime.testing;
 
-import io.upm.runtime.agent.Following;
-import io.upm.runtime.agent.Following.End;
-import io.upm.runtime.agent.Following.Heard;
-import io.upm.runtime.agent.Following.Phase;
-import io.upm.runtime.agent.Following.Report;
-import io.upm.runtime.agent.OperationOrder;
+import io.upm.runtime.agent.OperationRequest;
+import io.upm.runtime.agent.OperationWatch;
+import io.upm.runtime.agent.OperationWatch.Phase;
+import io.upm.runtime.agent.OperationWatch.Report;
+import io.upm.runtime.agent.OperationWatch.State;
+import io.upm.runtime.agent.OperationWatch.StopReason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -14,17 +14,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An operation that runs until a test ends it, whoever follows it. */
 public final class PretendedOperation {
-  private final OperationOrder order;
+  private final OperationRequest order;
   private final long began = Instant.now().toEpochMilli();
   private final List<Runnable> followers = new CopyOnWriteArrayList<>();
   private volatile Report report = report(Phase.RUNNING, "polishes", 10, false);
   private volatile boolean cancelled;
 
-  PretendedOperation(OperationOrder order) {
+  PretendedOperation(OperationRequest order) {
     this.order = order;
   }
 
-  public OperationOrder order() {
+  public OperationRequest order() {
     return order;
   }
 
@@ -44,12 +44,12 @@ public final class PretendedOperation {
     tell(report(Phase.FAILED, message, 50, retryable));
   }
 
-  static Following unknown(Runnable onChange) {
+  static OperationWatch unknown(Runnable onChange) {
     onChange.run();
-    return new Following() {
+    return new OperationWatch() {
       @Override
-      public Heard heard() {
-        return new Heard(Optional.empty(), End.UNKNOWN, "it is not known");
+      public State state() {
+        return new State(Optional.empty(), StopReason.UNKNOWN, "it is not known");
       }
 
       @Override
@@ -60,13 +60,13 @@ public final class PretendedOperation {
     };
   }
 
-  Following follow(Runnable onChange) {
+  OperationWatch follow(Runnable onChange) {
     followers.add(onChange);
     onChange.run();
-    return new Following() {
+    return new OperationWatch() {
       @Override
-      public Heard heard() {
-        return new Heard(Optional.of(report), End.NONE, "");
+      public State state() {
+        return new State(Optional.of(report), StopReason.NONE, "");
       }
 
       @Override

@@ -10,6 +10,8 @@ import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.engine.ToyZip;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
+import io.upm.runtime.topology.catalog.ObjectKey;
+import io.upm.runtime.topology.catalog.TopologyCatalog;
 import io.upm.spi.topology.FollowedTopology;
 import io.upm.spi.topology.NodeReport.Route;
 import java.io.IOException;
@@ -45,14 +47,14 @@ final class AppliedTopologyObjectsTest {
             client, new TopologyCatalog(plugins, InstantSource.system()), new Known());
   }
 
-  private final class Known implements AppliedTopologyObjects.Known {
+  private final class Known implements AppliedTopologyObjects.TopologyCache {
     @Override
     public Optional<TopologyResource> find(String kind, ObjectKey key) {
       return known;
     }
 
     @Override
-    public boolean hasSeen(String kind, ObjectKey key, String node) {
+    public boolean hasObservedEngine(String kind, ObjectKey key, String node) {
       return seen.contains(node);
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DecideEvictionTest {
   private static final Instant NOW = Instant.parse("2026-12-24T10:31:10Z");
-  private static final Instant DEADLINE = NOW.plus(DecideEviction.LIMIT);
+  private static final Instant DEADLINE = NOW.plus(DecideEviction.MAX_DELAY);
 
   private static final String OBJECT =
       """
@@ -43,10 +43,10 @@ class DecideEvictionTest {
 
   @Test
   void hasAnotherUnitTakeTheWritesBefore() {
-    Verdict.PutOff putOff = putOff();
+    Verdict.Delay putOff = putOff();
 
     assertThat(putOff.deadline()).isEqualTo(DEADLINE);
-    assertThat(putOff.why())
+    assertThat(putOff.message())
         .isEqualTo(
             "Pair db: db-0 is the primary; switching over to db-1 first. The eviction"
                 + " is allowed from 2026-12-24T10:32:10Z at the latest");
@@ -57,28 +57,28 @@ class DecideEvictionTest {
   void asksForItOnce() {
     pod = evicted("db-0", Optional.of(DEADLINE.minusSeconds(5)));
 
-    Verdict.PutOff putOff =
+    Verdict.Delay putOff =
         putOff(
             "spec/source/name=db-2", "spec/replica=[{name: db-0, host: a}, {name: db-1, host: b}]");
 
     assertThat(putOff.spec()).isEmpty();
-    assertThat(putOff.why()).contains("switching over to db-2 first");
+    assertThat(putOff.message()).contains("switching over to db-2 first");
     assertThat(putOff.deadline()).isEqualTo(DEADLINE.minusSeconds(5));
   }
 
   @Test
   void letsAnyOtherUnitGo() {
-    assertThat(DecideEviction.concerns(object(), "db-1")).isFalse();
-    assertThat(DecideEviction.concerns(object(), "db-0")).isTrue();
-    assertThat(DecideEviction.concerns(object("status/source="), "db-0")).isFalse();
+    assertThat(DecideEviction.mayDelay(object(), "db-1")).isFalse();
+    assertThat(DecideEviction.mayDelay(object(), "db-0")).isTrue();
+    assertThat(DecideEviction.mayDelay(object("status/source="), "db-0")).isFalse();
   }
 
   @Test
   void keepsEverybodyWhileWritesChangeHands() {
     pod = evicted("db-1", Optional.empty());
 
-    assertThat(DecideEviction.concerns(object(UNDER_WAY), "db-1")).isTrue();
-    assertThat(putOff(UNDER_WAY).why()).contains("db-1 is about to become the primary");
+    assertThat(DecideEviction.mayDelay(object(UNDER_WAY), "db-1")).isTrue();
+    assertThat(putOff(UNDER_WAY).message()).contains("db-1 is about to become the primary");
     assertThat(putOff(UNDER_WAY).spec()).isEmpty();
   }
 
@@ -99,25 +99,24 @@ class DecideEvictionTest {
     others.set(1, unit("db-2", true, true, Optional.of(NOW.plusSeconds(1))));
 
     assertThat(putOff().spec()).isEmpty();
-    assertThat(putOff().why()).contains("no other unit can take over yet");
+    assertThat(putOff().message()).contains("no other unit can take over yet");
   }
 
   @Test
   void waitsForOneThatHasEverything() {
-    Verdict.PutOff putOff =
+    Verdict.Delay putOff =
         putOff("status/topology/db-1/ready=false", "status/topology/db-2/ready=false");
 
     assertThat(putOff.spec()).isEmpty();
-    assertThat(putOff.why()).contains("no other unit can take over yet");
+    assertThat(putOff.message()).contains("no other unit can take over yet");
   }
 
   @Test
   void saysThatNobodyTakesOverInAPausedTopology() {
-    Verdict.PutOff putOff =
-        putOff("metadata/annotations={compose-operator/skip-reconcile: 'true'}");
+    Verdict.Delay putOff = putOff("metadata/annotations={compose-operator/skip-reconcile: 'true'}");
 
     assertThat(putOff.spec()).isEmpty();
-    assertThat(putOff.why()).contains("and the annotation compose-operator/skip");
+    assertThat(putOff.message()).contains("and the annotation compose-operator/skip");
   }
 
   @ParameterizedTest
@@ -125,13 +124,13 @@ class DecideEvictionTest {
   void isNeverInTheWayForLong(String change) {
     String[] changes = change.isEmpty() ? new String[0] : new String[] {change};
     pod = evicted("db-0", Optional.of(NOW.plusSeconds(1)));
-    assertThat(decide(changes)).isInstanceOf(Verdict.PutOff.class);
+    assertThat(decide(changes)).isInstanceOf(Verdict.Delay.class);
 
-    for (Duration ago : List.of(Duration.ZERO, DecideEviction.PASSING.minusSeconds(1))) {
+    for (Duration ago : List.of(Duration.ZERO, DecideEviction.COOLDOWN.minusSeconds(1))) {
       pod = evicted("db-0", Optional.of(NOW.minus(ago)));
-      assertThat(decide(changes)).isInstanceOf(Verdict.Pass.class);
+      assertThat(decide(changes)).isInstanceOf(Verdict.Allow.class);
     }
-    pod = evicted("db-0", Optional.of(NOW.minus(DecideEviction.PASSING)));
+    pod = evicted("db-0", Optional.of(NOW.minus(DecideEviction.COOLDOWN)));
 
     assertThat(putOff(changes).deadline()).as("another drain").isEqualTo(DEADLINE);
   }
@@ -140,36 +139,36 @@ class DecideEvictionTest {
   void leavesToTheBudgetWhatThatRefuses() {
     refused = true;
 
-    assertThat(decide()).isInstanceOf(Verdict.Pass.class);
+    assertThat(decide()).isInstanceOf(Verdict.Allow.class);
   }
 
   @Test
   void movesNothingForANodeThatStays() {
     pod = unit("db-0");
 
-    assertThat(decide()).isInstanceOf(Verdict.Pass.class);
-    assertThat(decide(UNDER_WAY)).isInstanceOf(Verdict.Pass.class);
+    assertThat(decide()).isInstanceOf(Verdict.Allow.class);
+    assertThat(decide(UNDER_WAY)).isInstanceOf(Verdict.Allow.class);
   }
 
   @Test
   void letsAUnitGoThatServesNobody() {
     pod = unit("db-0", false, false, Optional.empty());
 
-    assertThat(decide()).isInstanceOf(Verdict.Pass.class);
+    assertThat(decide()).isInstanceOf(Verdict.Allow.class);
   }
 
   @Test
   void letsTheOnlyUnitGo() {
     others.clear();
-    assertThat(decide()).isInstanceOf(Verdict.Pass.class);
+    assertThat(decide()).isInstanceOf(Verdict.Allow.class);
 
     others.add(unit("db-1", false, true, Optional.empty()));
-    assertThat(decide()).as("nobody else serves").isInstanceOf(Verdict.Pass.class);
+    assertThat(decide()).as("nobody else serves").isInstanceOf(Verdict.Allow.class);
   }
 
   @Test
   void letsUnitsGoWhoseKindKnowsNoSwitchover() {
-    assertThat(decide("spec/source=")).isInstanceOf(Verdict.Pass.class);
+    assertThat(decide("spec/source=")).isInstanceOf(Verdict.Allow.class);
   }
 
   @Test
@@ -177,22 +176,22 @@ class DecideEvictionTest {
     String needed = "status/topology/db-2={ready: true, needed: it has the last copy}";
     pod = evicted("db-2", Optional.empty());
 
-    assertThat(DecideEviction.concerns(object(), "db-2")).isFalse();
-    assertThat(DecideEviction.concerns(object(needed), "db-2")).isTrue();
-    assertThat(putOff(needed, "spec/source=").why())
+    assertThat(DecideEviction.mayDelay(object(), "db-2")).isFalse();
+    assertThat(DecideEviction.mayDelay(object(needed), "db-2")).isTrue();
+    assertThat(putOff(needed, "spec/source=").message())
         .contains("db-2 is needed: it has the last copy");
     pod = unit("db-2", false, false, Optional.empty());
-    assertThat(decide(needed)).as("though it isn't ready").isInstanceOf(Verdict.PutOff.class);
+    assertThat(decide(needed)).as("though it isn't ready").isInstanceOf(Verdict.Delay.class);
     pod = evicted("db-2", Optional.of(NOW));
-    assertThat(decide(needed)).isInstanceOf(Verdict.Pass.class);
+    assertThat(decide(needed)).isInstanceOf(Verdict.Allow.class);
   }
 
-  private static Optional<String> preferred(Verdict.PutOff putOff) {
-    return new Preference(putOff.spec().orElseThrow(), 0).node();
+  private static Optional<String> preferred(Verdict.Delay putOff) {
+    return new PrimaryPreference(putOff.spec().orElseThrow(), 0).preferredNode();
   }
 
-  private Verdict.PutOff putOff(String... changes) {
-    return (Verdict.PutOff) decide(changes);
+  private Verdict.Delay putOff(String... changes) {
+    return (Verdict.Delay) decide(changes);
   }
 
   private Verdict decide(String... changes) {

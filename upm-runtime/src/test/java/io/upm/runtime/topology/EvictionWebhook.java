@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.RuleWithOperatio
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfigurationBuilder;
 import io.upm.api.TestManifests;
-import io.upm.runtime.admission.Review;
+import io.upm.runtime.admission.AdmissionValidator;
 import io.upm.runtime.admission.ServingCertificate;
 import io.upm.runtime.admission.WebhookServer;
 import io.upm.runtime.pki.CertificateAuthority;
@@ -30,7 +30,7 @@ final class EvictionWebhook implements AutoCloseable {
     this.api = api;
     var certificate = new ServingCertificate(authority, Clock.systemUTC(), "localhost");
     var review =
-        new Review(
+        new AdmissionValidator(
             TestManifests.SERIALIZATION,
             new AcmeEngine(),
             (kind, spec) -> Optional.empty(),
@@ -65,7 +65,7 @@ final class EvictionWebhook implements AutoCloseable {
         .withUrl("https://localhost:%d/evict".formatted(server.port()))
         .withCaBundle(
             Base64.getEncoder()
-                .encodeToString(authority.authorityPem().getBytes(StandardCharsets.US_ASCII)))
+                .encodeToString(authority.caCertificatePem().getBytes(StandardCharsets.US_ASCII)))
         .endClientConfig()
         .addToRules(
             new RuleWithOperationsBuilder()

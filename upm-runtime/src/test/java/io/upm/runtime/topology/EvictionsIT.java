@@ -17,6 +17,7 @@ import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.TestManifests;
 import io.upm.runtime.kube.Events;
+import io.upm.runtime.topology.catalog.TopologyCatalog;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.SetView;
 import java.time.Duration;
@@ -115,7 +116,7 @@ final class EvictionsIT extends TopologyScene {
     assertThat(evict("demo-0")).contains("429", "compose-operator/skip-reconcile");
     assertThat(pod("demo-0").require().getMetadata().getAnnotations())
         .containsKey(Names.ANNOTATION_EVICTION);
-    ahead = DecideEviction.LIMIT;
+    ahead = DecideEviction.MAX_DELAY;
 
     assertThat(evict("demo-0")).isEqualTo(ALLOWED);
   }
@@ -292,8 +293,8 @@ final class EvictionsIT extends TopologyScene {
   }
 
   private String preferred() {
-    return new Preference(new TopologyResource(object("demo").require()).spec(), 0)
-        .node()
+    return new PrimaryPreference(new TopologyResource(object("demo").require()).spec(), 0)
+        .preferredNode()
         .orElseThrow();
   }
 

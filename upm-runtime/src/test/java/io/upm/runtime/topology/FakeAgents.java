@@ -4,8 +4,8 @@ import io.upm.runtime.agent.AgentTarget;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.Agents;
 import io.upm.runtime.agent.DesiredAgent;
-import io.upm.runtime.agent.Following;
-import io.upm.runtime.agent.OperationOrder;
+import io.upm.runtime.agent.OperationRequest;
+import io.upm.runtime.agent.OperationWatch;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
@@ -43,7 +43,7 @@ final class FakeAgents implements Agents {
             1,
             health,
             AgentView.Config.applied("", 1),
-            AgentView.Accounts.TAKEN,
+            AgentView.Accounts.APPLIED,
             Optional.empty(),
             run,
             List.of(),
@@ -73,7 +73,7 @@ final class FakeAgents implements Agents {
   }
 
   @Override
-  public Optional<Following> follow(UnitKey unit, OperationOrder order, Runnable onChange) {
+  public Optional<OperationWatch> follow(UnitKey unit, OperationRequest order, Runnable onChange) {
     throw new AssertionError("not asked here");
   }
 

@@ -2,6 +2,7 @@ package io.upm.runtime.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.runtime.topology.catalog.ObjectKey;
 import io.upm.spi.topology.FollowedTopology.Phase;
 import io.upm.testkit.FollowedSamples;
 import java.time.Duration;
@@ -14,21 +15,23 @@ import org.junit.jupiter.api.Test;
 class FollowerHandshakeTest {
   private static final Duration TIMEOUT = Duration.ofMillis(20);
 
-  private final ReportBoard board = new ReportBoard(InstantSource.system());
-  private final ReportBoard.Seat database = board.seat(new ObjectKey("shop", "db"), () -> {});
-  private final ReportBoard.Seat proxy = board.seat(new ObjectKey("shop", "proxy"), () -> {});
+  private final ReportRegistry board = new ReportRegistry(InstantSource.system());
+  private final ReportRegistry.Subscription database =
+      board.register(new ObjectKey("shop", "db"), () -> {});
+  private final ReportRegistry.Subscription proxy =
+      board.register(new ObjectKey("shop", "proxy"), () -> {});
 
   @BeforeEach
   void beginASwitchoverWhileTheProxyReconciles() {
     proxy.follow(List.of("db"));
-    database.post(FollowedSamples.of(Phase.SWITCHOVER, "PRR"));
+    database.publish(FollowedSamples.of(Phase.SWITCHOVER, "PRR"));
   }
 
   @Test
   void aReconcileThatBeganEarlierDoesNotCountAndTheWaitHappensOnce() throws InterruptedException {
     proxy.reconciled();
     assertThat(database.awaitFollowers(TIMEOUT)).isGreaterThanOrEqualTo(TIMEOUT);
-    database.post(FollowedSamples.of(Phase.SWITCHOVER, "-RR"));
+    database.publish(FollowedSamples.of(Phase.SWITCHOVER, "-RR"));
     assertThat(database.awaitFollowers(TIMEOUT)).isZero();
   }
 
@@ -47,7 +50,7 @@ class FollowerHandshakeTest {
 
   @Test
   void aFailoverNeverWaits() throws InterruptedException {
-    database.post(FollowedSamples.of(Phase.NO_PRIMARY, "?RR"));
+    database.publish(FollowedSamples.of(Phase.NO_PRIMARY, "?RR"));
     assertThat(database.awaitFollowers(TIMEOUT)).isZero();
   }
 }

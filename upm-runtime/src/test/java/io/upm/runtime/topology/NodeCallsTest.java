@@ -43,9 +43,9 @@ final class NodeCallsTest {
     runs.setStatus(status(Phase.RUNNING, null, 43, "copies"));
     GrpcCall present = calls(4).call(REBUILD, "toy");
 
-    assertThat(calls(4).outdated(List.of(waits, runs, present))).containsExactly(waits);
-    assertThat(NodeCalls.same(List.of(waits, runs), present)).contains(runs);
-    assertThat(NodeCalls.same(List.of(waits), present)).isEmpty();
+    assertThat(calls(4).outdatedCalls(List.of(waits, runs, present))).containsExactly(waits);
+    assertThat(NodeCalls.findEquivalent(List.of(waits, runs), present)).contains(runs);
+    assertThat(NodeCalls.findEquivalent(List.of(waits), present)).isEmpty();
   }
 
   @Test
@@ -54,44 +54,47 @@ final class NodeCallsTest {
     var other =
         new Decision.Call("db-1", "fill", Map.of("donor", "db-2"), "rebuild-2", "it lacks data");
 
-    assertThat(NodeCalls.same(List.of(waits), calls(3).call(other, "toy"))).contains(waits);
+    assertThat(NodeCalls.findEquivalent(List.of(waits), calls(3).call(other, "toy")))
+        .contains(waits);
   }
 
   @Test
   void saysHowFarItIsAndWhatToDoAboutOneThatFailed() {
     GrpcCall call = calls(3).call(REBUILD, "toy");
-    assertThat(NodeCalls.underWay(List.of(call), NOW).orElseThrow().unblock())
+    assertThat(NodeCalls.waitForUnfinished(List.of(call), NOW).orElseThrow().unblock())
         .isEqualTo("wait: the call is about to start");
 
     call.setStatus(status(Phase.RUNNING, null, 43, "copies"));
-    assertThat(NodeCalls.awaited(call, NOW).predicate())
+    assertThat(NodeCalls.waitFor(call, NOW).predicate())
         .isEqualTo("fill of db-1 has finished (GrpcCall db-1-rebuild-3-0123abcd)");
-    assertThat(NodeCalls.awaited(call, NOW).unblock()).isEqualTo("wait: 40 % done; copies");
+    assertThat(NodeCalls.waitFor(call, NOW).unblock()).isEqualTo("wait: 40 % done; copies");
 
     call.setStatus(status(Phase.FAILED, Result.FAILED, 43, "no room"));
-    assertThat(NodeCalls.awaited(call, NOW).predicate())
+    assertThat(NodeCalls.waitFor(call, NOW).predicate())
         .isEqualTo("you delete GrpcCall db-1-rebuild-3-0123abcd, which failed: no room");
-    assertThat(NodeCalls.awaited(call, NOW).unblock())
+    assertThat(NodeCalls.waitFor(call, NOW).unblock())
         .endsWith("kubectl delete grpccall db-1-rebuild-3-0123abcd");
-    assertThat(NodeCalls.underWay(List.of(call), NOW)).isEmpty();
+    assertThat(NodeCalls.waitForUnfinished(List.of(call), NOW)).isEmpty();
   }
 
   @Test
   void theOldestThatWasDoneGoesOnceThereAreMany() {
     var all = new ArrayList<GrpcCall>();
-    for (int i = 0; i <= NodeCalls.KEPT; i++) {
+    for (int i = 0; i <= NodeCalls.HISTORY_LIMIT; i++) {
       GrpcCall call = calls(i).call(REBUILD, "toy");
       call.getMetadata().setCreationTimestamp(NOW.minusSeconds(i).toString());
       call.setStatus(status(Phase.SUCCEEDED, Result.SUCCESS, 100, "filled"));
       all.add(call);
     }
     GrpcCall oldest = all.getLast();
-    assertThat(calls(NodeCalls.KEPT + 1).surplus(all)).contains(oldest);
-    assertThat(calls(NodeCalls.KEPT).surplus(all)).as("one is of this epoch").isEmpty();
+    assertThat(calls(NodeCalls.HISTORY_LIMIT + 1).nextToPrune(all)).contains(oldest);
+    assertThat(calls(NodeCalls.HISTORY_LIMIT).nextToPrune(all))
+        .as("one is of this epoch")
+        .isEmpty();
 
     oldest.setStatus(status(Phase.FAILED, Result.FAILED, 43, "no room"));
 
-    assertThat(calls(NodeCalls.KEPT + 1).surplus(all)).isEmpty();
+    assertThat(calls(NodeCalls.HISTORY_LIMIT + 1).nextToPrune(all)).isEmpty();
   }
 
   /** The decision may be about a look from before its end. */
@@ -100,7 +103,7 @@ final class NodeCallsTest {
     GrpcCall call = calls(3).call(REBUILD, "toy");
     call.setStatus(ended(NOW.minusSeconds(2)));
 
-    assertThat(NodeCalls.awaited(call, NOW))
+    assertThat(NodeCalls.waitFor(call, NOW))
         .satisfies(awaited -> {
           assertThat(awaited.predicate())
               .isEqualTo(
@@ -108,7 +111,7 @@ final class NodeCallsTest {
           assertThat(awaited.until()).isEqualTo(NOW.plusSeconds(13));
           assertThat(awaited.unblock()).startsWith("wait: the call has just finished");
         });
-    assertThat(NodeCalls.awaited(call, NOW.plusSeconds(20)).predicate())
+    assertThat(NodeCalls.waitFor(call, NOW.plusSeconds(20)).predicate())
         .isEqualTo(
             "you delete GrpcCall db-1-rebuild-3-0123abcd, which succeeded, but its"
                 + " effect is gone");

@@ -3,9 +3,9 @@ package io.upm.runtime.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.api.Conditions.Wanted;
-import io.upm.runtime.topology.Look.Observation;
-import io.upm.runtime.topology.Look.ServiceNames;
+import io.upm.api.Conditions.DesiredCondition;
+import io.upm.runtime.topology.TopologyStatus.Observation;
+import io.upm.runtime.topology.TopologyStatus.ServiceNames;
 import io.upm.spi.topology.Decision.WaitFor;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Intent;
@@ -46,14 +46,14 @@ final class StatusDocumentTest {
   void keepsWhatWasKnownWhenNothingCouldBeObserved() {
     JsonNode before = StatusDocument.render(look(node("demo-0", "5", 3)), NONE, NOW);
     var unobserved =
-        new Look(
+        new TopologyStatus(
             4,
             false,
             "no",
             Optional.empty(),
             Memory.EMPTY,
             Optional.empty(),
-            List.of(Wanted.not("TopologyReady", "SyncTopologyFailed", "no")));
+            List.of(DesiredCondition.not("TopologyReady", "SyncTopologyFailed", "no")));
     JsonNode after = StatusDocument.render(unobserved, before, NOW.plusSeconds(9));
     assertThat(after.path("topology")).isEqualTo(before.path("topology"));
     assertThat(after.path("readwriteService").asText()).isEqualTo("demo-readwrite");
@@ -77,14 +77,15 @@ final class StatusDocumentTest {
     JsonNode other =
         StatusDocument.render(waiting("something else", 20), second, NOW.plusSeconds(9));
     assertThat(other.path("waitingFor").path("since").asText()).isEqualTo("2026-11-21T12:00:09Z");
-    assertThat(StatusDocument.worthWriting(first, second, Duration.ofSeconds(5))).isFalse();
-    assertThat(StatusDocument.worthWriting(second, other, Duration.ofSeconds(5))).isTrue();
+    assertThat(StatusDocument.needsWrite(first, second, Duration.ofSeconds(5))).isFalse();
+    assertThat(StatusDocument.needsWrite(second, other, Duration.ofSeconds(5))).isTrue();
   }
 
   @Test
   void aWaitForTheUserShowsNoDeadline() {
     var awaited = Optional.of(WaitFor.forUser("demo-1 answers", "start it"));
-    var look = new Look(1, false, "waiting", Optional.empty(), Memory.EMPTY, awaited, List.of());
+    var look =
+        new TopologyStatus(1, false, "waiting", Optional.empty(), Memory.EMPTY, awaited, List.of());
     assertThat(StatusDocument.render(look, NONE, NOW).path("waitingFor").fieldNames())
         .toIterable()
         .containsExactly("predicate", "since", "unblock");
@@ -94,9 +95,9 @@ final class StatusDocumentTest {
   void gaugesWaitForSomethingElseOrForHalfAMinute() {
     JsonNode before = StatusDocument.render(look(node("demo-0", "5", 3)), NONE, NOW);
     JsonNode moved = StatusDocument.render(look(node("demo-0", "6", 4)), before, NOW);
-    assertThat(StatusDocument.worthWriting(before, before, Duration.ofDays(1))).isFalse();
-    assertThat(StatusDocument.worthWriting(before, moved, Duration.ofSeconds(29))).isFalse();
-    assertThat(StatusDocument.worthWriting(before, moved, Duration.ofSeconds(30))).isTrue();
+    assertThat(StatusDocument.needsWrite(before, before, Duration.ofDays(1))).isFalse();
+    assertThat(StatusDocument.needsWrite(before, moved, Duration.ofSeconds(29))).isFalse();
+    assertThat(StatusDocument.needsWrite(before, moved, Duration.ofSeconds(30))).isTrue();
     var problem =
         new NodeReport(
             "demo-0",
@@ -108,7 +109,7 @@ final class StatusDocumentTest {
             Optional.empty(),
             Map.of("readonly", false, "offset", 7));
     JsonNode told = StatusDocument.render(look(problem), before, NOW);
-    assertThat(StatusDocument.worthWriting(before, told, Duration.ZERO)).isTrue();
+    assertThat(StatusDocument.needsWrite(before, told, Duration.ZERO)).isTrue();
   }
 
   @Test
@@ -119,8 +120,8 @@ final class StatusDocumentTest {
     assertThat(StatusDocument.of(rendered)).isEqualTo(rendered);
   }
 
-  private static Look look(NodeReport... nodes) {
-    return new Look(
+  private static TopologyStatus look(NodeReport... nodes) {
+    return new TopologyStatus(
         4,
         true,
         "all is well",
@@ -132,11 +133,11 @@ final class StatusDocumentTest {
                 Set.of("demo-1"))),
         Memory.EMPTY.withSource("demo-0").withIntent(intent()).withoutIntent(),
         Optional.empty(),
-        List.of(Wanted.is("TopologyReady", "SyncTopologySucceed", "all is well")));
+        List.of(DesiredCondition.is("TopologyReady", "SyncTopologySucceed", "all is well")));
   }
 
-  private static Look waiting(String predicate, int seconds) {
-    return new Look(
+  private static TopologyStatus waiting(String predicate, int seconds) {
+    return new TopologyStatus(
         1,
         false,
         "waiting",

@@ -38,13 +38,13 @@ final class TopologyObjectsIT extends TopologyScene {
     var next = ((ObjectNode) looked.status().deepCopy()).put("epoch", 7);
     annotate("demo", "somebody", "else");
     assertThatThrownBy(() -> writer.write(looked, next))
-        .isInstanceOf(TopologyStatusWriter.ChangedMeanwhile.class);
+        .isInstanceOf(TopologyStatusWriter.StatusConflictException.class);
     assertThat(status("demo").path("epoch").asLong()).isEqualTo(1);
 
     TopologyResource again = writer.current().orElseThrow();
     assertThat(writer.write(again, next)).isTrue();
     assertThat(status("demo").path("epoch").asLong()).isEqualTo(7);
-    assertThat(writer.wrote(writer.current().orElseThrow())).isTrue();
+    assertThat(writer.isOwnWrite(writer.current().orElseThrow())).isTrue();
     assertThat(writer.write(writer.current().orElseThrow(), next)).isFalse();
     var unknown = next.deepCopy().put("notInTheSchema", "x");
     assertThat(writer.write(writer.current().orElseThrow(), unknown)).isTrue();

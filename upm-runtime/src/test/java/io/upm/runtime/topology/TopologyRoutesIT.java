@@ -10,6 +10,11 @@ import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.upm.api.Names;
 import io.upm.runtime.agent.UnitKey;
+import io.upm.runtime.topology.catalog.ServiceOptions;
+import io.upm.runtime.topology.routing.HostAddresses;
+import io.upm.runtime.topology.routing.RoutePlan;
+import io.upm.runtime.topology.routing.Routes;
+import io.upm.runtime.topology.routing.TopologyServices;
 import io.upm.spi.engine.Port;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Endpoint;
@@ -34,11 +39,12 @@ final class TopologyRoutesIT extends TopologyScene {
     assertThat(writes.getEndpoints().getFirst().getAddresses())
         .containsExactly(ToyCluster.address());
     assertThat(writes.getPorts().getFirst().getName()).isEqualTo("toy");
-    assertThat(writes.getMetadata().getAnnotations().get(Children.ANNOTATION_NODES))
+    assertThat(writes.getMetadata().getAnnotations().get(TopologyServices.ANNOTATION_NODES))
         .isEqualTo("db-a=" + ToyCluster.address());
     assertThat(slices("far-readonly").getFirst().getMetadata().getAnnotations())
         .hasEntrySatisfying(
-            Children.ANNOTATION_NODES, nodes -> assertThat(nodes).contains("db-b=", "db-c="));
+            TopologyServices.ANNOTATION_NODES,
+            nodes -> assertThat(nodes).contains("db-b=", "db-c="));
     var before = slices("far-readonly").getFirst().getMetadata().getResourceVersion();
 
     toys.down("db-a");
@@ -58,7 +64,7 @@ final class TopologyRoutesIT extends TopologyScene {
     await()
         .untilAsserted(() ->
             assertThat(slices("far-readonly").getFirst().getMetadata().getAnnotations())
-                .containsEntry(Children.ANNOTATION_NODES, "db-b=" + ToyCluster.address()));
+                .containsEntry(TopologyServices.ANNOTATION_NODES, "db-b=" + ToyCluster.address()));
     toys.up("db-c");
 
     edit("far", spec("no", "db-a"));
@@ -131,10 +137,10 @@ final class TopologyRoutesIT extends TopologyScene {
       caches.start();
       var labels = new RoutePlan.Labels("compose-operator/toy-replication", "demo");
       var problems =
-          new Publisher(api.client(), caches, HostAddresses.system())
-              .publish(
-                  new Publisher.Request(
-                      new Children(
+          new ServiceRouter(api.client(), caches, HostAddresses.system())
+              .updateRouting(
+                  new ServiceRouter.Request(
+                      new TopologyServices(
                           object("demo").require(),
                           labels,
                           List.of(new Port("toy", toys.port(), true))),
@@ -254,7 +260,7 @@ final class TopologyRoutesIT extends TopologyScene {
         .endpointSlices()
         .inNamespace(api.namespace())
         .withLabel("kubernetes.io/service-name", service)
-        .withLabel(Children.LABEL_SLICE, Children.SLICES_MANAGED_BY)
+        .withLabel(TopologyServices.LABEL_SLICE, TopologyServices.SLICES_MANAGED_BY)
         .list()
         .getItems();
   }

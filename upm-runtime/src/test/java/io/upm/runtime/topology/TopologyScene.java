@@ -14,7 +14,7 @@ import io.upm.api.Conditions;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.engine.ToyZip;
-import io.upm.runtime.lease.Term;
+import io.upm.runtime.lease.LeaderTerm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,7 +85,7 @@ abstract class TopologyScene {
         agents,
         InstantSource.system(),
         "test",
-        new Term(Term.USUAL_LEASE, System::nanoTime, why -> {}));
+        new LeaderTerm(LeaderTerm.DEFAULT_LEASE, System::nanoTime, why -> {}));
   }
 
   void units(String... names) {

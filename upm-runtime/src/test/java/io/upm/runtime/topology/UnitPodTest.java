@@ -35,8 +35,8 @@ class UnitPodTest {
         "spec/taints=[{key: autoscaler/disrupted, value: '1', effect: NoExecute}]"
       })
   void leavesANodeThatIsBeingEmptied(String change) {
-    assertThat(on(change).staying()).isFalse();
-    assertThat(UnitPod.of(pod(), Optional.empty()).staying()).isFalse();
+    assertThat(on(change).nodeInService()).isFalse();
+    assertThat(UnitPod.of(pod(), Optional.empty()).nodeInService()).isFalse();
   }
 
   @ParameterizedTest
@@ -48,7 +48,7 @@ class UnitPodTest {
         "spec/taints=[{key: crowded, effect: PreferNoSchedule}]"
       })
   void staysOnAnyOther(String change) {
-    assertThat(on(change).staying()).isTrue();
+    assertThat(on(change).nodeInService()).isTrue();
   }
 
   @ParameterizedTest

@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.runtime.admission.ServingCertificate;
-import io.upm.runtime.pki.KeyPairAuthority;
+import io.upm.runtime.pki.InMemoryCa;
 import java.time.Clock;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -27,7 +27,7 @@ class TrainingServerTest {
 
   @BeforeAll
   static void start() {
-    var authority = KeyPairAuthority.fresh(Clock.systemUTC());
+    var authority = InMemoryCa.ephemeral(Clock.systemUTC());
     server =
         new TrainingServer(
             new ServingCertificate(authority, Clock.systemUTC(), "localhost").context());
@@ -37,7 +37,7 @@ class TrainingServerTest {
                 new ConfigBuilder()
                     .withAutoConfigure(false)
                     .withMasterUrl(server.address())
-                    .withCaCertData(authority.authorityPem())
+                    .withCaCertData(authority.caCertificatePem())
                     .withDisableHostnameVerification(true)
                     .build())
             .build();

@@ -106,7 +106,7 @@ class AgentUpgradeTest {
 
   @Test
   void whatCanNotBePutThereIsTriedThreeTimes() {
-    for (int attempt = 1; attempt <= AgentUpgrade.TRIES; attempt++) {
+    for (int attempt = 1; attempt <= AgentUpgrade.MAX_ATTEMPTS; attempt++) {
       EphemeralContainer container = install();
       assertThat(container.getName()).endsWith("-" + attempt);
       add(container, ended(1, "install: no space left on device\n"));
@@ -184,7 +184,7 @@ class AgentUpgradeTest {
   }
 
   private static String id(String image) {
-    return AgentImage.tree(image);
+    return AgentImage.installationId(image);
   }
 
   private void add(EphemeralContainer container, @Nullable ContainerState state) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class DecideUnitTest {
   private static InstanceDocument document(UnitDecision decision) {
-    return Documents.read(decision.configMap().orElseThrow().getData()).orElseThrow();
+    return UnitDocuments.read(decision.configMap().orElseThrow().getData()).orElseThrow();
   }
 
   @Test
@@ -117,7 +117,8 @@ class DecideUnitTest {
   @Test
   void makesThePodWhenItsVolumesAreThere() {
     var views = new UnitViews();
-    views.place = new UnitView.Place(Optional.empty(), List.of(), Map.of(), List.of("solo-0-data"));
+    views.place =
+        new UnitView.UnitPlacement(Optional.empty(), List.of(), Map.of(), List.of("solo-0-data"));
 
     UnitDecision decision = views.decide();
 
@@ -129,7 +130,7 @@ class DecideUnitTest {
                 "waiting for PVC solo-0-data to be bound",
                 "if this persists, run: kubectl describe pvc solo-0-data"));
 
-    views.place = UnitView.Place.NONE;
+    views.place = UnitView.UnitPlacement.NONE;
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Create.class);
   }
 

@@ -33,7 +33,7 @@ class LostDataTest {
     comeBackEmpty("second");
 
     assertThat(awaitsData()).isTrue();
-    assertThat(views.decide().restore()).containsInstanceOf(RestoreStep.Ask.class);
+    assertThat(views.decide().restore()).containsInstanceOf(RestoreStep.AskUser.class);
     assertThat(views.waitingFor().predicate())
         .isEqualTo(
             "the unit's data is missing: the volume of PVC solo-0-data is new (created"
@@ -55,7 +55,7 @@ class LostDataTest {
     assertThat(awaitsData()).as("whatever the next start finds").isTrue();
     assertThat(document().revision())
         .as("nothing for who runs")
-        .isEqualTo(Documents.held(views.view()).orElseThrow().revision());
+        .isEqualTo(UnitDocuments.stored(views.view()).orElseThrow().revision());
     assertThat(views.decide().restore()).isEmpty();
 
     comeBackEmpty("first");
@@ -73,7 +73,9 @@ class LostDataTest {
     serveOn("first");
     assertThat(views.status().dataClaim()).as("other data").isEqualTo("first/2");
     comeBackEmpty("first");
-    assertThat(views.decide().restore()).as("lost again").containsInstanceOf(RestoreStep.Ask.class);
+    assertThat(views.decide().restore())
+        .as("lost again")
+        .containsInstanceOf(RestoreStep.AskUser.class);
 
     giveUp("first/2");
     serveOn("first");
@@ -118,14 +120,14 @@ class LostDataTest {
     loseVolume();
     comeBackEmpty("second");
 
-    assertThat(views.decide().restore()).containsInstanceOf(RestoreStep.Ask.class);
+    assertThat(views.decide().restore()).containsInstanceOf(RestoreStep.AskUser.class);
     assertThat(views.waitingFor().unblock())
         .contains("start from spec.restoreFrom, which is older than the lost data");
 
     giveUp("first");
 
     assertThat(awaitsData()).isTrue();
-    assertThat(views.decide().restore()).containsInstanceOf(RestoreStep.Make.class);
+    assertThat(views.decide().restore()).containsInstanceOf(RestoreStep.Create.class);
   }
 
   @Test
@@ -217,7 +219,7 @@ class LostDataTest {
   }
 
   private InstanceDocument document() {
-    return Documents.read(views.decide().configMap().orElseThrow().getData()).orElseThrow();
+    return UnitDocuments.read(views.decide().configMap().orElseThrow().getData()).orElseThrow();
   }
 
   private static PersistentVolumeClaim claim(String uid, String made) {

@@ -49,11 +49,11 @@ class LostNodeTest {
   @Test
   void replacesThePodOfANodeThatIsOutOfService() {
     lose(new NodeState("node-a", true, "Unknown", "", true, ""));
-    assertThat(deletion().dead()).isTrue();
+    assertThat(deletion().force()).isTrue();
     assertThat(deletion().reason()).contains("out of service");
 
     end();
-    assertThat(deletion().dead()).isTrue();
+    assertThat(deletion().force()).isTrue();
   }
 
   @Test
@@ -100,7 +100,7 @@ class LostNodeTest {
   void doesNotReplaceThePodWhoseVolumeIsOnTheLostNode() {
     lose(new NodeState("node-a", true, "Unknown", "", true, ""));
     views.place =
-        new UnitView.Place(views.place.node(), List.of("solo-0-data"), Map.of(), List.of());
+        new UnitView.UnitPlacement(views.place.node(), List.of("solo-0-data"), Map.of(), List.of());
 
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Keep.class);
     assertThat(views.waitingFor().unblock())
@@ -148,7 +148,7 @@ class LostNodeTest {
     var said = views.agent.orElseThrow();
     views.agent =
         Optional.of(new AgentView(node.isReady(), UnitViews.NOW, "silent", said.report()));
-    views.place = new UnitView.Place(Optional.of(node), List.of(), Map.of(), List.of());
+    views.place = new UnitView.UnitPlacement(Optional.of(node), List.of(), Map.of(), List.of());
   }
 
   private void end() {

@@ -129,7 +129,7 @@ class MaintenanceTest {
     assertThat(sized(views)).isEqualTo("PVC solo-0-data is being expanded from 100Gi to 200Gi");
 
     views.place =
-        new UnitView.Place(
+        new UnitView.UnitPlacement(
             Optional.empty(),
             List.of(),
             Map.of("solo-0-data", "StorageClass \"standard\" does not allow volume expansion"),

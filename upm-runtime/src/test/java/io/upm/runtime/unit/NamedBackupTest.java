@@ -112,7 +112,7 @@ class NamedBackupTest {
 
     views.backup = Optional.of(backup(status));
 
-    assertThat(views.decide().restore().orElseThrow()).isInstanceOf(RestoreStep.Make.class);
+    assertThat(views.decide().restore().orElseThrow()).isInstanceOf(RestoreStep.Create.class);
   }
 
   @Test
@@ -127,7 +127,7 @@ class NamedBackupTest {
         "can't restore: Backup nightly is for engine \"other\", but this Unit runs" + " \"acme\"");
 
     Backup going = backup(SUCCEEDED);
-    going.setSpec(going.getSpec().toDiscard());
+    going.setSpec(going.getSpec().withDiscard());
     assertLacks(going, "can't restore: Backup nightly is being deleted");
 
     reportNoData();
@@ -141,7 +141,7 @@ class NamedBackupTest {
     reportNoData();
     views.backup = Optional.of(backup);
     UnitDecision decision = views.decide();
-    assertThat(decision.restore().orElseThrow()).isInstanceOf(RestoreStep.Lack.class);
+    assertThat(decision.restore().orElseThrow()).isInstanceOf(RestoreStep.AwaitBackup.class);
     assertThat(decision.recheck()).contains(Duration.ofSeconds(5));
     assertThat(views.waitingFor().predicate()).isEqualTo(awaited);
   }
@@ -149,7 +149,7 @@ class NamedBackupTest {
   private GrpcCall made() {
     reportNoData();
     views.backup = Optional.of(backup(SUCCEEDED));
-    return ((RestoreStep.Make) views.decide().restore().orElseThrow()).call();
+    return ((RestoreStep.Create) views.decide().restore().orElseThrow()).call();
   }
 
   private boolean needsBackup() {

@@ -45,7 +45,7 @@ class RestoreCallsTest {
   @Test
   void theAgentIsToldToAwaitIt() {
     views.runPod();
-    assertThat(Documents.held(views.view()).orElseThrow().awaitsRestore()).isTrue();
+    assertThat(UnitDocuments.stored(views.view()).orElseThrow().awaitsRestore()).isTrue();
   }
 
   @Test
@@ -150,7 +150,7 @@ class RestoreCallsTest {
       views.runPod();
     }
     says(AgentView.Process.AWAITING_RESTORE);
-    return ((RestoreStep.Make) views.decide().restore().orElseThrow()).call();
+    return ((RestoreStep.Create) views.decide().restore().orElseThrow()).call();
   }
 
   private void is(GrpcCall call, Phase phase, String message) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.upm.runtime.unit.pod.NodeBinding;
+import io.upm.runtime.unit.pod.PodObjects;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -133,8 +133,8 @@ class UnitReportTest {
     assertThat(views.status()).isEqualTo(before);
     views.agent = Optional.of(new AgentView(false, UnitViews.NOW, "", Optional.empty()));
     assertThat(views.status()).isEqualTo(before);
-    assertThat(views.decide().recheck()).contains(AgentState.PATIENCE);
-    views.now = UnitViews.NOW.plus(AgentState.PATIENCE).plusSeconds(1);
+    assertThat(views.decide().recheck()).contains(AgentState.CONNECT_TIMEOUT);
+    views.now = UnitViews.NOW.plus(AgentState.CONNECT_TIMEOUT).plusSeconds(1);
     assertThat(views.status().phase()).isEqualTo(UnitStatus.Phase.RUNNING);
     assertThat(reason(views.status(), "AgentConnected")).isEqualTo("Silent");
   }

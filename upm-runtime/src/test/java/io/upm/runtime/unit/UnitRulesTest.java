@@ -25,9 +25,9 @@ class UnitRulesTest {
             Map.of(),
             List.of());
 
-    assertThat(UnitRules.judge(unit, EngineContainer.of(unit).orElseThrow(), engine, shared))
+    assertThat(UnitRules.validate(unit, EngineContainer.of(unit).orElseThrow(), engine, shared))
         .isInstanceOfSatisfying(
-            UnitRules.Verdict.Fine.class,
+            UnitRules.Verdict.Valid.class,
             fine ->
                 assertThat(fine.subject().parameters()).containsOnlyKeys("Max-Links", "verbose"));
   }

@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A Unit with its surroundings, a part at a time. */
-final class UnitViews {
+public final class UnitViews {
   static final Instant NOW = Instant.parse("2026-11-21T12:00:00Z");
 
   /** As a user writes it by hand. */
-  static final String BY_HAND =
+  public static final String BY_HAND =
       """
       apiVersion: upm.syntropycloud.io/v1alpha2
       kind: Unit
@@ -59,15 +59,15 @@ final class UnitViews {
   UnitView.Sources sources = UnitView.Sources.NONE;
   Optional<Pod> pod = Optional.empty();
   Optional<ConfigMap> configMap = Optional.empty();
-  Map<String, io.fabric8.kubernetes.api.model.PersistentVolumeClaim> claims = Map.of();
-  UnitView.Place place = UnitView.Place.NONE;
+  public Map<String, io.fabric8.kubernetes.api.model.PersistentVolumeClaim> claims = Map.of();
+  public UnitView.UnitPlacement place = UnitView.UnitPlacement.NONE;
   Optional<AgentView> agent = Optional.empty();
   List<GrpcCall> restores = List.of();
-  AgentImage agentImage = new AgentImage("upm-agent:1", true);
+  public AgentImage agentImage = new AgentImage("upm-agent:1", true);
   Optional<Backup> backup = Optional.empty();
   Instant now = NOW;
 
-  UnitViews(String... changes) {
+  public UnitViews(String... changes) {
     unit = TestManifests.unit(BY_HAND, changes);
   }
 
@@ -84,19 +84,19 @@ final class UnitViews {
         now);
   }
 
-  UnitDecision decide() {
+  public UnitDecision decide() {
     return DecideUnit.decide(view());
   }
 
   /** What was decided about the ConfigMap is there now. */
-  UnitDecision decideAndKeepDocument() {
+  public UnitDecision decideAndKeepDocument() {
     UnitDecision decision = decide();
     configMap = decision.configMap().or(() -> configMap);
     return decision;
   }
 
   /** The Pod is made, has an address and is ready. */
-  void runPod() {
+  public void runPod() {
     Pod made = ((UnitDecision.PodStep.Create) decideAndKeepDocument().pod()).pod();
     pod =
         Optional.of(
@@ -242,7 +242,7 @@ final class UnitViews {
   AgentView.Report report(AgentView.Process process, boolean ready) {
     long revision =
         configMap
-            .flatMap(map -> Documents.read(map.getData()))
+            .flatMap(map -> UnitDocuments.read(map.getData()))
             .map(doc -> doc.revision())
             .orElse(0L);
     return new AgentView.Report(
@@ -255,7 +255,7 @@ final class UnitViews {
         1,
         new Health(true, ready, "source", ready ? "" : "it recovers", Map.of(), Map.of()),
         AgentView.Config.applied("cd".repeat(32), revision),
-        AgentView.Accounts.TAKEN);
+        AgentView.Accounts.APPLIED);
   }
 
   io.upm.api.UnitStatus status() {

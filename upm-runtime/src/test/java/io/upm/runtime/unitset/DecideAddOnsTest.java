@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.Conditions;
 import io.upm.runtime.addon.AddOnKind;
-import io.upm.runtime.kube.Canonical;
+import io.upm.runtime.kube.CanonicalJson;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -45,7 +45,7 @@ class DecideAddOnsTest {
             "db-1", "db-1.db-headless-svc.demo.svc", "db-1-svc", "db-1-svc.demo.svc.cluster.local");
     assertThat(spec(world, "Issuer/db-certmanager-issuer").path("ca").path("secretName").asText())
         .isEqualTo("root");
-    assertThat(Canonical.tree(world.unit(1).getSpec().template()).toString())
+    assertThat(CanonicalJson.tree(world.unit(1).getSpec().template()).toString())
         .contains("\"secretName\":\"db-1-certmanager-ca-secret\"", "\"mountPath\":\"/CERT_MOUNT\"");
     assertThat(world.unit(1).getMetadata().getAnnotations())
         .containsEntry("unit-operator/certificate.volume.certORG", "[\"ACME\"]");
@@ -74,7 +74,7 @@ class DecideAddOnsTest {
 
     world.edit("spec/units=1").run();
     assertThat(world.addOns).isEmpty();
-    assertThat(Canonical.tree(world.unit(0).getSpec().template()).toString())
+    assertThat(CanonicalJson.tree(world.unit(0).getSpec().template()).toString())
         .doesNotContain("CERT_MOUNT");
   }
 
@@ -82,11 +82,11 @@ class DecideAddOnsTest {
   void replacesNoPodForAnotherOrganization() {
     var world = world(PROFILE);
     world.run();
-    String before = Canonical.hash(world.unit(0).getSpec().template());
+    String before = CanonicalJson.hash(world.unit(0).getSpec().template());
 
     world.edit("spec/certificateProfile={rootSecret: root, organizations: [Other]}").run();
 
-    assertThat(Canonical.hash(world.unit(0).getSpec().template())).isEqualTo(before);
+    assertThat(CanonicalJson.hash(world.unit(0).getSpec().template())).isEqualTo(before);
     assertThat(spec(world, "Certificate/db-0-certmanager-ca").toString()).contains("Other");
   }
 
@@ -156,7 +156,7 @@ class DecideAddOnsTest {
   }
 
   private static JsonNode spec(SetWorld world, String id) {
-    return Canonical.tree(Objects.requireNonNull(world.addOns.get(id), id)).path("spec");
+    return CanonicalJson.tree(Objects.requireNonNull(world.addOns.get(id), id)).path("spec");
   }
 
   private static String message(SetWorld world, String type) {

@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.Conditions;
 import io.upm.api.SyncState;
 import io.upm.api.Unit;
-import io.upm.runtime.kube.Canonical;
+import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import java.time.Duration;
 import java.util.List;
@@ -63,7 +63,7 @@ class DecideRollOutTest {
     world.step();
     assertThat(image(world.unit(1))).as("db-2 has its former Pod").isEqualTo("acme:1.1");
     world.settle();
-    assertThat(world.step().roll().handingOver()).isEmpty();
+    assertThat(world.step().rollout().steppingDown()).isEmpty();
     assertThat(world.changing()).containsExactly("db-1");
 
     world.settle();
@@ -232,7 +232,7 @@ class DecideRollOutTest {
     world.step();
     assertThat(image(world.unit(1))).isEqualTo("acme:1.2.3");
     assertThat(condition(world, "Progressing").getMessage()).isEqualTo("db-1, db-0 wait for db-2");
-    assertThat(SetConditions.nextLook(world.view())).contains(Duration.ofSeconds(31));
+    assertThat(SetConditions.nextRecheck(world.view())).contains(Duration.ofSeconds(31));
     world.now = world.now.plusSeconds(30);
     world.step();
     assertThat(image(world.unit(1))).as("not before the last second").isEqualTo("acme:1.2.3");
@@ -339,7 +339,7 @@ class DecideRollOutTest {
   }
 
   private static String templates(SetWorld world) {
-    return Canonical.hash(
+    return CanonicalJson.hash(
         List.copyOf(world.units.values().stream().map(unit -> unit.getSpec().template()).toList()));
   }
 }

@@ -9,7 +9,7 @@ import io.upm.api.Conditions;
 import io.upm.api.SyncState;
 import io.upm.api.Unit;
 import io.upm.api.UnitSpec;
-import io.upm.runtime.kube.Canonical;
+import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.unitset.SetDecision.TopologyStep;
 import io.upm.spi.topology.Outside;
@@ -49,11 +49,12 @@ class DecideUnitSetTest {
   void becomesReadyAndStaysAsItIs() {
     var world = new SetWorld();
     world.run();
-    String before = Canonical.hash(world.units) + Canonical.hash(world.services);
+    String before = CanonicalJson.hash(world.units) + CanonicalJson.hash(world.services);
 
     world.run();
 
-    assertThat(Canonical.hash(world.units) + Canonical.hash(world.services)).isEqualTo(before);
+    assertThat(CanonicalJson.hash(world.units) + CanonicalJson.hash(world.services))
+        .isEqualTo(before);
     assertThat(condition(world, "Ready").getStatus()).isEqualTo("True");
     assertThat(condition(world, "Ready").getMessage()).isEqualTo("all 3 units are ready");
     assertThat(condition(world, "Progressing").getStatus()).isEqualTo("False");
@@ -86,14 +87,14 @@ class DecideUnitSetTest {
   void changesNothingWhenASpecBecomesInvalidAndHealsWhenItIsReverted() {
     var world = new SetWorld();
     world.run();
-    String before = Canonical.hash(world.units);
+    String before = CanonicalJson.hash(world.units);
 
     world.edit("spec/version='9.9'", "spec/units=5").run();
 
-    assertThat(Canonical.hash(world.units)).isEqualTo(before);
+    assertThat(CanonicalJson.hash(world.units)).isEqualTo(before);
     assertThat(condition(world, "Degraded").getStatus()).isEqualTo("True");
     world.edit().run();
-    assertThat(Canonical.hash(world.units)).isEqualTo(before);
+    assertThat(CanonicalJson.hash(world.units)).isEqualTo(before);
     assertThat(condition(world, "Degraded").getStatus()).isEqualTo("False");
     assertThat(condition(world, "Ready").getStatus()).isEqualTo("True");
   }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.ConditionTypes;
 import io.upm.api.TestManifests;
 import io.upm.api.Unit;
-import io.upm.runtime.kube.Canonical;
+import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.spi.Problem;
 import java.util.List;
@@ -109,7 +109,7 @@ class ForecastTest {
   }
 
   private static Unit refusing(Unit unit) {
-    ObjectNode tree = (ObjectNode) Canonical.tree(unit).deepCopy();
+    ObjectNode tree = (ObjectNode) CanonicalJson.tree(unit).deepCopy();
     for (JsonNode condition : tree.path("status").path("conditions")) {
       if (condition.path("type").asText().equals(ConditionTypes.CONFIG_APPLIED)) {
         ((ObjectNode) condition).put("status", "False").put("reason", UnitState.REFUSED);
@@ -119,7 +119,7 @@ class ForecastTest {
   }
 
   private static Unit told(Unit unit, String page) {
-    ObjectNode tree = (ObjectNode) Canonical.tree(unit).deepCopy();
+    ObjectNode tree = (ObjectNode) CanonicalJson.tree(unit).deepCopy();
     tree.withObjectProperty("spec").withObjectProperty("parameters").put("page", page);
     return TestManifests.SERIALIZATION.convertValue(tree, Unit.class);
   }

@@ -6,8 +6,8 @@ import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.upm.api.PodTemplate;
 import io.upm.api.Unit;
 import io.upm.api.UnitStatus;
-import io.upm.runtime.kube.Canonical;
-import io.upm.runtime.unit.PodObjects;
+import io.upm.runtime.kube.CanonicalJson;
+import io.upm.runtime.unit.pod.PodObjects;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -63,7 +63,7 @@ class FormerTemplatesTest {
 
     assertThat(node(world, 0)).isEqualTo("node-a");
     assertThat(node(world, 1)).isEqualTo("ip-10-0-0-2");
-    assertThat(world.view().lacksNode()).isFalse();
+    assertThat(world.view().isPinnedToMissingNode()).isFalse();
   }
 
   @Test
@@ -71,7 +71,7 @@ class FormerTemplatesTest {
     var world = new SetWorld(PINNED);
     world.step();
     assertThat(node(world, 1)).isEqualTo("node-b");
-    assertThat(world.view().lacksNode()).isTrue();
+    assertThat(world.view().isPinnedToMissingNode()).isTrue();
 
     world.hosts = Map.of("node-a", "node-a", "node-b", "ip-10-0-0-2");
     world.step();
@@ -112,7 +112,8 @@ class FormerTemplatesTest {
   }
 
   private static UnitStatus pending(UnitStatus status) {
-    var tree = (com.fasterxml.jackson.databind.node.ObjectNode) Canonical.tree(status).deepCopy();
+    var tree =
+        (com.fasterxml.jackson.databind.node.ObjectNode) CanonicalJson.tree(status).deepCopy();
     tree.put("phase", "Pending").remove("hostIP");
     return io.fabric8.kubernetes.client.utils.Serialization.unmarshal(
         tree.toString(), UnitStatus.class);

@@ -25,21 +25,21 @@ class GroupRolloutsTest {
     return new GroupMembership(world.set, new SetGroup("group", SetGroup.Role.MEMBER, order));
   }
 
-  private RollingOrder.Roll roll(SetWorld world, SetWorld... group) {
+  private RollingOrder.Rollout roll(SetWorld world, SetWorld... group) {
     Map<String, String> holds =
-        rollouts.holds(
+        rollouts.heldBackUnits(
             member(world),
             Stream.of(group).map(this::member).toList(),
             world.view().units(),
-            DecideUnitSet.decide(world.view()).roll().now());
-    return DecideUnitSet.decide(world.view(), holds).roll();
+            DecideUnitSet.decide(world.view()).rollout().updateNow());
+    return DecideUnitSet.decide(world.view(), holds).rollout();
   }
 
   private void restartBoth() {
     List.of(first, second)
         .forEach(world ->
             world.set.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_RESTART, "now")));
-    assertThat(roll(first, first, second).now()).hasSize(1);
+    assertThat(roll(first, first, second).updateNow()).hasSize(1);
     assertThat(roll(second, first, second).waitingFor()).contains("is restarting a unit");
   }
 
@@ -73,15 +73,15 @@ class GroupRolloutsTest {
     restartBoth();
     first.step();
     roll(first, first, second);
-    assertThat(roll(second, first, second).now()).isEmpty();
+    assertThat(roll(second, first, second).updateNow()).isEmpty();
     first.run();
     roll(first, first, second);
-    assertThat(roll(second, first, second).now()).hasSize(1);
+    assertThat(roll(second, first, second).updateNow()).hasSize(1);
   }
 
   @Test
   void deletedSetLosesItsTurn() {
     restartBoth();
-    assertThat(roll(second, second).now()).hasSize(1);
+    assertThat(roll(second, second).updateNow()).hasSize(1);
   }
 }

@@ -2,7 +2,7 @@ package io.upm.runtime.unitset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.runtime.kube.Canonical;
+import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import java.util.List;
 import java.util.Optional;
@@ -115,7 +115,7 @@ class ParameterRestartTest {
 
   private static List<String> templates(SetWorld world) {
     return world.units.values().stream()
-        .map(unit -> Canonical.hash(unit.getSpec().template()))
+        .map(unit -> CanonicalJson.hash(unit.getSpec().template()))
         .toList();
   }
 

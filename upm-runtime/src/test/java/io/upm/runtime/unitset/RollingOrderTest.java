@@ -39,126 +39,126 @@ class RollingOrderTest {
     return units;
   }
 
-  private static RollingOrder.Source source(String name) {
-    return new RollingOrder.Source(name, "", "");
+  private static RollingOrder.Primary source(String name) {
+    return new RollingOrder.Primary(name, "", "");
   }
 
   @Test
   void changesTheSourceOnlyWhenAllOthersServeAndHaveCaughtUp() {
-    var behind = new RollingOrder.Source("db-2", "the topology: db-0: it is behind", "db-0");
-    assertThat(next(units("nno"), ROLLING, behind).now()).isEmpty();
+    var behind = new RollingOrder.Primary("db-2", "the topology: db-0: it is behind", "db-0");
+    assertThat(next(units("nno"), ROLLING, behind).updateNow()).isEmpty();
     assertThat(next(units("nno"), ROLLING, behind).waitingFor())
         .isEqualTo("the topology: db-0: it is behind");
-    assertThat(next(units("noo"), rolling(0, 2), source("db-2")).now())
+    assertThat(next(units("noo"), rolling(0, 2), source("db-2")).updateNow())
         .as("alone, however many may be away")
         .containsExactly(1);
-    assertThat(next(units("nOo"), rolling(0, 2), source("db-2")).now()).containsExactly(1);
-    assertThat(next(units("nNo"), rolling(0, 2), source("db-2")).now()).isEmpty();
+    assertThat(next(units("nOo"), rolling(0, 2), source("db-2")).updateNow()).containsExactly(1);
+    assertThat(next(units("nNo"), rolling(0, 2), source("db-2")).updateNow()).isEmpty();
   }
 
   @Test
   void anotherTakesOverBeforeTheSourceIsChanged() {
-    var source = new RollingOrder.Source("db-2", "", "db-0");
+    var source = new RollingOrder.Primary("db-2", "", "db-0");
 
-    RollingOrder.Roll last = next(units("nno"), ROLLING, source);
-    assertThat(last.now()).isEmpty();
-    assertThat(last.handingOver()).contains("db-2");
-    assertThat(last.left()).containsExactly("db-2");
+    RollingOrder.Rollout last = next(units("nno"), ROLLING, source);
+    assertThat(last.updateNow()).isEmpty();
+    assertThat(last.steppingDown()).contains("db-2");
+    assertThat(last.remaining()).containsExactly("db-2");
     assertThat(last.waitingFor()).isEqualTo("db-0 to take over");
 
-    RollingOrder.Roll earlier = next(units("noo"), ROLLING, source);
-    assertThat(earlier.now()).containsExactly(1);
-    assertThat(earlier.handingOver()).as("not before all others have changed").isEmpty();
+    RollingOrder.Rollout earlier = next(units("noo"), ROLLING, source);
+    assertThat(earlier.updateNow()).containsExactly(1);
+    assertThat(earlier.steppingDown()).as("not before all others have changed").isEmpty();
 
-    var changed = new RollingOrder.Source("db-0", "", "db-1");
-    assertThat(next(units("nno"), ROLLING, changed).now()).containsExactly(2);
+    var changed = new RollingOrder.Primary("db-0", "", "db-1");
+    assertThat(next(units("nno"), ROLLING, changed).updateNow()).containsExactly(2);
   }
 
   @Test
   void beginsWithTheHighestNumber() {
-    assertThat(next(units("ooo"), ROLLING, source("")).now()).containsExactly(2);
+    assertThat(next(units("ooo"), ROLLING, source("")).updateNow()).containsExactly(2);
   }
 
   @Test
   void leavesTheOneThatTakesWritesForLast() {
-    assertThat(next(units("ooo"), ROLLING, source("db-2")).now()).containsExactly(1);
-    assertThat(next(units("ono"), ROLLING, source("db-2")).now()).containsExactly(0);
-    assertThat(next(units("nno"), ROLLING, source("db-2")).now()).containsExactly(2);
+    assertThat(next(units("ooo"), ROLLING, source("db-2")).updateNow()).containsExactly(1);
+    assertThat(next(units("ono"), ROLLING, source("db-2")).updateNow()).containsExactly(0);
+    assertThat(next(units("nno"), ROLLING, source("db-2")).updateNow()).containsExactly(2);
   }
 
   @Test
   void haltsAtTheFirstThatDoesNotComeBack() {
     var roll = next(units("ooN"), ROLLING, source(""));
 
-    assertThat(roll.now()).isEmpty();
-    assertThat(roll.left()).containsExactly("db-1", "db-0");
+    assertThat(roll.updateNow()).isEmpty();
+    assertThat(roll.remaining()).containsExactly("db-1", "db-0");
     assertThat(roll.waitingFor()).isEqualTo("db-2");
   }
 
   @Test
   void haltsEvenWhenAnotherUnitIsAwayToo() {
-    assertThat(next(units("oON"), ROLLING, source("")).now()).isEmpty();
+    assertThat(next(units("oON"), ROLLING, source("")).updateNow()).isEmpty();
   }
 
   @Test
   void touchesNoServingUnitWhileAnotherIsAway() {
-    assertThat(next(units("oOo"), ROLLING, source("")).now()).containsExactly(1);
-    assertThat(next(units("onN"), ROLLING, source("")).now()).isEmpty();
+    assertThat(next(units("oOo"), ROLLING, source("")).updateNow()).containsExactly(1);
+    assertThat(next(units("onN"), ROLLING, source("")).updateNow()).isEmpty();
   }
 
   @Test
   void aRevertedSpecReachesTheBrokenUnitFirst() {
     // db-2 got a bad template; with the spec reverted the others are as wanted and it is not.
-    assertThat(next(units("nnO"), ROLLING, source("db-0")).now()).containsExactly(2);
+    assertThat(next(units("nnO"), ROLLING, source("db-0")).updateNow()).containsExactly(2);
     // The same when it takes the writes.
-    assertThat(next(units("oOo"), ROLLING, source("db-1")).now()).containsExactly(1);
+    assertThat(next(units("oOo"), ROLLING, source("db-1")).updateNow()).containsExactly(1);
   }
 
   @Test
   void changesAllAtOnceWhenNoneServes() {
-    assertThat(next(units("OOO"), ROLLING, source("")).now()).containsExactly(0, 1, 2);
-    assertThat(next(units("O"), ROLLING, source("")).now()).containsExactly(0);
+    assertThat(next(units("OOO"), ROLLING, source("")).updateNow()).containsExactly(0, 1, 2);
+    assertThat(next(units("O"), ROLLING, source("")).updateNow()).containsExactly(0);
   }
 
   @Test
   void waitsForThoseThatWereChangedWhenNoneServes() {
-    assertThat(next(units("OON"), ROLLING, source("")).now()).isEmpty();
+    assertThat(next(units("OON"), ROLLING, source("")).updateNow()).isEmpty();
   }
 
   @Test
   void goesOnWhenAChangedUnitIsStoppedOnPurpose() {
-    assertThat(next(units("oos"), rolling(0, 2), source("")).now()).containsExactly(1);
+    assertThat(next(units("oos"), rolling(0, 2), source("")).updateNow()).containsExactly(1);
   }
 
   @Test
   void keepsUnitsBelowThePartition() {
-    assertThat(next(units("ooo"), rolling(2, 1), source("")).now()).containsExactly(2);
-    assertThat(next(units("oon"), rolling(2, 1), source("")).now()).isEmpty();
-    assertThat(next(units("oon"), rolling(2, 1), source("")).left()).isEmpty();
-    assertThat(next(units("ooo"), rolling(9, 1), source("")).now()).isEmpty();
+    assertThat(next(units("ooo"), rolling(2, 1), source("")).updateNow()).containsExactly(2);
+    assertThat(next(units("oon"), rolling(2, 1), source("")).updateNow()).isEmpty();
+    assertThat(next(units("oon"), rolling(2, 1), source("")).remaining()).isEmpty();
+    assertThat(next(units("ooo"), rolling(9, 1), source("")).updateNow()).isEmpty();
   }
 
   @Test
   void takesAsManyAsMayBeAway() {
-    assertThat(next(units("ooooo"), rolling(0, 2), source("")).now()).containsExactly(3, 4);
-    assertThat(next(units("oooNo"), rolling(0, 2), source("")).now()).containsExactly(4);
-    assertThat(next(units("oooNN"), rolling(0, 2), source("")).now()).isEmpty();
-    assertThat(next(units("oo"), rolling(0, 5), source("")).now()).containsExactly(0, 1);
+    assertThat(next(units("ooooo"), rolling(0, 2), source("")).updateNow()).containsExactly(3, 4);
+    assertThat(next(units("oooNo"), rolling(0, 2), source("")).updateNow()).containsExactly(4);
+    assertThat(next(units("oooNN"), rolling(0, 2), source("")).updateNow()).isEmpty();
+    assertThat(next(units("oo"), rolling(0, 5), source("")).updateNow()).containsExactly(0, 1);
   }
 
   @Test
   void handsOutAllTemplatesWhenPodsChangeOnlyWhenDeleted() {
     var strategy = new UpdateStrategySpec(UpdateStrategySpec.Type.ON_DELETE, null, null);
 
-    assertThat(next(units("ooo"), strategy, source("db-0")).now()).containsExactly(0, 1, 2);
+    assertThat(next(units("ooo"), strategy, source("db-0")).updateNow()).containsExactly(0, 1, 2);
   }
 
   @Test
   void hasNothingToDoWhenAllAreNew() {
     var roll = next(units("nnn"), ROLLING, source("db-0"));
 
-    assertThat(roll.now()).isEmpty();
-    assertThat(roll.left()).isEmpty();
+    assertThat(roll.updateNow()).isEmpty();
+    assertThat(roll.remaining()).isEmpty();
     assertThat(roll.waitingFor()).isEmpty();
   }
 
@@ -175,7 +175,7 @@ class RollingOrderTest {
       StringBuilder states, UpdateStrategySpec strategy, String source, int maximum) {
     for (int step = 0; step < 20; step++) {
       var roll = next(units(states.toString()), strategy, source(source));
-      roll.now().forEach(ordinal -> states.setCharAt(ordinal, 'N'));
+      roll.updateNow().forEach(ordinal -> states.setCharAt(ordinal, 'N'));
       long away = states.chars().filter(state -> state == 'N' || state == 'O').count();
       assertThat(away).isLessThanOrEqualTo(maximum);
       int back = states.indexOf("N");
@@ -190,10 +190,10 @@ class RollingOrderTest {
   void aUnitThatIsNeededIsPassedOverAndNamed() {
     var needed = Map.of("db-0", "", "db-1", "", "db-2", "orders-3 has no other copy");
 
-    assertThat(RollingOrder.next(units("ooo"), ROLLING, source(""), needed).now())
+    assertThat(RollingOrder.nextBatch(units("ooo"), ROLLING, source(""), needed).updateNow())
         .containsExactly(1);
-    var halted = RollingOrder.next(units("nno"), ROLLING, source(""), needed);
-    assertThat(halted.now()).isEmpty();
+    var halted = RollingOrder.nextBatch(units("nno"), ROLLING, source(""), needed);
+    assertThat(halted.updateNow()).isEmpty();
     assertThat(halted.waitingFor())
         .isEqualTo("a safe moment to restart: orders-3 has no other copy");
   }
@@ -202,7 +202,7 @@ class RollingOrderTest {
   void oneThatRecoversIsLeftAloneEvenIfNobodyServes() {
     var needed = Map.of("db-1", "it recovers");
 
-    assertThat(RollingOrder.next(units("OOO"), ROLLING, source(""), needed).now())
+    assertThat(RollingOrder.nextBatch(units("OOO"), ROLLING, source(""), needed).updateNow())
         .containsExactly(0, 2);
   }
 
@@ -210,7 +210,7 @@ class RollingOrderTest {
   void unitsThatCanEachBeSparedGoOneAtATime() {
     var needed = Map.of("db-0", "", "db-1", "", "db-2", "");
 
-    assertThat(RollingOrder.next(units("ooo"), rolling(0, 2), source(""), needed).now())
+    assertThat(RollingOrder.nextBatch(units("ooo"), rolling(0, 2), source(""), needed).updateNow())
         .containsExactly(2);
   }
 
@@ -218,12 +218,14 @@ class RollingOrderTest {
   void brokenUnitsOfAQuorumDontWaitForEachOther() {
     var needed = Map.of("db-0", "", "db-1", "", "db-2", "", "db-3", "");
 
-    assertThat(RollingOrder.next(units("oOON"), ROLLING, source(""), needed).now())
+    assertThat(RollingOrder.nextBatch(units("oOON"), ROLLING, source(""), needed).updateNow())
         .containsExactly(1, 2);
   }
 
-  private static RollingOrder.Roll next(
-      List<RollingOrder.Candidate> units, UpdateStrategySpec strategy, RollingOrder.Source source) {
-    return RollingOrder.next(units, strategy, source, Map.of());
+  private static RollingOrder.Rollout next(
+      List<RollingOrder.Candidate> units,
+      UpdateStrategySpec strategy,
+      RollingOrder.Primary source) {
+    return RollingOrder.nextBatch(units, strategy, source, Map.of());
   }
 }

@@ -13,7 +13,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitStatus;
 import io.upm.runtime.addon.AddOnKind;
-import io.upm.runtime.kube.Canonical;
+import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.testing.AcmeEngine;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import java.time.Instant;
@@ -103,7 +103,7 @@ final class SetWorld {
   SetDecision step() {
     ObservedSet view = view();
     SetDecision decision = DecideUnitSet.decide(view);
-    if (decision.asksForSuccessor(view)) {
+    if (decision.needsSuccessor(view)) {
       asked++;
       view = view.withSuccessor(successor);
       decision = DecideUnitSet.decide(view);
@@ -112,13 +112,13 @@ final class SetWorld {
       apply(unit);
     }
     decision.services().forEach(this::apply);
-    decision.disruptions().wanted().ifPresent(one -> budgets.put(one.getMetadata().getName(), one));
-    decision.disruptions().surplus().forEach(one -> budgets.remove(one.getMetadata().getName()));
+    decision.budgets().desired().ifPresent(one -> budgets.put(one.getMetadata().getName(), one));
+    decision.budgets().surplus().forEach(one -> budgets.remove(one.getMetadata().getName()));
     decision.surplusServices().forEach(one -> services.remove(one.getMetadata().getName()));
     decision
         .removed()
         .ifPresent(unit -> unit.getMetadata().setDeletionTimestamp("2026-11-21T12:00:00Z"));
-    decision.addOns().wanted().forEach(one -> addOns.put(AddOnDecision.id(one), one));
+    decision.addOns().desired().forEach(one -> addOns.put(AddOnDecision.id(one), one));
     decision.addOns().surplus().forEach(one -> addOns.remove(AddOnDecision.id(one)));
     topologyStep = decision.topology();
     set.setStatus(SetReport.status(view, decision, List.of()));
@@ -180,7 +180,8 @@ final class SetWorld {
     Unit live = units.get(name);
     long generation = live == null ? 0 : live.getMetadata().getGeneration();
     boolean changed =
-        live == null || !Canonical.hash(live.getSpec()).equals(Canonical.hash(wanted.getSpec()));
+        live == null
+            || !CanonicalJson.hash(live.getSpec()).equals(CanonicalJson.hash(wanted.getSpec()));
     wanted.getMetadata().setGeneration(changed ? generation + 1 : generation);
     wanted.setStatus(live == null ? null : live.getStatus());
     units.put(name, wanted);
@@ -277,7 +278,7 @@ final class SetWorld {
   }
 
   private static String hash(Unit unit) {
-    return Canonical.hash(unit.getSpec().template());
+    return CanonicalJson.hash(unit.getSpec().template());
   }
 
   private static io.fabric8.kubernetes.api.model.Condition condition(

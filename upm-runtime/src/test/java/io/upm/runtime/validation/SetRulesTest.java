@@ -164,7 +164,8 @@ class SetRulesTest {
     return problems(
         TestManifests.set(changes),
         new SetSubject.Surroundings(
-            Optional.of(SECRETS), Map.of("data", new SetSubject.HeldVolume("9Gi", "standard"))));
+            Optional.of(SECRETS),
+            Map.of("data", new SetSubject.ExistingVolume("9Gi", "standard"))));
   }
 
   private static List<Problem> problems(UnitSet set, SetSubject.Surroundings surroundings) {
@@ -178,9 +179,9 @@ class SetRulesTest {
             List.of("acme"),
             engine.find(set.getSpec().type()),
             surroundings);
-    return switch (SetValidation.judge(set, subject, new TreeMap<>())) {
-      case SetValidation.Verdict.Wrong wrong -> wrong.problems();
-      case SetValidation.Verdict.Fine fine -> List.of();
+    return switch (SetValidation.validate(set, subject, new TreeMap<>())) {
+      case SetValidation.Verdict.Invalid wrong -> wrong.problems();
+      case SetValidation.Verdict.Valid fine -> List.of();
     };
   }
 }

@@ -28,7 +28,7 @@ interface ConfigurationScenarios {
     ScenarioSet set = run.sharedSet();
     new TreeMap<>(run.engine.breakingParameters().require())
         .forEach((name, value) -> {
-          String unit = set.secondaryOrOnlyUnit();
+          String unit = set.replicaOrOnlyUnit();
           Optional<String> refusal = trySetting(set, name, value);
           if (refusal.isPresent()) {
             assertThat(refusal.get()).contains(name);
@@ -75,7 +75,7 @@ interface ConfigurationScenarios {
 
     set.applySecret(
         "tls", Map.of("tls.crt", certificate, "ca.crt", certificate, "tls.key", "not a key"));
-    String unit = set.secondaryOrOnlyUnit();
+    String unit = set.replicaOrOnlyUnit();
     set.faults().restartPod(unit);
     Eventually.passes(
         unit + " serves TLS", () -> run.engine.tlsHandshake().require().run(set, unit));

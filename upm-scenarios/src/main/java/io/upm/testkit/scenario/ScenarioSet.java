@@ -155,7 +155,7 @@ public final class ScenarioSet {
   }
 
   /** Returns a replica, or the only unit. */
-  String secondaryOrOnlyUnit() {
+  String replicaOrOnlyUnit() {
     return replicas().stream().findFirst().orElse(unit(0));
   }
 

@@ -93,7 +93,8 @@ public interface TopologyManager<S extends Record, O> {
   }
 
   /**
-   * Returns conditions to add to the object's status. The host's own types, such as {@code TopologyReady}, can't be replaced. Pure.
+   * Returns conditions to add to the object's status. The host's own types, such as {@code
+   * TopologyReady}, can't be replaced. Pure.
    */
   default List<TopologyCondition> conditions(S spec, O observed) {
     return List.of();

@@ -14,7 +14,7 @@ import com.github.victools.jsonschema.module.jackson.JacksonModule;
 import com.github.victools.jsonschema.module.jackson.JacksonOption;
 import com.github.victools.jsonschema.module.jakarta.validation.JakartaValidationModule;
 import com.github.victools.jsonschema.module.jakarta.validation.JakartaValidationOption;
-import io.upm.host.plugin.RecordField;
+import io.upm.host.codec.RecordField;
 import java.util.List;
 import java.util.Optional;
 

@@ -17,23 +17,24 @@ import java.util.stream.Collectors;
  */
 public final class StartingUnits {
   /** Every topology uses this flag in hints that accept data loss. */
-  private static final String LOSS = "--accept-data-loss";
+  private static final String DATA_LOSS_FLAG = "--accept-data-loss";
 
-  private static final Set<String> AGENT = Set.of("NoPod", "Connecting", "Reporting");
-  private static final Set<String> ENGINE =
+  private static final Set<String> AGENT_STARTING_REASONS =
+      Set.of("NoPod", "Connecting", "Reporting");
+  private static final Set<String> ENGINE_STARTING_REASONS =
       Set.of("AgentNotConnected", "Waiting", "Initializing", "Starting", "Running");
 
   private final List<String> names;
 
   public StartingUnits(Snapshot snapshot) {
-    boolean late =
+    boolean degraded =
         snapshot
             .set()
             .filter(set -> set.getStatus() != null)
             .filter(set -> Conditions.isTrue(set.getStatus().conditions(), ConditionTypes.DEGRADED))
             .isPresent();
     names =
-        late
+        degraded
             ? List.of()
             : snapshot.units().stream()
                 .filter(StartingUnits::isStarting)
@@ -42,8 +43,8 @@ public final class StartingUnits {
   }
 
   /** Replaces a hint to accept data loss with a hint to wait, if any unit is starting. */
-  public Concern spare(Concern concern) {
-    return names.isEmpty() || !concern.advice().contains(LOSS)
+  public Concern withoutDataLossHint(Concern concern) {
+    return names.isEmpty() || !concern.advice().contains(DATA_LOSS_FLAG)
         ? concern
         : concern.withAdvice(
             names.stream()
@@ -57,16 +58,17 @@ public final class StartingUnits {
     List<Condition> conditions =
         unit.getStatus() == null ? List.of() : unit.getStatus().conditions();
     return !Conditions.isTrue(conditions, ConditionTypes.READY)
-        && has(
+        && reasonIsAbsentOrIn(
             conditions,
             ConditionTypes.READY,
             Set.of("NoPod", "AgentNotConnected", "EngineNotReady"))
-        && has(conditions, ConditionTypes.AGENT_CONNECTED, AGENT)
-        && has(conditions, ConditionTypes.ENGINE_RUNNING, ENGINE);
+        && reasonIsAbsentOrIn(conditions, ConditionTypes.AGENT_CONNECTED, AGENT_STARTING_REASONS)
+        && reasonIsAbsentOrIn(conditions, ConditionTypes.ENGINE_RUNNING, ENGINE_STARTING_REASONS);
   }
 
   /** A condition that has not been reported yet also counts as starting. */
-  private static boolean has(List<Condition> conditions, String type, Set<String> reasons) {
+  private static boolean reasonIsAbsentOrIn(
+      List<Condition> conditions, String type, Set<String> reasons) {
     return Conditions.find(conditions, type)
         .map(Condition::getReason)
         .filter(reason -> !reasons.contains(reason))

@@ -20,8 +20,8 @@ public final class WaitingRollout {
         .filter(progressing -> "RollingOut".equals(progressing.getReason()))
         .map(progressing -> "The rollout is waiting: " + progressing.getMessage())
         .map(message ->
-            TypedCommands.complete(
-                new Trouble.Subject(
+            CommandHints.complete(
+                new ProblemFinder.Subject(
                     set.getKind(), set.getMetadata().getNamespace(), set.getMetadata().getName()),
                 message));
   }

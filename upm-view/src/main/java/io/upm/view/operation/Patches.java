@@ -26,36 +26,36 @@ public final class Patches {
 
   /** Triggers a rolling restart of a set, as a spec change would. */
   public void restartSet(String name, Instant now) {
-    patch(UnitSet.class, name, restart(now));
+    patch(UnitSet.class, name, restartPatch(now));
   }
 
   /** Triggers the replacement of one Unit's Pod. */
   public void restartUnit(String name, Instant now) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
-    patch.putObject("spec").set("template", restart(now));
+    patch.putObject("spec").set("template", restartPatch(now));
     patch(Unit.class, name, patch);
   }
 
-  public void startup(String unit, boolean running) {
+  public void setStartup(String unit, boolean running) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     patch.putObject("spec").put("startup", running);
     patch(Unit.class, unit, patch);
   }
 
   /** Lets a unit start without the data that was lost with its volume. */
-  public void giveUp(String unit, String dataClaim) {
+  public void acceptDataLoss(String unit, String dataClaim) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     patch.putObject("metadata").putObject("annotations").put(Names.ANNOTATION_GIVEN_UP, dataClaim);
     patch(Unit.class, unit, patch);
   }
 
-  public void pause(String set, boolean pause) {
+  public void setPause(String set, boolean pause) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     patch.putObject("spec").put("pause", pause);
     patch(UnitSet.class, set, patch);
   }
 
-  private static ObjectNode restart(Instant now) {
+  private static ObjectNode restartPatch(Instant now) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     patch
         .putObject("metadata")

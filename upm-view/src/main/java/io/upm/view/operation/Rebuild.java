@@ -26,7 +26,8 @@ public final class Rebuild {
    * @param from the donor; empty to choose a ready replica
    * @throws ViewException if the unit is the primary, or there is no donor
    */
-  public static GrpcCall call(TopologyProgress progress, String engine, String unit, String from) {
+  public static GrpcCall cloneCall(
+      TopologyProgress progress, String engine, String unit, String from) {
     GenericKubernetesResource topology = progress.topology();
     if (unit.equals(Fields.text(Fields.at(topology, "status", "source")))) {
       throw new ViewException(
@@ -35,7 +36,7 @@ public final class Rebuild {
                   + " %s --to UNIT")
               .formatted(unit, topology.getMetadata().getName()));
     }
-    String donor = from.isEmpty() ? donor(progress, unit) : from;
+    String donor = from.isEmpty() ? chooseDonor(progress, unit) : from;
     var parameters = JsonNodeFactory.instance.objectNode();
     parameters.put(ActionDescriptor.DONOR, donor).put(ActionDescriptor.OVERWRITE, "true");
     var call = new GrpcCall();
@@ -71,16 +72,17 @@ public final class Rebuild {
   }
 
   /** The rebuild is done when the call has succeeded and the unit is ready again. */
-  public static Patience.Look<GrpcCall> look(GrpcCall call, GenericKubernetesResource topology) {
+  public static Poller.Result<GrpcCall> checkProgress(
+      GrpcCall call, GenericKubernetesResource topology) {
     GrpcCallStatus status = call.getStatus();
     String unit = call.getSpec().targetUnit();
     if (status == null || status.phase() == null) {
-      return new Patience.Look<>(call, false, "the rebuild is about to start");
+      return new Poller.Result<>(call, false, "the rebuild is about to start");
     }
     if (!status.ended()) {
       GrpcCallStatus.ProgressStatus progress = status.progress();
       Integer percent = progress == null ? null : progress.percent();
-      return new Patience.Look<>(
+      return new Poller.Result<>(
           call,
           false,
           (percent == null ? "" : percent / 5 * 5 + " %, ") + Fields.text(status.message()));
@@ -96,11 +98,11 @@ public final class Rebuild {
     }
     Map<?, ?> node =
         Fields.entries(Fields.at(topology, "status", "topology")).getOrDefault(unit, Map.of());
-    boolean serves = Boolean.TRUE.equals(node.get("ready"));
-    return new Patience.Look<>(
+    boolean ready = Boolean.TRUE.equals(node.get("ready"));
+    return new Poller.Result<>(
         call,
-        serves,
-        serves
+        ready,
+        ready
             ? unit + " is ready again"
             : "the data has been copied, and %s is starting".formatted(unit));
   }
@@ -109,7 +111,7 @@ public final class Rebuild {
    * Prefers a ready replica, because copying causes load, and falls back to the source. Being named
    * as the source in status is not enough: it may have come back without its data.
    */
-  private static String donor(TopologyProgress progress, String unit) {
+  private static String chooseDonor(TopologyProgress progress, String unit) {
     GenericKubernetesResource topology = progress.topology();
     String source = Fields.text(Fields.at(topology, "status", "source"));
     return Fields.entries(Fields.at(topology, "status", "topology")).entrySet().stream()

@@ -20,11 +20,11 @@ import java.util.Optional;
 /** Checks that a restart is safe, and tracks its progress. It does no I/O. */
 public final class Restart {
   private final List<String> units;
-  private final Map<String, String> before;
+  private final Map<String, String> oldPodUids;
 
-  private Restart(List<String> units, Map<String, String> before) {
+  private Restart(List<String> units, Map<String, String> oldPodUids) {
     this.units = List.copyOf(units);
-    this.before = Map.copyOf(before);
+    this.oldPodUids = Map.copyOf(oldPodUids);
   }
 
   /**
@@ -35,15 +35,15 @@ public final class Restart {
    * @throws ViewException if the restart is impossible or unsafe
    */
   public static Restart of(Target target, boolean force) {
-    List<Unit> meant = target.whole() ? ofSet(target) : ofUnit(target, force);
-    meant.forEach(unit -> keepVolumes(target, unit));
+    List<Unit> selected = target.whole() ? unitsOfSet(target) : singleUnit(target, force);
+    selected.forEach(unit -> requireNoDeletedClaim(target, unit));
     var uids = new HashMap<String, String>();
-    for (Unit unit : meant) {
+    for (Unit unit : selected) {
       target
           .pod(unit)
           .ifPresent(pod -> uids.put(unit.getMetadata().getName(), pod.getMetadata().getUid()));
     }
-    return new Restart(meant.stream().map(unit -> unit.getMetadata().getName()).toList(), uids);
+    return new Restart(selected.stream().map(unit -> unit.getMetadata().getName()).toList(), uids);
   }
 
   /** Returns the unit names in the expected restart order. */
@@ -56,55 +56,55 @@ public final class Restart {
     return !target.whole() && !target.replicasFirst().getFirst().getSpec().replacesPod();
   }
 
-  public Patience.Look<Target> look(Target now) {
-    var back = new ArrayList<String>();
-    var under = new ArrayList<String>();
-    var awaited = new ArrayList<String>();
+  public Poller.Result<Target> checkProgress(Target now) {
+    var restarted = new ArrayList<String>();
+    var restarting = new ArrayList<String>();
+    var waitMessages = new ArrayList<String>();
     for (Unit unit : now.units()) {
       String name = unit.getMetadata().getName();
       if (!units.contains(name)) {
         continue;
       }
       Optional<Pod> pod = now.pod(unit);
-      if (pod.isPresent() && isAnother(pod.get(), name) && serves(unit, pod.get())) {
-        back.add(name);
-      } else if (pod.isEmpty() || isAnother(pod.get(), name) || isEnding(pod.get())) {
-        under.add(name);
+      if (pod.isPresent() && isNewPod(pod.get(), name) && isBackInService(unit, pod.get())) {
+        restarted.add(name);
+      } else if (pod.isEmpty() || isNewPod(pod.get(), name) || isTerminating(pod.get())) {
+        restarting.add(name);
       } else {
-        awaited(unit).ifPresent(awaited::add);
+        waitMessage(unit).ifPresent(waitMessages::add);
       }
     }
-    boolean done = back.size() == units.size();
-    if (!done && under.isEmpty()) {
-      now.set().flatMap(WaitingRollout::message).ifPresent(awaited::add);
+    boolean done = restarted.size() == units.size();
+    if (!done && restarting.isEmpty()) {
+      now.set().flatMap(WaitingRollout::message).ifPresent(waitMessages::add);
     }
-    String told =
+    String message =
         "%d of %d restarted%s%s"
             .formatted(
-                back.size(),
+                restarted.size(),
                 units.size(),
-                under.isEmpty() ? "" : ", " + String.join(", ", under) + " in progress",
-                awaited.isEmpty() ? "" : "; " + String.join("; ", awaited));
-    return new Patience.Look<>(now, done, told);
+                restarting.isEmpty() ? "" : ", " + String.join(", ", restarting) + " in progress",
+                waitMessages.isEmpty() ? "" : "; " + String.join("; ", waitMessages));
+    return new Poller.Result<>(now, done, message);
   }
 
   /** Returns why the unit's Pod has not been replaced yet, if the runtime reports it. */
-  private static Optional<String> awaited(Unit unit) {
+  private static Optional<String> waitMessage(Unit unit) {
     return Optional.ofNullable(unit.getStatus())
         .map(UnitStatus::waitingFor)
         .map(waiting ->
             "%s is waiting: %s".formatted(unit.getMetadata().getName(), waiting.predicate()));
   }
 
-  private boolean isAnother(Pod pod, String unit) {
-    return !pod.getMetadata().getUid().equals(before.get(unit)) && !isEnding(pod);
+  private boolean isNewPod(Pod pod, String unit) {
+    return !pod.getMetadata().getUid().equals(oldPodUids.get(unit)) && !isTerminating(pod);
   }
 
-  private static boolean isEnding(Pod pod) {
+  private static boolean isTerminating(Pod pod) {
     return pod.getMetadata().getDeletionTimestamp() != null;
   }
 
-  private static boolean serves(Unit unit, Pod pod) {
+  private static boolean isBackInService(Unit unit, Pod pod) {
     if (!unit.getSpec().running()) {
       return true;
     }
@@ -125,7 +125,7 @@ public final class Restart {
    *
    * @throws ViewException if a PVC of the unit is being deleted
    */
-  private static void keepVolumes(Target target, Unit unit) {
+  private static void requireNoDeletedClaim(Target target, Unit unit) {
     List<Condition> conditions =
         unit.getStatus() == null ? List.of() : unit.getStatus().conditions();
     if (Conditions.find(conditions, ConditionTypes.VOLUMES_KEPT)
@@ -141,13 +141,13 @@ public final class Restart {
     }
   }
 
-  private static List<Unit> ofSet(Target target) {
+  private static List<Unit> unitsOfSet(Target target) {
     boolean paused = target.set().map(set -> set.getSpec()).map(UnitSetSpec::pause).orElse(false);
     if (paused) {
       throw new ViewException(
           ViewException.Kind.REFUSED,
           "%s is paused, so it would not restart. Resume it first: upm resume %s"
-              .formatted(target.about(), target.name()));
+              .formatted(target.displayName(), target.name()));
     }
     List<String> names =
         target.replicasFirst().stream().map(unit -> unit.getMetadata().getName()).toList();
@@ -156,47 +156,47 @@ public final class Restart {
           ViewException.Kind.REFUSED,
           ("%s has updateStrategy.type OnDelete, so UPM doesn't replace its Pods."
                       + " Restart its units")
-                  .formatted(target.about())
+                  .formatted(target.displayName())
               + " one by one, in this order: upm restart "
               + String.join(", upm restart ", names));
     }
     int partition = target.strategy().partition();
-    List<Unit> meant =
+    List<Unit> selected =
         target.replicasFirst().stream()
             .filter(unit -> UnitLabels.ordinal(unit) >= partition)
             .toList();
-    if (meant.isEmpty()) {
+    if (selected.isEmpty()) {
       throw new ViewException(
           ViewException.Kind.REFUSED,
           ("updateStrategy.rollingUpdate.partition of %s is %d, so no unit would be"
                       + " restarted. Lower")
-                  .formatted(target.about(), partition)
+                  .formatted(target.displayName(), partition)
               + " it, or restart individual units.");
     }
-    return meant;
+    return selected;
   }
 
-  private static List<Unit> ofUnit(Target target, boolean force) {
-    List<Unit> meant = target.replicasFirst();
-    List<String> away =
+  private static List<Unit> singleUnit(Target target, boolean force) {
+    List<Unit> selected = target.replicasFirst();
+    List<String> unready =
         target.units().stream()
-            .filter(unit -> !Objects.equals(unit, meant.getFirst()))
+            .filter(unit -> !Objects.equals(unit, selected.getFirst()))
             .filter(unit -> unit.getSpec().running() && !isReady(unit))
             .map(unit -> unit.getMetadata().getName())
             .toList();
-    if (!away.isEmpty() && !force) {
+    if (!unready.isEmpty() && !force) {
       throw new ViewException(
           ViewException.Kind.REFUSED,
           ("%s is not ready, so restarting %s would take another unit down. To restart"
                   + " it anyway, add --force.")
-              .formatted(String.join(", ", away), target.name()));
+              .formatted(String.join(", ", unready), target.name()));
     }
-    if (target.needed().isPresent() && isReady(meant.getFirst()) && !force) {
+    if (target.needed().isPresent() && isReady(selected.getFirst()) && !force) {
       throw new ViewException(
           ViewException.Kind.REFUSED,
           "%s can only be restarted with --force now, because its cluster needs it: %s"
               .formatted(target.name(), target.needed().get()));
     }
-    return meant;
+    return selected;
   }
 }

@@ -10,8 +10,8 @@ import io.upm.api.UpdateStrategySpec;
 import io.upm.spi.topology.NodeReport;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
-import io.upm.view.advice.Trouble;
-import io.upm.view.advice.TypedCommands;
+import io.upm.view.advice.CommandHints;
+import io.upm.view.advice.ProblemFinder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +63,7 @@ public record Target(
         snapshot.units(),
         snapshot.pods(),
         source(snapshot),
-        needed(snapshot, name));
+        neededReason(snapshot, name));
   }
 
   /** Returns the selected units in descending ordinal order, with the primary last. */
@@ -71,7 +71,7 @@ public record Target(
     return units.stream()
         .filter(unit -> whole || unit.getMetadata().getName().equals(name))
         .sorted(
-            Comparator.<Unit, Boolean>comparing(unit -> takesWrites(unit))
+            Comparator.<Unit, Boolean>comparing(unit -> isPrimary(unit))
                 .thenComparing(UnitLabels::ordinal, Comparator.reverseOrder()))
         .toList();
   }
@@ -82,12 +82,12 @@ public record Target(
         .findFirst();
   }
 
-  public boolean takesWrites(Unit unit) {
+  public boolean isPrimary(Unit unit) {
     return unit.getMetadata().getName().equals(source);
   }
 
   /** Returns the kind and name, for messages. */
-  public String about() {
+  public String displayName() {
     return (whole ? "UnitSet " : "Unit ") + name;
   }
 
@@ -96,11 +96,11 @@ public record Target(
         set.map(UnitSet::getSpec).map(UnitSetSpec::updateStrategy).orElse(null));
   }
 
-  private static Optional<String> needed(Snapshot snapshot, String unit) {
+  private static Optional<String> neededReason(Snapshot snapshot, String unit) {
     return snapshot.topologies().stream()
         .map(topology ->
-            TypedCommands.complete(
-                Trouble.Subject.of(topology),
+            CommandHints.complete(
+                ProblemFinder.Subject.of(topology),
                 Fields.text(Fields.at(topology, "status", "topology", unit, NodeReport.NEEDED))))
         .filter(reason -> !reason.isEmpty())
         .findFirst();

@@ -33,14 +33,14 @@ public final class TargetReader {
    *     have selects the UnitSet
    * @throws ViewException if it doesn't exist
    */
-  public Target find(String asked) {
-    int slash = asked.indexOf('/');
-    String kind = slash < 0 ? "" : asked.substring(0, slash);
-    String name = asked.substring(slash + 1);
+  public Target find(String reference) {
+    int slash = reference.indexOf('/');
+    String kind = slash < 0 ? "" : reference.substring(0, slash);
+    String name = reference.substring(slash + 1);
     if (!kind.isEmpty() && !SETS.contains(kind) && !UNITS.contains(kind)) {
       throw new ViewException(
           ViewException.Kind.INVALID,
-          "\"%s\" is neither unitset/NAME nor unit/NAME".formatted(asked));
+          "\"%s\" is neither unitset/NAME nor unit/NAME".formatted(reference));
     }
     if (!UNITS.contains(kind)) {
       UnitSet set = client.resources(UnitSet.class).inNamespace(namespace).withName(name).get();
@@ -62,7 +62,7 @@ public final class TargetReader {
   }
 
   /** Reads the target's current state. */
-  public Target again(Target target) {
+  public Target refresh(Target target) {
     return find((target.whole() ? "unitset/" : "unit/") + target.name());
   }
 
@@ -70,11 +70,11 @@ public final class TargetReader {
     String name = unit.getMetadata().getName();
     Map<String, String> labels = unit.getMetadata().getLabels();
     @Nullable String set = labels == null ? null : labels.get(Names.LABEL_SET);
-    Target target = set == null ? alone(unit) : ofSet(set, name, false);
-    return target.replicasFirst().isEmpty() ? alone(unit) : target;
+    Target target = set == null ? standaloneUnit(unit) : ofSet(set, name, false);
+    return target.replicasFirst().isEmpty() ? standaloneUnit(unit) : target;
   }
 
-  private Target alone(Unit unit) {
+  private Target standaloneUnit(Unit unit) {
     String name = unit.getMetadata().getName();
     Pod pod = client.pods().inNamespace(namespace).withName(name).get();
     return new Target(

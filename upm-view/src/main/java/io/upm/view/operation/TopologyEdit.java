@@ -29,19 +29,19 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
   private record Item(String path, Map<?, ?> fields) {}
 
   /** Whether the spec has a node of that name. */
-  static boolean names(GenericKubernetesResource object, String node) {
-    return node.equals(source(object)) || item(object, node).isPresent();
+  static boolean hasNode(GenericKubernetesResource object, String node) {
+    return node.equals(preferredSource(object)) || item(object, node).isPresent();
   }
 
   /** Returns the name of the preferred source; empty for a kind without one. */
-  private static String source(GenericKubernetesResource object) {
-    return Fields.text(Fields.at(object, "spec", field(object), "name"));
+  private static String preferredSource(GenericKubernetesResource object) {
+    return Fields.text(Fields.at(object, "spec", sourceField(object), "name"));
   }
 
   /**
    * Returns the spec field that holds the preferred source as an object, for kinds that have one.
    */
-  private static String field(GenericKubernetesResource object) {
+  private static String sourceField(GenericKubernetesResource object) {
     return Fields.at(object, "spec", "primary") instanceof Map ? "primary" : "source";
   }
 
@@ -51,7 +51,7 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
    * @throws ViewException if the node doesn't exist or is fenced
    */
   public static TopologyEdit switchover(GenericKubernetesResource object, String to) {
-    Item item = require(object, to);
+    Item item = requireItem(object, to);
     if (Boolean.TRUE.equals(item.fields().get("isolated"))) {
       throw new ViewException(
           ViewException.Kind.REFUSED,
@@ -59,7 +59,9 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
               .formatted(to, to));
     }
     ArrayNode patch =
-        source(object).isEmpty() ? naming(object, item, to) : exchange(object, item, to);
+        preferredSource(object).isEmpty()
+            ? setPrimaryName(object, item, to)
+            : swapWithSource(object, item, to);
     return new TopologyEdit("switchover", patch);
   }
 
@@ -67,17 +69,17 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
    * After a failover, {@code spec.primary} may already name the target, so setting it would change
    * nothing. The patch therefore also requests a promotion in the current epoch.
    */
-  private static ArrayNode naming(GenericKubernetesResource object, Item item, String to) {
+  private static ArrayNode setPrimaryName(GenericKubernetesResource object, Item item, String to) {
     ArrayNode patch = JsonNodeFactory.instance.arrayNode();
-    operation(patch, "test", item.path() + "/name", to);
-    operation(patch, "add", "/spec/primary", to);
-    operation(patch, "add", "/spec/promotion", demand(object, to, false));
+    addOperation(patch, "test", item.path() + "/name", to);
+    addOperation(patch, "add", "/spec/primary", to);
+    addOperation(patch, "add", "/spec/promotion", promotionRequest(object, to, false));
     return patch;
   }
 
   /** The old source takes the new source's place in the list of other nodes. */
-  private static ArrayNode exchange(GenericKubernetesResource object, Item item, String to) {
-    Map<?, ?> source = (Map<?, ?>) Fields.at(object, "spec", field(object));
+  private static ArrayNode swapWithSource(GenericKubernetesResource object, Item item, String to) {
+    Map<?, ?> source = (Map<?, ?>) Fields.at(object, "spec", sourceField(object));
     var next = new LinkedHashMap<Object, Object>();
     if (source != null) {
       source.keySet().stream()
@@ -85,10 +87,11 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
           .forEach(key -> next.put(key, item.fields().get(key)));
     }
     ArrayNode patch = JsonNodeFactory.instance.arrayNode();
-    operation(patch, "test", "/spec/%s/name".formatted(field(object)), source(object));
-    operation(patch, "test", item.path() + "/name", to);
-    operation(patch, "replace", "/spec/" + field(object), next);
-    operation(patch, "replace", item.path(), source);
+    addOperation(
+        patch, "test", "/spec/%s/name".formatted(sourceField(object)), preferredSource(object));
+    addOperation(patch, "test", item.path() + "/name", to);
+    addOperation(patch, "replace", "/spec/" + sourceField(object), next);
+    addOperation(patch, "replace", item.path(), source);
     return patch;
   }
 
@@ -97,23 +100,24 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
    *
    * @throws ViewException if the node doesn't exist
    */
-  public static TopologyEdit promotion(GenericKubernetesResource object, String to, boolean lossy) {
-    if (!to.equals(source(object))) {
-      require(object, to);
+  public static TopologyEdit promotion(
+      GenericKubernetesResource object, String to, boolean acceptDataLoss) {
+    if (!to.equals(preferredSource(object))) {
+      requireItem(object, to);
     }
     ArrayNode patch = JsonNodeFactory.instance.arrayNode();
-    operation(patch, "add", "/spec/promotion", demand(object, to, lossy));
+    addOperation(patch, "add", "/spec/promotion", promotionRequest(object, to, acceptDataLoss));
     return new TopologyEdit("promotion. To change the primary, use upm switchover", patch);
   }
 
-  private static Map<String, Object> demand(
-      GenericKubernetesResource object, String to, boolean lossy) {
+  private static Map<String, Object> promotionRequest(
+      GenericKubernetesResource object, String to, boolean acceptDataLoss) {
     Long epoch = Fields.number(Fields.at(object, "status", "epoch"));
-    var demand = new LinkedHashMap<String, Object>();
-    demand.put("to", to);
-    demand.put("epoch", epoch == null ? 0 : epoch);
-    demand.put("acceptDataLoss", lossy);
-    return demand;
+    var request = new LinkedHashMap<String, Object>();
+    request.put("to", to);
+    request.put("epoch", epoch == null ? 0 : epoch);
+    request.put("acceptDataLoss", acceptDataLoss);
+    return request;
   }
 
   /**
@@ -121,28 +125,28 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
    *
    * @throws ViewException if the node is the current or preferred primary, or doesn't exist
    */
-  public static TopologyEdit isolation(
+  public static TopologyEdit fencing(
       GenericKubernetesResource object, String node, boolean isolated) {
-    boolean writes = node.equals(Fields.text(Fields.at(object, "status", "source")));
-    if (isolated && (writes || node.equals(source(object)))) {
+    boolean isPrimary = node.equals(Fields.text(Fields.at(object, "status", "source")));
+    if (isolated && (isPrimary || node.equals(preferredSource(object)))) {
       String name = object.getMetadata().getName();
       throw new ViewException(
           ViewException.Kind.REFUSED,
-          (writes
+          (isPrimary
                       ? "%s is the primary and can't be fenced. Switch over first: upm switchover %s --to"
                       : "%s is the preferred source and can't be fenced. Choose another one first:"
                           + " upm switchover %s --to")
                   .formatted(node, name)
               + " UNIT");
     }
-    Item item = require(object, node);
+    Item item = requireItem(object, node);
     ArrayNode patch = JsonNodeFactory.instance.arrayNode();
-    operation(patch, "test", item.path() + "/name", node);
-    operation(patch, "add", item.path() + "/isolated", isolated);
+    addOperation(patch, "test", item.path() + "/name", node);
+    addOperation(patch, "add", item.path() + "/isolated", isolated);
     return new TopologyEdit("fencing", patch);
   }
 
-  private static Item require(GenericKubernetesResource object, String node) {
+  private static Item requireItem(GenericKubernetesResource object, String node) {
     return item(object, node)
         .orElseThrow(() ->
             new ViewException(
@@ -173,8 +177,9 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
     return Optional.empty();
   }
 
-  private static void operation(ArrayNode patch, String what, String path, @Nullable Object value) {
+  private static void addOperation(
+      ArrayNode patch, String op, String path, @Nullable Object value) {
     ObjectNode operation = patch.addObject();
-    operation.put("op", what).put("path", path).set("value", JSON.valueToTree(value));
+    operation.put("op", op).put("path", path).set("value", JSON.valueToTree(value));
   }
 }

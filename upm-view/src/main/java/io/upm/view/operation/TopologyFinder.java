@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.upm.api.FailoverRecord;
 import io.upm.view.Fields;
-import io.upm.view.Kinds;
+import io.upm.view.InstalledKinds;
 import io.upm.view.ViewException;
 import io.upm.view.status.ServiceRows;
 import java.net.HttpURLConnection;
@@ -27,7 +27,7 @@ public final class TopologyFinder {
 
   /** A topology object, with the kind that is needed to read it again. */
   public record Found(ResourceDefinitionContext kind, GenericKubernetesResource object) {
-    public String about() {
+    public String displayName() {
       return kind.getKind() + " " + object.getMetadata().getName();
     }
   }
@@ -42,7 +42,7 @@ public final class TopologyFinder {
    *
    * @throws ViewException if there is none
    */
-  public Found named(String name) {
+  public Found findByName(String name) {
     return find(object -> object.getMetadata().getName().equals(name))
         .orElseThrow(() -> ViewException.notFound("topology", name, namespace));
   }
@@ -52,17 +52,17 @@ public final class TopologyFinder {
    *
    * @throws ViewException if there is none
    */
-  public Found with(String node) {
-    return find(object -> TopologyEdit.names(object, node))
+  public Found findByNode(String node) {
+    return find(object -> TopologyEdit.hasNode(object, node))
         .orElseThrow(() -> ViewException.notFound("topology with unit", node, namespace));
   }
 
   /** If several match, prefers the one that has a primary, because the others only follow it. */
-  private Optional<Found> find(Predicate<GenericKubernetesResource> wanted) {
+  private Optional<Found> find(Predicate<GenericKubernetesResource> filter) {
     var found = new ArrayList<Found>();
-    for (ResourceDefinitionContext kind : new Kinds(client).topologies().values()) {
+    for (ResourceDefinitionContext kind : new InstalledKinds(client).topologies().values()) {
       client.genericKubernetesResources(kind).inNamespace(namespace).list().getItems().stream()
-          .filter(wanted)
+          .filter(filter)
           .map(object -> new Found(kind, object))
           .forEach(found::add);
     }
@@ -73,7 +73,7 @@ public final class TopologyFinder {
   }
 
   /** Reads the topology's current state. */
-  public Found again(Found known) {
+  public Found refresh(Found known) {
     GenericKubernetesResource now = resource(known).get();
     if (now == null) {
       throw ViewException.notFound(
@@ -113,7 +113,7 @@ public final class TopologyFinder {
 
   /** Returns the topology's FailoverRecords, newest first. */
   public List<FailoverRecord> records(Found topology) {
-    if (!new Kinds(client).all().containsKey(HasMetadata.getKind(FailoverRecord.class))) {
+    if (!new InstalledKinds(client).all().containsKey(HasMetadata.getKind(FailoverRecord.class))) {
       return List.of();
     }
     return client.resources(FailoverRecord.class).inNamespace(namespace).list().getItems().stream()
@@ -132,7 +132,7 @@ public final class TopologyFinder {
    *
    * @throws ViewException if the topology's kind doesn't have the field
    */
-  public void change(Found topology, TopologyEdit edit) {
+  public void apply(Found topology, TopologyEdit edit) {
     try {
       resource(topology)
           .patch(

@@ -31,7 +31,7 @@ public record TopologyProgress(
   }
 
   /** The progress of a switchover or a promotion. */
-  public Patience.Look<TopologyProgress> ofTakeOver(String to) {
+  public Poller.Result<TopologyProgress> ofPrimaryChange(String to) {
     if (servesWrites(to)) {
       String problem = Fields.text(node(to).get("problem"));
       return done(to + " is the primary" + (problem.isEmpty() ? "" : ", but " + problem));
@@ -48,7 +48,7 @@ public record TopologyProgress(
   }
 
   /** The progress of fencing. An unreachable unit is not waited for: it may never come back. */
-  public Patience.Look<TopologyProgress> ofFence(String unit) {
+  public Poller.Result<TopologyProgress> ofFence(String unit) {
     if (!isObserved()) {
       return ofSpecChange();
     }
@@ -62,7 +62,7 @@ public record TopologyProgress(
   }
 
   /** Done when the runtime has observed the current spec. */
-  public Patience.Look<TopologyProgress> ofSpecChange() {
+  public Poller.Result<TopologyProgress> ofSpecChange() {
     return isObserved() ? done("") : waiting("until the runtime has observed the change");
   }
 
@@ -90,11 +90,11 @@ public record TopologyProgress(
     return Fields.entries(Fields.at(topology, "status", "topology")).getOrDefault(name, Map.of());
   }
 
-  private Patience.Look<TopologyProgress> done(String message) {
-    return new Patience.Look<>(this, true, message);
+  private Poller.Result<TopologyProgress> done(String message) {
+    return new Poller.Result<>(this, true, message);
   }
 
-  private Patience.Look<TopologyProgress> waiting(String message) {
-    return new Patience.Look<>(this, false, message);
+  private Poller.Result<TopologyProgress> waiting(String message) {
+    return new Poller.Result<>(this, false, message);
   }
 }

@@ -94,12 +94,12 @@ public record PlanView(List<ObjectPlan> objects) {
     }
   }
 
-  public boolean changes() {
+  public boolean hasChanges() {
     return objects.stream().anyMatch(object -> object.verb() != Verb.NOTHING);
   }
 
   /** Whether any change can't be applied. */
-  public boolean wrong() {
+  public boolean hasProblems() {
     return objects.stream().anyMatch(object -> !object.problems().isEmpty());
   }
 }

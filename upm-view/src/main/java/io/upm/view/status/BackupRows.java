@@ -13,7 +13,7 @@ import java.util.List;
 /** Builds the status rows for the latest backups of a UnitSet. It does no I/O. */
 final class BackupRows {
   /** The status shows only the latest backups; {@code upm get backups} lists all. */
-  private static final int SHOWN = 3;
+  private static final int MAX_ROWS = 3;
 
   private BackupRows() {}
 
@@ -23,7 +23,7 @@ final class BackupRows {
             Comparator.comparing((Backup backup) -> backup.getMetadata().getCreationTimestamp())
                 .thenComparing(backup -> backup.getMetadata().getName())
                 .reversed())
-        .limit(SHOWN)
+        .limit(MAX_ROWS)
         .map(BackupRows::row)
         .toList();
   }
@@ -36,7 +36,7 @@ final class BackupRows {
         : new BackupRow(
             name,
             Fields.text(status.unit()),
-            status.phase() == null ? "Pending" : word(status.phase()),
+            status.phase() == null ? "Pending" : displayName(status.phase()),
             Fields.time(status.completionTime()),
             status.storedBytes(),
             Conditions.find(status.conditions(), ConditionTypes.VERIFIED)
@@ -45,7 +45,7 @@ final class BackupRows {
             Fields.text(status.location()));
   }
 
-  private static String word(BackupStatus.Phase phase) {
+  private static String displayName(BackupStatus.Phase phase) {
     return phase.name().charAt(0) + phase.name().substring(1).toLowerCase(java.util.Locale.ROOT);
   }
 }

@@ -15,9 +15,9 @@ import io.upm.api.GrpcCall;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
-import io.upm.view.Attached;
 import io.upm.view.Fields;
-import io.upm.view.Kinds;
+import io.upm.view.InstalledKinds;
+import io.upm.view.RelatedObjects;
 import io.upm.view.Snapshot;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ public final class ClusterReader {
    */
   public Snapshot read(String namespace, String name) {
     Optional<UnitSet> set =
-        new Kinds(client).installed()
+        new InstalledKinds(client).installed()
             ? Optional.ofNullable(
                 client.resources(UnitSet.class).inNamespace(namespace).withName(name).get())
             : Optional.empty();
@@ -71,20 +71,20 @@ public final class ClusterReader {
         topologies(namespace, name, set, units),
         client.services().inNamespace(namespace).list().getItems(),
         client.discovery().v1().endpointSlices().inNamespace(namespace).list().getItems(),
-        warnings(namespace, pods),
-        attached(namespace, name, units));
+        podWarnings(namespace, pods),
+        relatedObjects(namespace, name, units));
   }
 
   /**
    * Returns no warnings if the user may not read events, so that the rest of the status is still
    * shown.
    */
-  private Map<String, String> warnings(String namespace, List<Pod> pods) {
+  private Map<String, String> podWarnings(String namespace, List<Pod> pods) {
     if (pods.stream().noneMatch(PodWarnings::isStarting)) {
       return Map.of();
     }
     try {
-      return PodWarnings.last(
+      return PodWarnings.latestByPod(
           pods,
           client
               .v1()
@@ -101,21 +101,21 @@ public final class ClusterReader {
     }
   }
 
-  private Attached attached(String namespace, String name, List<Unit> units) {
-    return new Attached(
-        of(Backup.class, namespace).stream()
-            .filter(backup -> isOf(backup.getSpec(), name, units))
+  private RelatedObjects relatedObjects(String namespace, String name, List<Unit> units) {
+    return new RelatedObjects(
+        listIfInstalled(Backup.class, namespace).stream()
+            .filter(backup -> targetsSet(backup.getSpec(), name, units))
             .toList(),
-        of(BackupSchedule.class, namespace).stream()
-            .filter(schedule -> isOf(schedule.getSpec().backup(), name, units))
+        listIfInstalled(BackupSchedule.class, namespace).stream()
+            .filter(schedule -> targetsSet(schedule.getSpec().backup(), name, units))
             .toList(),
-        of(Database.class, namespace).stream()
+        listIfInstalled(Database.class, namespace).stream()
             .filter(database -> database.getSpec().unitSet().equals(name))
             .toList(),
-        of(DatabaseUser.class, namespace).stream()
+        listIfInstalled(DatabaseUser.class, namespace).stream()
             .filter(user -> user.getSpec().unitSet().equals(name))
             .toList(),
-        of(GrpcCall.class, namespace).stream()
+        listIfInstalled(GrpcCall.class, namespace).stream()
             .filter(call -> isAmong(units, call.getSpec().targetUnit()))
             .toList());
   }
@@ -124,13 +124,13 @@ public final class ClusterReader {
    * Returns an empty list if the CRD is not installed, as with a runtime that is older than this
    * tool.
    */
-  private <T extends HasMetadata> List<T> of(Class<T> kind, String namespace) {
-    return new Kinds(client).all().containsKey(HasMetadata.getKind(kind))
+  private <T extends HasMetadata> List<T> listIfInstalled(Class<T> kind, String namespace) {
+    return new InstalledKinds(client).all().containsKey(HasMetadata.getKind(kind))
         ? client.resources(kind).inNamespace(namespace).list().getItems()
         : List.of();
   }
 
-  private static boolean isOf(BackupSpec spec, String set, List<Unit> units) {
+  private static boolean targetsSet(BackupSpec spec, String set, List<Unit> units) {
     return set.equals(spec.unitSet()) || isAmong(units, spec.unit());
   }
 
@@ -143,7 +143,7 @@ public final class ClusterReader {
     Set<String> unitNames =
         units.stream().map(unit -> unit.getMetadata().getName()).collect(Collectors.toSet());
     var found = new ArrayList<GenericKubernetesResource>();
-    for (ResourceDefinitionContext kind : new Kinds(client).topologies().values()) {
+    for (ResourceDefinitionContext kind : new InstalledKinds(client).topologies().values()) {
       client.genericKubernetesResources(kind).inNamespace(namespace).list().getItems().stream()
           .filter(object ->
               object.getMetadata().getName().equals(name)

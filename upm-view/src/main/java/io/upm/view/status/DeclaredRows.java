@@ -3,10 +3,10 @@ package io.upm.view.status;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.upm.api.ProvisionSpec;
 import io.upm.api.ProvisionStatus;
-import io.upm.view.Attached;
+import io.upm.view.RelatedObjects;
 import io.upm.view.StatusView.Concern;
 import io.upm.view.StatusView.DeclaredRow;
-import io.upm.view.advice.Trouble;
+import io.upm.view.advice.ProblemFinder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class DeclaredRows {
   private DeclaredRows() {}
 
-  static List<DeclaredRow> of(Attached attached) {
+  static List<DeclaredRow> of(RelatedObjects attached) {
     return all(attached)
         .map(object -> {
           String inEngine = object.getSpec().name();
@@ -33,12 +33,12 @@ final class DeclaredRows {
         .toList();
   }
 
-  static List<Concern> concerns(Attached attached) {
+  static List<Concern> concerns(RelatedObjects attached) {
     return all(attached).flatMap(object -> concernsOf(object).stream()).toList();
   }
 
   private static Stream<CustomResource<? extends ProvisionSpec, ProvisionStatus>> all(
-      Attached attached) {
+      RelatedObjects attached) {
     return Stream.<CustomResource<? extends ProvisionSpec, ProvisionStatus>>concat(
             attached.databases().stream(), attached.users().stream())
         .sorted(
@@ -53,10 +53,12 @@ final class DeclaredRows {
     ProvisionStatus status = object.getStatus();
     var concerns =
         new ArrayList<>(
-            Trouble.unseen(object, status == null ? null : status.observedGeneration()));
+            ProblemFinder.unobservedGeneration(
+                object, status == null ? null : status.observedGeneration()));
     if (status != null) {
       concerns.addAll(
-          Trouble.in(Trouble.Subject.of(object), status.conditions(), !concerns.isEmpty()));
+          ProblemFinder.inConditions(
+              ProblemFinder.Subject.of(object), status.conditions(), !concerns.isEmpty()));
     }
     return concerns;
   }

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
-import io.upm.view.Kinds;
+import io.upm.view.InstalledKinds;
 import io.upm.view.ViewException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +30,7 @@ public final class ListReader {
   public ListReader(KubernetesClient client, Optional<String> namespace, String what) {
     this.client = client;
     this.namespace = namespace;
-    this.kinds = kinds(new Kinds(client), what.toLowerCase(Locale.ROOT));
+    this.kinds = kinds(new InstalledKinds(client), what.toLowerCase(Locale.ROOT));
   }
 
   /** Lists all objects, with sets before their units. */
@@ -68,7 +68,7 @@ public final class ListReader {
         .toList();
   }
 
-  private static List<ResourceDefinitionContext> kinds(Kinds served, String what) {
+  private static List<ResourceDefinitionContext> kinds(InstalledKinds served, String what) {
     if (!served.installed()) {
       throw new ViewException(
           ViewException.Kind.NOT_FOUND,

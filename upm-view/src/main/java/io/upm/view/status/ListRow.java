@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.ConditionTypes;
+import io.upm.view.DurationText;
 import io.upm.view.Fields;
-import io.upm.view.Spans;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,9 +30,9 @@ public record ListRow(
     String name,
     String ready,
     String role,
-    String what,
+    String details,
     String age,
-    String why) {
+    String message) {
   private static final String READY = ConditionTypes.READY;
 
   /** Builds the row for an object of any UPM kind. */
@@ -59,7 +59,7 @@ public record ListRow(
 
   private static ListRow set(GenericKubernetesResource object, Instant now) {
     Long ready = Fields.number(Fields.at(object, "status", "readyUnits"));
-    String what =
+    String details =
         Stream.of(
                 (Fields.text(Fields.at(object, "spec", "type"))
                         + " "
@@ -73,7 +73,7 @@ public record ListRow(
         object,
         "%d/%s".formatted(ready == null ? 0 : ready, Fields.at(object, "spec", "units")),
         "",
-        what,
+        details,
         now);
   }
 
@@ -88,15 +88,15 @@ public record ListRow(
   }
 
   private static ListRow backup(GenericKubernetesResource object, Instant now) {
-    boolean there = "Succeeded".equals(Fields.at(object, "status", "phase"));
+    boolean succeeded = "Succeeded".equals(Fields.at(object, "status", "phase"));
     ListRow row =
         row(
             object,
-            there ? "yes" : "no",
+            succeeded ? "yes" : "no",
             "",
-            Fields.text(Fields.at(object, "status", there ? "location" : "phase")),
+            Fields.text(Fields.at(object, "status", succeeded ? "location" : "phase")),
             now);
-    return there ? row.asItShouldBe() : row;
+    return succeeded ? row.withoutMessage() : row;
   }
 
   private static ListRow schedule(GenericKubernetesResource object, Instant now) {
@@ -123,13 +123,13 @@ public record ListRow(
   /** A FailoverRecord describes the past, so it never has a not-ready message. */
   private static ListRow record(GenericKubernetesResource object, Instant now) {
     String result = Fields.text(Fields.at(object, "spec", "result"));
-    String what =
+    String details =
         "%s from %s to %s"
             .formatted(
                 Fields.at(object, "spec", "intent"),
                 Fields.at(object, "spec", "from"),
                 Fields.at(object, "spec", "to"));
-    return row(object, result.equals("Done") ? "yes" : "no", "", what, now).asItShouldBe();
+    return row(object, result.equals("Done") ? "yes" : "no", "", details, now).withoutMessage();
   }
 
   private static boolean isReady(GenericKubernetesResource object) {
@@ -137,8 +137,8 @@ public record ListRow(
         .anyMatch(one -> one.getType().equals(READY) && one.getStatus().equals("True"));
   }
 
-  private ListRow asItShouldBe() {
-    return new ListRow(namespace, kind, name, ready, role, what, age, "");
+  private ListRow withoutMessage() {
+    return new ListRow(namespace, kind, name, ready, role, details, age, "");
   }
 
   private static ListRow other(GenericKubernetesResource object, Instant now) {
@@ -152,19 +152,19 @@ public record ListRow(
   }
 
   private static ListRow row(
-      GenericKubernetesResource object, String ready, String role, String what, Instant now) {
+      GenericKubernetesResource object, String ready, String role, String details, Instant now) {
     return new ListRow(
         Objects.requireNonNullElse(object.getMetadata().getNamespace(), ""),
         object.getKind(),
         object.getMetadata().getName(),
         ready,
         role,
-        what,
+        details,
         age(object, now),
-        why(object));
+        message(object));
   }
 
-  private static String why(GenericKubernetesResource object) {
+  private static String message(GenericKubernetesResource object) {
     if (object.getMetadata().getDeletionTimestamp() != null) {
       return "being deleted";
     }
@@ -185,7 +185,9 @@ public record ListRow(
   private static String age(HasMetadata object, Instant now) {
     String created = object.getMetadata().getCreationTimestamp();
     try {
-      return created == null ? "" : Spans.of(Duration.between(Instant.parse(created), now));
+      return created == null
+          ? ""
+          : DurationText.format(Duration.between(Instant.parse(created), now));
     } catch (DateTimeException e) {
       return "";
     }

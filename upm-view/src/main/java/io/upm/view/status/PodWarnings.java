@@ -32,7 +32,7 @@ final class PodWarnings {
   }
 
   /** Returns the latest warning event of each starting Pod, by Pod name. */
-  static Map<String, String> last(List<Pod> pods, List<Event> warnings) {
+  static Map<String, String> latestByPod(List<Pod> pods, List<Event> warnings) {
     Set<String> starting =
         pods.stream()
             .filter(PodWarnings::isStarting)
@@ -51,14 +51,15 @@ final class PodWarnings {
    * Returns a Unit's conditions, with the Pod's warning added if they don't explain why it doesn't
    * start.
    */
-  static List<Condition> into(Map<String, String> warnings, Unit unit) {
+  static List<Condition> conditionsWithWarning(Map<String, String> warnings, Unit unit) {
     List<Condition> conditions =
         unit.getStatus() == null ? List.of() : unit.getStatus().conditions();
     String warning = warnings.get(unit.getMetadata().getName());
     return warning == null
         ? conditions
         : conditions.stream()
-            .map(condition -> isUnexplained(condition) ? because(condition, warning) : condition)
+            .map(
+                condition -> isUnexplained(condition) ? withWarning(condition, warning) : condition)
             .toList();
   }
 
@@ -67,7 +68,7 @@ final class PodWarnings {
         && UNEXPLAINED.contains(condition.getReason());
   }
 
-  private static Condition because(Condition condition, String warning) {
+  private static Condition withWarning(Condition condition, String warning) {
     return new ConditionBuilder(condition).withReason("PodNotRunning").withMessage(warning).build();
   }
 }

@@ -35,13 +35,13 @@ public final class ServiceRows {
   /** Returns the rows, with the read-write and read-only Services first. */
   List<ServiceRow> rows() {
     return snapshot.services().stream()
-        .filter(this::belongs)
+        .filter(this::isOwned)
         .map(this::row)
         .sorted(Comparator.comparingInt(ServiceRows::rank).thenComparing(ServiceRow::name))
         .toList();
   }
 
-  private boolean belongs(Service service) {
+  private boolean isOwned(Service service) {
     return service.getMetadata().getOwnerReferences().stream()
         .anyMatch(reference -> owners.contains(reference.getUid()));
   }
@@ -66,15 +66,15 @@ public final class ServiceRows {
 
   private static String address(Service service) {
     String ip = service.getSpec().getClusterIP();
-    String inside =
+    String clusterAddress =
         "None".equals(ip)
             ? service.getMetadata().getName() + "." + service.getMetadata().getNamespace()
             : ip;
     List<ServicePort> ports = service.getSpec().getPorts();
     var parts =
         Stream.concat(
-            ports.stream().limit(1).map(port -> inside + ":" + port.getPort()),
-            Stream.concat(nodePorts(ports), balancers(service)));
+            ports.stream().limit(1).map(port -> clusterAddress + ":" + port.getPort()),
+            Stream.concat(nodePorts(ports), loadBalancers(service)));
     return parts.collect(Collectors.joining(", "));
   }
 
@@ -85,7 +85,7 @@ public final class ServiceRows {
         .map(port -> "node port " + port.getNodePort());
   }
 
-  private static Stream<String> balancers(Service service) {
+  private static Stream<String> loadBalancers(Service service) {
     if (service.getStatus() == null || service.getStatus().getLoadBalancer() == null) {
       return Stream.empty();
     }
@@ -101,7 +101,7 @@ public final class ServiceRows {
         // Without endpoints, the list is null rather than empty.
         .flatMap(slice -> Stream.ofNullable(slice.getEndpoints()))
         .flatMap(List::stream)
-        .filter(ServiceRows::ready)
+        .filter(ServiceRows::isReady)
         .flatMap(ServiceRows::names)
         .distinct()
         .sorted()
@@ -114,7 +114,7 @@ public final class ServiceRows {
   }
 
   /** A Service may publish Pods that aren't ready. They are not shown. */
-  private static boolean ready(Endpoint endpoint) {
+  private static boolean isReady(Endpoint endpoint) {
     return endpoint.getConditions() == null
         || !Boolean.FALSE.equals(endpoint.getConditions().getReady())
             && !Boolean.FALSE.equals(endpoint.getConditions().getServing());

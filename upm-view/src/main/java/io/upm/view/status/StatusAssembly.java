@@ -14,11 +14,11 @@ import io.upm.view.StatusView.Concern;
 import io.upm.view.StatusView.Subject;
 import io.upm.view.StatusView.TopologyRow;
 import io.upm.view.StatusView.UnitRow;
-import io.upm.view.advice.Causes;
-import io.upm.view.advice.Remedy;
+import io.upm.view.advice.Hint;
+import io.upm.view.advice.ProblemFinder;
+import io.upm.view.advice.RootCauseFilter;
 import io.upm.view.advice.StartingUnits;
 import io.upm.view.advice.StatusFacts;
-import io.upm.view.advice.Trouble;
 import io.upm.view.advice.WaitingRollout;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,9 +58,9 @@ public final class StatusAssembly {
         units,
         snapshot.topologies().stream().map(StatusAssembly::topologyRow).toList(),
         new ServiceRows(snapshot).rows(),
-        DeclaredRows.of(snapshot.attached()),
-        CallRows.of(snapshot.attached().calls()),
-        BackupRows.of(snapshot.attached().backups()),
+        DeclaredRows.of(snapshot.related()),
+        CallRows.of(snapshot.related().calls()),
+        BackupRows.of(snapshot.related().backups()),
         concerns(),
         warnings(),
         /* proxy= */ null);
@@ -73,7 +73,7 @@ public final class StatusAssembly {
         set.getKind(),
         set.getMetadata().getNamespace(),
         set.getMetadata().getName(),
-        Trouble.unseen(set, observed(set)).isEmpty()
+        ProblemFinder.unobservedGeneration(set, observedGeneration(set)).isEmpty()
             && isTrue(ConditionTypes.READY, conditions(set)),
         spec.type(),
         spec.version(),
@@ -106,49 +106,54 @@ public final class StatusAssembly {
         Fields.text(Fields.at(topology, "status", "source")),
         Stream.concat(
                 Stream.of(Fields.text(Fields.at(topology, "status", "message"))),
-                fencedNodes(topology).stream().map(node -> fenced(topology, node)))
+                fencedNodes(topology).stream().map(node -> fencedNotice(topology, node)))
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining("; ")));
   }
 
   /** Fencing is intentional and not a problem, but users may forget about it. */
-  private static String fenced(GenericKubernetesResource topology, String node) {
-    return Remedy.UNFENCE.about(Trouble.Subject.of(topology), Map.of("NAME", node));
+  private static String fencedNotice(GenericKubernetesResource topology, String node) {
+    return Hint.UNFENCE.render(ProblemFinder.Subject.of(topology), Map.of("NAME", node));
   }
 
   private List<Concern> concerns() {
     var concerns = new ArrayList<Concern>();
     for (var unit : snapshot.units()) {
       concerns.addAll(
-          Trouble.in(Trouble.Subject.of(unit), PodWarnings.into(snapshot.warnings(), unit), false));
+          ProblemFinder.inConditions(
+              ProblemFinder.Subject.of(unit),
+              PodWarnings.conditionsWithWarning(snapshot.warnings(), unit),
+              false));
     }
     var starting = new StartingUnits(snapshot);
     for (GenericKubernetesResource topology : snapshot.topologies()) {
-      concernsOf(topology).stream().map(starting::spare).forEach(concerns::add);
+      concernsOf(topology).stream().map(starting::withoutDataLossHint).forEach(concerns::add);
     }
-    for (BackupSchedule schedule : snapshot.attached().schedules()) {
+    for (BackupSchedule schedule : snapshot.related().schedules()) {
       var status = schedule.getStatus();
       concerns.addAll(
-          Trouble.in(
-              Trouble.Subject.of(schedule),
+          ProblemFinder.inConditions(
+              ProblemFinder.Subject.of(schedule),
               status == null ? List.of() : status.conditions(),
               false));
     }
     boolean explained = !concerns.isEmpty();
-    concerns.addAll(DeclaredRows.concerns(snapshot.attached()));
+    concerns.addAll(DeclaredRows.concerns(snapshot.related()));
     snapshot
         .set()
         .ifPresent(set -> {
-          concerns.addAll(Trouble.unseen(set, observed(set)));
+          concerns.addAll(ProblemFinder.unobservedGeneration(set, observedGeneration(set)));
           concerns.addAll(
-              Trouble.in(
-                  Trouble.Subject.of(set),
+              ProblemFinder.inConditions(
+                  ProblemFinder.Subject.of(set),
                   conditions(set),
-                  explained || !Trouble.unseen(set, observed(set)).isEmpty()));
+                  explained
+                      || !ProblemFinder.unobservedGeneration(set, observedGeneration(set))
+                          .isEmpty()));
         });
-    return Causes.of(
+    return RootCauseFilter.rootCauses(
         concerns,
-        new Causes.SetState(
+        new RootCauseFilter.SetState(
             unready(), units.isEmpty() ? "" : units.getLast().name(), hasPendingChanges()));
   }
 
@@ -185,15 +190,17 @@ public final class StatusAssembly {
 
   private List<Concern> concernsOf(GenericKubernetesResource topology) {
     var subject =
-        Trouble.Subject.of(topology)
+        ProblemFinder.Subject.of(topology)
             .with(snapshot.set().map(StatusFacts::of).orElse(StatusFacts.NONE));
     var concerns =
         new ArrayList<>(
-            Trouble.unseen(
+            ProblemFinder.unobservedGeneration(
                 topology, Fields.number(Fields.at(topology, "status", "observedGeneration"))));
-    concerns.addAll(Trouble.waiting(subject, Fields.at(topology, "status", "waitingFor")));
-    concerns.addAll(Trouble.nodes(subject, Fields.at(topology, "status", "topology")));
-    concerns.addAll(Trouble.in(subject, Fields.conditions(topology), !concerns.isEmpty()));
+    concerns.addAll(
+        ProblemFinder.inWaitingFor(subject, Fields.at(topology, "status", "waitingFor")));
+    concerns.addAll(ProblemFinder.inNodes(subject, Fields.at(topology, "status", "topology")));
+    concerns.addAll(
+        ProblemFinder.inConditions(subject, Fields.conditions(topology), !concerns.isEmpty()));
     return concerns;
   }
 
@@ -214,7 +221,7 @@ public final class StatusAssembly {
     return set.getStatus() == null ? List.of() : set.getStatus().conditions();
   }
 
-  private static @org.jspecify.annotations.Nullable Long observed(UnitSet set) {
+  private static @org.jspecify.annotations.Nullable Long observedGeneration(UnitSet set) {
     return set.getStatus() == null ? null : set.getStatus().observedGeneration();
   }
 

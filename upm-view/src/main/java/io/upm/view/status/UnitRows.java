@@ -103,9 +103,9 @@ final class UnitRows {
    * Prefers the role that the topology observed, and falls back to the role that the engine
    * reports.
    */
-  private static String role(Map<?, ?> node, @Nullable String own) {
+  private static String role(Map<?, ?> node, @Nullable String engineRole) {
     String observed = Fields.text(node.get("role"));
-    return observed.isEmpty() || observed.equals("None") ? Fields.text(own) : observed;
+    return observed.isEmpty() || observed.equals("None") ? Fields.text(engineRole) : observed;
   }
 
   private int restarts(String unit) {

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.view.StatusView.Concern;
-import io.upm.view.advice.Trouble.Subject;
+import io.upm.view.advice.ProblemFinder.Subject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,7 +84,7 @@ class AdviceFromFieldsTest {
         Serialization.unmarshal(
             "metadata: {name: orders, namespace: shop}\nstatus: {pluginId: acme}", UnitSet.class);
 
-    assertThat(Advice.about(Subject.of(set), "Degraded", "PluginFault", "x"))
+    assertThat(HintSelector.hintFor(Subject.of(set), "Degraded", "PluginFault", "x"))
         .endsWith("upm plugin rollback acme");
   }
 
@@ -93,7 +93,8 @@ class AdviceFromFieldsTest {
         Serialization.unmarshal(
             "metadata: {name: orders-1, namespace: shop}\nstatus:\n" + status.indent(2),
             Unit.class);
-    return Trouble.in(Subject.of(unit), unit.getStatus().conditions(), false).stream()
+    return ProblemFinder.inConditions(Subject.of(unit), unit.getStatus().conditions(), false)
+        .stream()
         .map(Concern::advice)
         .toList();
   }

@@ -23,8 +23,9 @@ class RestartTest {
     Target unready = set(TestManifests.set(status.formatted("False")), "db-0");
     Restart restart = Restart.of(held, false);
 
-    assertThat(restart.look(held).told()).endsWith("The rollout is waiting: db-1 is needed");
-    assertThat(restart.look(unready).told()).isEqualTo("0 of 3 restarted");
+    assertThat(restart.checkProgress(held).message())
+        .endsWith("The rollout is waiting: db-1 is needed");
+    assertThat(restart.checkProgress(unready).message()).isEqualTo("0 of 3 restarted");
   }
 
   @Test
@@ -39,14 +40,16 @@ class RestartTest {
     Target before = set(TestManifests.set(), "db-0");
     Restart restart = Restart.of(before, false);
 
-    assertThat(restart.look(before).done()).isFalse();
-    assertThat(restart.look(before).told()).isEqualTo("0 of 3 restarted");
+    assertThat(restart.checkProgress(before).done()).isFalse();
+    assertThat(restart.checkProgress(before).message()).isEqualTo("0 of 3 restarted");
     var oneAway = with(before, List.of(pod(0, "a", true), pod(1, "a", true)));
-    assertThat(restart.look(oneAway).told()).isEqualTo("0 of 3 restarted, db-2 in progress");
+    assertThat(restart.checkProgress(oneAway).message())
+        .isEqualTo("0 of 3 restarted, db-2 in progress");
     var oneBack = with(before, List.of(pod(0, "a", true), pod(1, "b", false), pod(2, "b", true)));
-    assertThat(restart.look(oneBack).told()).isEqualTo("1 of 3 restarted, db-1 in progress");
+    assertThat(restart.checkProgress(oneBack).message())
+        .isEqualTo("1 of 3 restarted, db-1 in progress");
     var all = with(before, List.of(pod(0, "b", true), pod(1, "b", true), pod(2, "b", true)));
-    assertThat(restart.look(all).done()).isTrue();
+    assertThat(restart.checkProgress(all).done()).isTrue();
   }
 
   @Test
@@ -139,7 +142,7 @@ class RestartTest {
             before.pods(),
             "db-0");
 
-    assertThat(Restart.of(before, false).look(now).told())
+    assertThat(Restart.of(before, false).checkProgress(now).message())
         .isEqualTo("0 of 3 restarted; db-2 is waiting: its node has enough memory");
   }
 

@@ -33,10 +33,10 @@ class TopologyProgressTest {
 
   @Test
   void aPromotionIsDoneWhenTheNewSourceGetsTheWrites() {
-    var look = progress(DEGRADED, "db-1").ofTakeOver("db-1");
+    var look = progress(DEGRADED, "db-1").ofPrimaryChange("db-1");
 
     assertThat(look.done()).isTrue();
-    assertThat(look.told()).isEqualTo("db-1 is the primary, but it misses a replica");
+    assertThat(look.message()).isEqualTo("db-1 is the primary, but it misses a replica");
   }
 
   @Test
@@ -54,11 +54,11 @@ class TopologyProgressTest {
   void progressNamesWhatIsAwaitedAndNotTheStateBeforeTheRequest() {
     String ready = DEGRADED.replace("\n  ready: false", "\n  ready: true");
 
-    assertThat(progress(DEGRADED, "db-1").ofTakeOver("db-2").told())
+    assertThat(progress(DEGRADED, "db-1").ofPrimaryChange("db-2").message())
         .isEqualTo("until db-0 can be reached");
-    assertThat(progress(STALE, "db-1").ofTakeOver("db-2").told())
+    assertThat(progress(STALE, "db-1").ofPrimaryChange("db-2").message())
         .isEqualTo("until db-2 is the primary");
-    assertThat(progress(ready, "db-1").ofTakeOver("db-2").told())
+    assertThat(progress(ready, "db-1").ofPrimaryChange("db-2").message())
         .isEqualTo("until db-2 is the primary");
   }
 
@@ -75,11 +75,11 @@ class TopologyProgressTest {
 
   @Test
   void aRebuildFallsBackOnTheSourceOnlyIfItServesWrites() {
-    var call = Rebuild.call(progress(DEGRADED, "db-1"), "toy", "db-2", "");
+    var call = Rebuild.cloneCall(progress(DEGRADED, "db-1"), "toy", "db-2", "");
     var withoutWriter = new TopologyProgress(topology(DEGRADED), List.of(), List.of());
 
     assertThat(call.getSpec().parameterTree().path("donor").asText()).isEqualTo("db-1");
-    assertThatThrownBy(() -> Rebuild.call(withoutWriter, "toy", "db-2", ""))
+    assertThatThrownBy(() -> Rebuild.cloneCall(withoutWriter, "toy", "db-2", ""))
         .hasMessageContaining("--from");
   }
 

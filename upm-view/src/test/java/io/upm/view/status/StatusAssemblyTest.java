@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.upm.api.Conditions;
-import io.upm.view.Attached;
 import io.upm.view.Fields;
+import io.upm.view.RelatedObjects;
 import io.upm.view.Snapshot;
 import io.upm.view.Snapshots;
 import io.upm.view.StatusView;
@@ -233,7 +233,7 @@ class StatusAssemblyTest {
             List.of(),
             List.of(),
             Map.of(),
-            Attached.NOTHING);
+            RelatedObjects.NONE);
 
     assertThatIllegalArgumentException().isThrownBy(() -> StatusAssembly.assemble(empty));
   }

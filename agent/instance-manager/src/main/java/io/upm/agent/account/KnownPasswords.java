@@ -37,22 +37,24 @@ record KnownPasswords(
    * Records a rotation before it is sent to the engine. Reverting to the current passwords keeps
    * the record of an unfinished one.
    */
-  KnownPasswords beginning(SortedMap<String, String> wanted) {
-    return wanted.equals(inForce) ? this : new KnownPasswords(inForce, wanted, former, sinceMillis);
+  KnownPasswords withRotationStarted(SortedMap<String, String> desired) {
+    return desired.equals(inForce)
+        ? this
+        : new KnownPasswords(inForce, desired, former, sinceMillis);
   }
 
   /**
    * Records that the engine accepts the new passwords, and the previous ones during the overlap.
    */
-  KnownPasswords changedTo(SortedMap<String, String> wanted, long nowMillis) {
+  KnownPasswords withRotationDone(SortedMap<String, String> desired, long nowMillis) {
     var before = new TreeMap<>(former);
     before.putAll(begun);
-    before.putAll(differing(inForce, wanted));
-    return new KnownPasswords(wanted, new TreeMap<>(), differing(before, wanted), nowMillis);
+    before.putAll(differing(inForce, desired));
+    return new KnownPasswords(desired, new TreeMap<>(), differing(before, desired), nowMillis);
   }
 
   /** Records that the engine accepts only the current passwords. */
-  KnownPasswords settled() {
+  KnownPasswords withoutPrevious() {
     return new KnownPasswords(inForce, begun, new TreeMap<>(), sinceMillis);
   }
 
@@ -60,34 +62,34 @@ record KnownPasswords(
    * Returns the passwords that the engine may accept as secondary ones, which a further change
    * would not retain.
    */
-  SortedMap<String, String> second() {
-    var second = new TreeMap<>(former);
+  SortedMap<String, String> secondary() {
+    var secondary = new TreeMap<>(former);
     if (!begun.isEmpty()) {
-      second.putAll(differing(inForce, begun));
+      secondary.putAll(differing(inForce, begun));
     }
-    return second;
+    return secondary;
   }
 
   /** Returns the entries of the first map for users that have a different value in the other. */
   private static SortedMap<String, String> differing(
-      Map<String, String> these, Map<String, String> those) {
-    var differing = new TreeMap<>(these);
-    differing.keySet().retainAll(those.keySet());
-    differing.entrySet().removeIf(entry -> entry.getValue().equals(those.get(entry.getKey())));
+      Map<String, String> first, Map<String, String> other) {
+    var differing = new TreeMap<>(first);
+    differing.keySet().retainAll(other.keySet());
+    differing.entrySet().removeIf(entry -> entry.getValue().equals(other.get(entry.getKey())));
     return differing;
   }
 
   String text() {
     var text = new StringBuilder();
-    lines(text, IN_FORCE, inForce);
-    lines(text, BEGUN, begun);
-    lines(text, FORMER, former);
+    appendLines(text, IN_FORCE, inForce);
+    appendLines(text, BEGUN, begun);
+    appendLines(text, FORMER, former);
     return text.append("%s %d -%n".formatted(SINCE, sinceMillis)).toString();
   }
 
   /** Neither Secret keys nor base64 contain spaces. */
-  private static void lines(StringBuilder text, String what, Map<String, String> values) {
-    values.forEach((user, value) -> text.append("%s %s %s%n".formatted(what, user, value)));
+  private static void appendLines(StringBuilder text, String label, Map<String, String> values) {
+    values.forEach((user, value) -> text.append("%s %s %s%n".formatted(label, user, value)));
   }
 
   /**

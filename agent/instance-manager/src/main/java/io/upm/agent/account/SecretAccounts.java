@@ -25,16 +25,16 @@ import java.util.function.Supplier;
  */
 public final class SecretAccounts implements Accounts {
   private final Supplier<Optional<InstanceDocument>> document;
-  private final PasswordBook book;
+  private final PasswordStore store;
 
-  public SecretAccounts(Supplier<Optional<InstanceDocument>> document, PasswordBook book) {
+  public SecretAccounts(Supplier<Optional<InstanceDocument>> document, PasswordStore store) {
     this.document = document;
-    this.book = book;
+    this.store = store;
   }
 
   @Override
   public Optional<Password> password(String user) {
-    String known = book.known().inForce().get(user);
+    String known = store.known().inForce().get(user);
     return known == null ? password(user, this::mounted) : inForce().password(user);
   }
 
@@ -46,7 +46,7 @@ public final class SecretAccounts implements Accounts {
   /** Returns, by user, the current passwords that differ from those in the Secret. */
   Map<String, Password> outdated() {
     var outdated = new TreeMap<String, Password>();
-    for (String user : book.known().inForce().keySet()) {
+    for (String user : store.known().inForce().keySet()) {
       try {
         password(user)
             .filter(inForce -> desired(user).filter(other -> !other.equals(inForce)).isPresent())
@@ -58,8 +58,8 @@ public final class SecretAccounts implements Accounts {
     return outdated;
   }
 
-  PasswordBook book() {
-    return book;
+  PasswordStore store() {
+    return store;
   }
 
   /** Returns the Secret's values for these users in base64. Users without a value are omitted. */
@@ -79,7 +79,7 @@ public final class SecretAccounts implements Accounts {
   }
 
   private Accounts inForce() {
-    return of(book.known().inForce());
+    return of(store.known().inForce());
   }
 
   private Optional<Password> password(String user, Function<String, Optional<byte[]>> values) {

@@ -2,8 +2,8 @@ package io.upm.agent.action;
 
 import io.upm.agent.protocol.v1.OperationPhase;
 import io.upm.agent.protocol.v1.OperationReport;
-import io.upm.agent.report.Board;
-import io.upm.agent.report.Board.Posted;
+import io.upm.agent.report.WatchedValue;
+import io.upm.agent.report.WatchedValue.Versioned;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The observable state of one run of an action. Thread-safe. */
 public final class Operation {
-  private static final int LINES = 20;
-  private static final int LINE_LENGTH = 500;
+  private static final int MAX_LOG_LINES = 20;
+  private static final int MAX_LINE_LENGTH = 500;
 
-  private final Board<OperationReport> report;
+  private final WatchedValue<OperationReport> report;
   private final ReentrantLock lock = new ReentrantLock();
   private boolean cancelled;
   private @Nullable Thread worker;
 
   Operation(OperationReport report) {
-    this.report = new Board<>(report, (before, next) -> before != next);
+    this.report = new WatchedValue<>(report, (before, next) -> before != next);
   }
 
   public static boolean hasEnded(OperationReport report) {
@@ -33,7 +33,7 @@ public final class Operation {
     return report.latest().value();
   }
 
-  public Posted<OperationReport> latest() {
+  public Versioned<OperationReport> latest() {
     return report.latest();
   }
 
@@ -57,7 +57,7 @@ public final class Operation {
   }
 
   /** Sets the thread that {@link #cancel} interrupts; null if the operation cannot be cancelled. */
-  void runsOn(@Nullable Thread thread) {
+  void setWorker(@Nullable Thread thread) {
     lock.lock();
     try {
       worker = thread;
@@ -77,26 +77,26 @@ public final class Operation {
       if (hasEnded(report()) || cancelled) {
         return;
       }
-      Thread busy = worker;
-      if (busy == null) {
+      Thread thread = worker;
+      if (thread == null) {
         throw new IllegalStateException(
             "action %s cannot be cancelled once it has started".formatted(report().getAction()));
       }
       cancelled = true;
-      busy.interrupt();
+      thread.interrupt();
     } finally {
       lock.unlock();
     }
   }
 
   void log(String line) {
-    String kept = line.length() > LINE_LENGTH ? line.substring(0, LINE_LENGTH) + "…" : line;
+    String kept = line.length() > MAX_LINE_LENGTH ? line.substring(0, MAX_LINE_LENGTH) + "…" : line;
     change(builder -> {
       List<String> lines = new ArrayList<>(builder.getLogList());
       lines.add(kept);
       return builder
           .clearLog()
-          .addAllLog(lines.subList(Math.max(0, lines.size() - LINES), lines.size()));
+          .addAllLog(lines.subList(Math.max(0, lines.size() - MAX_LOG_LINES), lines.size()));
     });
   }
 

@@ -21,7 +21,7 @@ final class OperationFiles {
   private static final Logger LOG = LoggerFactory.getLogger(OperationFiles.class);
 
   /** Enough for the runtime to read every result, even after a long outage. */
-  private static final int KEPT = 200;
+  private static final int MAX_RETAINED = 200;
 
   private final Path directory;
 
@@ -41,7 +41,7 @@ final class OperationFiles {
     }
     var reports = new ArrayList<OperationReport>();
     try (Stream<Path> files = Files.list(directory)) {
-      for (Path file : files.filter(OperationFiles::isOne).toList()) {
+      for (Path file : files.filter(OperationFiles::isOperationFile).toList()) {
         try {
           reports.add(OperationReport.parseFrom(Files.readAllBytes(file)));
         } catch (InvalidProtocolBufferException e) {
@@ -50,14 +50,14 @@ final class OperationFiles {
       }
     }
     reports.sort(Comparator.comparingLong(OperationReport::getBeganMillis));
-    while (reports.size() > KEPT) {
+    while (reports.size() > MAX_RETAINED) {
       Files.deleteIfExists(directory.resolve(reports.removeFirst().getOperation()));
     }
     return reports;
   }
 
   /** Excludes temporary files left by a crash. */
-  private static boolean isOne(Path file) {
+  private static boolean isOperationFile(Path file) {
     return Operations.isId(file.getFileName().toString());
   }
 }

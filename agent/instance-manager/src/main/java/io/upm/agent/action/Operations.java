@@ -41,7 +41,7 @@ public final class Operations {
   private static final Logger LOG = LoggerFactory.getLogger(Operations.class);
 
   /** How long the plugin may take to describe an action. */
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration DESCRIPTOR_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Pattern ID = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
 
@@ -64,13 +64,13 @@ public final class Operations {
    * @param secrets secrets for this operation only
    * @param stopsEngine whether to stop a running engine if the action requires that
    */
-  public record Order(
+  public record Request(
       String id,
       String action,
       String parameters,
       Map<String, Password> secrets,
       boolean stopsEngine) {
-    public Order {
+    public Request {
       if (!isId(id)) {
         throw new IllegalArgumentException(
             ("invalid operation id \"%s\": use at most 63 lower-case letters, digits and"
@@ -93,23 +93,23 @@ public final class Operations {
    * @param mover transfers data to and from object stores
    * @param instance the instance as a plugin sees it; empty if the plugin does not match it
    */
-  public record Surroundings(
+  public record Dependencies(
       EngineGate engine,
-      AgentContext lent,
+      AgentContext agentContext,
       Mover mover,
       Function<ActivePlugin, Optional<Instance>> instance) {}
 
   /**
    * @param directory where the operations' states are stored
    */
-  public Operations(Path directory, PluginSlot plugins, Surroundings around) {
+  public Operations(Path directory, PluginSlot plugins, Dependencies dependencies) {
     this.files = new OperationFiles(directory);
     this.plugins = plugins;
-    this.engine = around.engine();
-    this.lent = around.lent();
-    this.mover = around.mover();
-    this.clock = around.lent().clock();
-    this.instance = around.instance();
+    this.engine = dependencies.engine();
+    this.lent = dependencies.agentContext();
+    this.mover = dependencies.mover();
+    this.clock = dependencies.agentContext().clock();
+    this.instance = dependencies.instance();
   }
 
   static boolean isId(String text) {
@@ -145,7 +145,7 @@ public final class Operations {
    * @throws IllegalArgumentException if the action or its parameters are invalid
    * @throws IOException if the start cannot be persisted
    */
-  public synchronized Operation begin(Order order) throws IOException {
+  public synchronized Operation begin(Request order) throws IOException {
     Operation before = known.get(order.id());
     if (before != null) {
       return before;
@@ -153,42 +153,43 @@ public final class Operations {
     if (closed) {
       throw new IllegalStateException("the agent is about to be replaced");
     }
-    Optional<OperationReport> busy = busy();
-    if (busy.isPresent()) {
-      OperationReport report = busy.get();
+    Optional<OperationReport> running = runningOperation();
+    if (running.isPresent()) {
+      OperationReport report = running.get();
       throw new IllegalStateException(
           "operation %s (%s) is still running"
               .formatted(report.getOperation(), report.getAction()));
     }
     ActivePlugin plugin =
         plugins.active().orElseThrow(() -> new IllegalStateException("there is no plugin yet"));
-    Instance beside =
+    Instance target =
         instance
             .apply(plugin)
             .orElseThrow(() -> new IllegalStateException("there is no instance yet"));
-    return begin(plugin, order, new Work(order, beside, lent, mover));
+    return begin(plugin, order, new ActionExecution(order, target, lent, mover));
   }
 
   /** Refuses all further operations. Returns false, and changes nothing, while one is running. */
-  public synchronized boolean close() {
-    closed = busy().isEmpty();
+  public synchronized boolean closeIfIdle() {
+    closed = runningOperation().isEmpty();
     return closed;
   }
 
-  private Optional<OperationReport> busy() {
+  private Optional<OperationReport> runningOperation() {
     return Optional.ofNullable(current)
         .map(Operation::report)
         .filter(report -> !Operation.hasEnded(report));
   }
 
-  private Operation begin(ActivePlugin plugin, Order order, Work work) throws IOException {
+  private Operation begin(ActivePlugin plugin, Request order, ActionExecution work)
+      throws IOException {
     var operation = new Operation(report(plugin, order));
     var ready = new CompletableFuture<ActionDescriptor<?>>();
-    var go = new CompletableFuture<@Nullable Void>();
+    var proceed = new CompletableFuture<@Nullable Void>();
     Thread worker =
         Thread.ofVirtual()
             .name("operation " + order.id())
-            .unstarted(() -> work(plugin, work, operation, new Handshake(ready, go)));
+            .unstarted(() -> execute(plugin, work, operation, new Handshake(ready, proceed)));
     worker.start();
     ActionDescriptor<?> descriptor;
     try {
@@ -205,25 +206,25 @@ public final class Operations {
         throw e;
       }
     } catch (IOException | RuntimeException e) {
-      go.completeExceptionally(e);
+      proceed.completeExceptionally(e);
       throw e;
     }
     if (descriptor.cancellable()) {
-      operation.runsOn(worker);
+      operation.setWorker(worker);
     }
     known.put(order.id(), operation);
     current = operation;
     LOG.info("operation {} started: {}", order.id(), order.action());
-    go.complete(null);
+    proceed.complete(null);
     return operation;
   }
 
   /** Synchronizes the caller of {@link #begin} with the worker thread. */
   private record Handshake(
-      CompletableFuture<ActionDescriptor<?>> ready, CompletableFuture<@Nullable Void> go) {
+      CompletableFuture<ActionDescriptor<?>> ready, CompletableFuture<@Nullable Void> proceed) {
     void await() {
       try {
-        go.join();
+        proceed.join();
       } catch (CompletionException e) {
         throw PluginException.user("the operation was not allowed to start", e);
       }
@@ -232,15 +233,15 @@ public final class Operations {
 
   private static ActionDescriptor<?> await(CompletableFuture<ActionDescriptor<?>> ready) {
     try {
-      return ready.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+      return ready.get(DESCRIPTOR_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       throw new IllegalStateException("the plugin did not describe the action in time", e);
     } catch (ExecutionException e) {
       throw switch (e.getCause()) {
         case PluginDrainedException drained ->
             new IllegalStateException("the plugin is being replaced", drained);
-        case PluginException wrong when wrong.kind() == PluginException.Kind.USER ->
-            new IllegalArgumentException(wrong.getMessage(), wrong);
+        case PluginException userError when userError.kind() == PluginException.Kind.USER ->
+            new IllegalArgumentException(userError.getMessage(), userError);
         case RuntimeException other -> other;
         case null, default -> new IllegalStateException(e);
       };
@@ -250,7 +251,7 @@ public final class Operations {
     }
   }
 
-  private OperationReport report(ActivePlugin plugin, Order order) {
+  private OperationReport report(ActivePlugin plugin, Request order) {
     return OperationReport.newBuilder()
         .setOperation(order.id())
         .setAction(order.action())
@@ -266,12 +267,13 @@ public final class Operations {
   }
 
   /** Runs on the worker thread, which a cancellation interrupts. */
-  private void work(ActivePlugin plugin, Work work, Operation operation, Handshake handshake) {
+  private void execute(
+      ActivePlugin plugin, ActionExecution work, Operation operation, Handshake handshake) {
     try {
       ActionResult result =
           work.run(
               plugin.plugin(),
-              new Work.Start() {
+              new ActionExecution.StartCallback() {
                 @Override
                 public void ready(ActionDescriptor<?> descriptor) {
                   handshake.ready().complete(descriptor);
@@ -284,7 +286,7 @@ public final class Operations {
                 }
               },
               operation);
-      end(
+      finish(
           operation,
           OperationPhase.OPERATION_SUCCEEDED,
           builder ->
@@ -293,25 +295,27 @@ public final class Operations {
                   .putAllValues(result.values())
                   .setRetryable(false));
     } catch (PluginException | PluginFault | PluginDrainedException e) {
-      if (handshake.ready().completeExceptionally(e) || handshake.go().isCompletedExceptionally()) {
+      if (handshake.ready().completeExceptionally(e)
+          || handshake.proceed().isCompletedExceptionally()) {
         return;
       }
-      failed(operation, e);
+      recordFailure(operation, e);
     }
   }
 
-  private void failed(Operation operation, RuntimeException e) {
+  private void recordFailure(Operation operation, RuntimeException e) {
     if (operation.cancelled()) {
-      end(
+      finish(
           operation,
           OperationPhase.OPERATION_CANCELLED,
           builder -> builder.setMessage("cancelled").setRetryable(false));
       return;
     }
     boolean retryable =
-        e instanceof PluginException said && said.kind() == PluginException.Kind.TRANSIENT;
+        e instanceof PluginException pluginError
+            && pluginError.kind() == PluginException.Kind.TRANSIENT;
     LOG.warn("operation {} failed", operation.report().getOperation(), e);
-    end(
+    finish(
         operation,
         OperationPhase.OPERATION_FAILED,
         builder -> builder.setMessage(String.valueOf(e.getMessage())).setRetryable(retryable));
@@ -321,11 +325,11 @@ public final class Operations {
    * Persists the result before publishing it. If that fails, the next agent reports the operation
    * as interrupted.
    */
-  private void end(
+  private void finish(
       Operation operation,
       OperationPhase phase,
       Function<OperationReport.Builder, OperationReport.Builder> change) {
-    operation.runsOn(null);
+    operation.setWorker(null);
     // An interrupt that was meant for the action must not abort the write.
     boolean unused = Thread.interrupted();
     OperationReport last =

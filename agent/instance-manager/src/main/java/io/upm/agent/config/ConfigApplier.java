@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  * changes nothing, so the last good one stays active.
  */
 public final class ConfigApplier {
-  private static final Duration CHECK_LIMIT = Duration.ofMinutes(2);
-  private static final int LINES_TOLD = 5;
+  private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(2);
+  private static final int REPORTED_LINES = 5;
 
   /**
    * Exit codes after SIGKILL and SIGTERM, for example from the OOM killer or a timeout. They say
@@ -40,7 +40,7 @@ public final class ConfigApplier {
   private final ProcessRunner processes;
 
   /** What applying a staged configuration needs from the engine and its data. */
-  public interface Served {
+  public interface EngineView {
     /** Returns whether the engine is running with exactly this configuration. */
     boolean runsWith(String digest) throws IOException;
 
@@ -48,17 +48,17 @@ public final class ConfigApplier {
      * @throws PluginException of kind USER if the configuration is incompatible with the existing
      *     data
      */
-    void judge(String digest) throws IOException;
+    void checkAgainstData(String digest) throws IOException;
 
     /** Returns whether the engine's own configuration check must run too. */
-    boolean isAsked(String digest);
+    boolean needsEngineCheck(String digest);
 
     /**
      * Applies the configuration to the running engine, before it is activated.
      *
      * @throws PluginException if that fails; the configuration must not be activated then
      */
-    void bring(String digest) throws IOException;
+    void applyLive(String digest) throws IOException;
   }
 
   /**
@@ -71,8 +71,8 @@ public final class ConfigApplier {
   }
 
   /** Returns the digest of the active configuration, if there is one. */
-  public Optional<String> inForce() throws IOException {
-    return files.inForce();
+  public Optional<String> activeDigest() throws IOException {
+    return files.activeDigest();
   }
 
   /**
@@ -83,31 +83,31 @@ public final class ConfigApplier {
    * @throws PluginException if it is refused
    */
   public String apply(
-      ActivePlugin plugin, InstanceDocument document, Instance instance, Served served)
+      ActivePlugin plugin, InstanceDocument document, Instance instance, EngineView engineView)
       throws IOException {
-    List<ConfigFile> rendered = render(plugin, document, instance, served);
+    List<ConfigFile> rendered = render(plugin, document, instance, engineView);
     String digest = ConfigFiles.digest(rendered);
     Path staged = files.stage(digest, rendered);
-    served.judge(digest);
-    if (served.isAsked(digest)) {
-      ask(plugin, instance, staged);
+    engineView.checkAgainstData(digest);
+    if (engineView.needsEngineCheck(digest)) {
+      validateWithEngine(plugin, instance, staged);
     }
-    served.bring(digest);
-    putInForce(digest);
+    engineView.applyLive(digest);
+    activate(digest);
     return digest;
   }
 
   /** Activates a stored configuration. */
-  public void putInForce(String digest) throws IOException {
-    if (files.inForce().filter(digest::equals).isEmpty()) {
-      files.putInForce(digest);
+  public void activate(String digest) throws IOException {
+    if (files.activeDigest().filter(digest::equals).isEmpty()) {
+      files.activate(digest);
     }
   }
 
   /** Deletes the configurations that are neither active nor used by the running engine. */
-  public void forgetOthers(Set<String> running) throws IOException {
+  public void deleteUnused(Set<String> running) throws IOException {
     files.keepOnly(
-        Stream.concat(files.inForce().stream(), running.stream()).collect(Collectors.toSet()));
+        Stream.concat(files.activeDigest().stream(), running.stream()).collect(Collectors.toSet()));
   }
 
   /**
@@ -115,25 +115,25 @@ public final class ConfigApplier {
    * derived from them.
    */
   private static List<ConfigFile> render(
-      ActivePlugin plugin, InstanceDocument document, Instance instance, Served served)
+      ActivePlugin plugin, InstanceDocument document, Instance instance, EngineView engineView)
       throws IOException {
     Map<String, String> given = document.parameters();
-    var normal = new ConfigInput(instance, read(plugin, instance, all -> all.normalize(given)));
-    List<Problem> problems = problems(plugin, normal);
+    var normalized = new ConfigInput(instance, read(plugin, instance, all -> all.normalize(given)));
+    List<Problem> problems = problems(plugin, normalized);
     if (!problems.isEmpty()) {
       throw PluginException.user(
           problems.stream().map(Problem::sentence).collect(Collectors.joining("; ")));
     }
-    for (var values : read(plugin, instance, all -> FormerReadings.of(all, given))) {
-      var former = new ConfigInput(instance, values);
-      if (problems(plugin, former).isEmpty()) {
-        List<ConfigFile> rendered = render(plugin, former);
-        if (served.runsWith(ConfigFiles.digest(rendered))) {
+    for (var values : read(plugin, instance, all -> LegacyParameterValues.of(all, given))) {
+      var legacy = new ConfigInput(instance, values);
+      if (problems(plugin, legacy).isEmpty()) {
+        List<ConfigFile> rendered = render(plugin, legacy);
+        if (engineView.runsWith(ConfigFiles.digest(rendered))) {
           return rendered;
         }
       }
     }
-    return render(plugin, normal);
+    return render(plugin, normalized);
   }
 
   private static <T> T read(
@@ -163,7 +163,7 @@ public final class ConfigApplier {
     return plugin.plugin().call("render configuration", engine -> engine.config().render(input));
   }
 
-  private void ask(ActivePlugin plugin, Instance instance, Path staged) {
+  private void validateWithEngine(ActivePlugin plugin, Instance instance, Path staged) {
     Optional<ProcessSpec> program =
         plugin
             .lifecycle()
@@ -171,7 +171,7 @@ public final class ConfigApplier {
     if (program.isEmpty()) {
       return;
     }
-    var result = processes.run(program.get(), new byte[0], CHECK_LIMIT);
+    var result = processes.run(program.get(), new byte[0], CHECK_TIMEOUT);
     if (KILLED.contains(result.exitCode())) {
       throw PluginException.retryable(
           "the engine's configuration check was killed (exit code %d)".formatted(result.exitCode()),
@@ -179,11 +179,11 @@ public final class ConfigApplier {
     }
     if (!result.succeeded()) {
       List<String> lines = result.output().strip().lines().toList();
-      String told =
+      String lastLines =
           lines.stream()
-              .skip(Math.max(0, lines.size() - LINES_TOLD))
+              .skip(Math.max(0, lines.size() - REPORTED_LINES))
               .collect(Collectors.joining(" | "));
-      throw PluginException.user("the engine refuses the configuration: " + told);
+      throw PluginException.user("the engine refuses the configuration: " + lastLines);
     }
   }
 }

@@ -51,7 +51,7 @@ final class ConfigFiles {
   }
 
   /** Returns the digest of the active configuration, if there is one. */
-  Optional<String> inForce() throws IOException {
+  Optional<String> activeDigest() throws IOException {
     try {
       Path target = link.resolveSibling(Files.readSymbolicLink(link));
       return Files.isDirectory(target)
@@ -68,7 +68,7 @@ final class ConfigFiles {
     for (ConfigFile file : files) {
       Path path = staged.resolve(file.path());
       byte[] content = file.content().getBytes(StandardCharsets.UTF_8);
-      if (!holds(path, content)) {
+      if (!hasContent(path, content)) {
         DurableFile.write(path, content, file.secret() ? DurableFile.PRIVATE : DurableFile.SHARED);
       }
     }
@@ -76,17 +76,17 @@ final class ConfigFiles {
   }
 
   /** Activates a staged configuration. */
-  void putInForce(String digest) throws IOException {
+  void activate(String digest) throws IOException {
     if (Files.exists(link, LinkOption.NOFOLLOW_LINKS) && !Files.isSymbolicLink(link)) {
       throw new IOException(
           "%s was not created by the agent; move it away so that the instance can start"
               .formatted(link));
     }
-    Path fresh = directory.resolve("link.new");
-    Files.deleteIfExists(fresh);
+    Path newLink = directory.resolve("link.new");
+    Files.deleteIfExists(newLink);
     Path home = Objects.requireNonNull(link.getParent(), "the link must be on the data volume");
-    Files.createSymbolicLink(fresh, home.relativize(directory.resolve(digest)));
-    DurableFile.replace(fresh, link);
+    Files.createSymbolicLink(newLink, home.relativize(directory.resolve(digest)));
+    DurableFile.replace(newLink, link);
   }
 
   /** Deletes all configurations except the given ones. */
@@ -113,7 +113,7 @@ final class ConfigFiles {
     }
   }
 
-  private static boolean holds(Path file, byte[] content) throws IOException {
+  private static boolean hasContent(Path file, byte[] content) throws IOException {
     return Files.isRegularFile(file) && MessageDigest.isEqual(Files.readAllBytes(file), content);
   }
 

@@ -27,7 +27,7 @@ import java.util.function.Function;
  */
 public final class LiveConfig {
   private final Path directory;
-  private final Path note;
+  private final Path digestsFile;
 
   /**
    * Changes that take effect at the engine's next start.
@@ -47,15 +47,15 @@ public final class LiveConfig {
    * @param directory where configurations are stored
    * @param digestsFile a file in the run directory, which ends with the container, like the engine
    */
-  public LiveConfig(Path directory, Path note) {
+  public LiveConfig(Path directory, Path digestsFile) {
     this.directory = directory;
-    this.note = note;
+    this.digestsFile = digestsFile;
   }
 
   /** Returns the digests of the configurations whose values a running engine may have. */
   public Set<String> digests(EngineRun run) throws IOException {
-    if (Files.exists(note)) {
-      List<String> lines = Files.readAllLines(note);
+    if (Files.exists(digestsFile)) {
+      List<String> lines = Files.readAllLines(digestsFile);
       if (lines.size() > 1 && lines.getFirst().equals(run.process().toString())) {
         return new LinkedHashSet<>(lines.subList(1, lines.size()));
       }
@@ -66,7 +66,7 @@ public final class LiveConfig {
   /**
    * Returns whether a running engine was started with a configuration, or has had it applied since.
    */
-  public boolean has(EngineRun run, String digest) throws IOException {
+  public boolean runsWith(EngineRun run, String digest) throws IOException {
     return run.start().configDigest().equals(digest) || digests(run).equals(Set.of(digest));
   }
 
@@ -75,17 +75,17 @@ public final class LiveConfig {
    *
    * @throws PluginException of kind USER if the engine refuses them and keeps its previous values
    */
-  public void bring(ActivePlugin plugin, Instance instance, EngineRun run, String digest)
+  public void applyToEngine(ActivePlugin plugin, Instance instance, EngineRun run, String digest)
       throws IOException {
     Set<String> before = digests(run);
     if (before.equals(Set.of(digest))) {
       return;
     }
-    var between = new LinkedHashSet<>(before);
-    between.add(digest);
-    write(run, between);
+    var candidates = new LinkedHashSet<>(before);
+    candidates.add(digest);
+    write(run, candidates);
     try {
-      ask(
+      callPlugin(
           plugin,
           "apply parameters",
           live -> {
@@ -122,7 +122,7 @@ public final class LiveConfig {
     if (!Files.isDirectory(path(started))) {
       return new Pending(true, List.of());
     }
-    return ask(
+    return callPlugin(
             plugin,
             "compare configurations",
             live ->
@@ -136,20 +136,20 @@ public final class LiveConfig {
 
   /** Describes the engine's settings that differ from a configuration, one message each. */
   public List<String> drift(ActivePlugin plugin, Instance instance, String digest) {
-    return ask(plugin, "check for drift", live -> live.drift(instance, path(digest)))
+    return callPlugin(plugin, "check for drift", live -> live.drift(instance, path(digest)))
         .orElse(List.of());
   }
 
-  private static <T> Optional<T> ask(
-      ActivePlugin plugin, String what, Function<LiveParameters, T> question) {
-    return plugin.lifecycle().call(what, lifecycle -> lifecycle.live().map(question));
+  private static <T> Optional<T> callPlugin(
+      ActivePlugin plugin, String description, Function<LiveParameters, T> call) {
+    return plugin.lifecycle().call(description, lifecycle -> lifecycle.live().map(call));
   }
 
   private void write(EngineRun run, Set<String> digests) throws IOException {
     var lines = new ArrayList<String>();
     lines.add(run.process().toString());
     lines.addAll(digests);
-    DurableFile.write(note, String.join("\n", lines) + "\n");
+    DurableFile.write(digestsFile, String.join("\n", lines) + "\n");
   }
 
   private Path path(String digest) {

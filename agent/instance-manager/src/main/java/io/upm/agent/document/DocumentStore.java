@@ -41,8 +41,8 @@ public final class DocumentStore {
 
   /** Returns the current revision, or 0 without a document. */
   public long revision() {
-    InstanceDocument held = current;
-    return held == null ? 0 : held.revision();
+    InstanceDocument existing = current;
+    return existing == null ? 0 : existing.revision();
   }
 
   /**
@@ -51,20 +51,20 @@ public final class DocumentStore {
    *
    * @param mounted the document from the Pod's ConfigMap, if any
    */
-  public synchronized void recover(Optional<Written> mounted) throws IOException {
-    Optional<InstanceDocument> kept =
-        kept()
+  public synchronized void recover(Optional<ParsedDocument> mounted) throws IOException {
+    Optional<InstanceDocument> stored =
+        readStored()
             .filter(document ->
                 mounted.map(other -> sameInstance(document, other.document())).orElse(true));
-    kept.ifPresent(document -> current = document);
+    stored.ifPresent(document -> current = document);
     if (mounted.isPresent()
-        && kept.filter(held -> !isNews(mounted.get().document(), held)).isEmpty()) {
-      keep(mounted.get());
+        && stored.filter(existing -> !isNewer(mounted.get().document(), existing)).isEmpty()) {
+      persist(mounted.get());
     }
   }
 
-  private static boolean isNews(InstanceDocument next, InstanceDocument held) {
-    return next.revision() > held.revision() || adds(next, held);
+  private static boolean isNewer(InstanceDocument next, InstanceDocument existing) {
+    return next.revision() > existing.revision() || addsRestoreFlag(next, existing);
   }
 
   /**
@@ -74,24 +74,24 @@ public final class DocumentStore {
    * @throws StaleRevisionException if it is older than the current one
    * @throws IllegalArgumentException if it belongs to another instance
    */
-  public long accept(Written written) throws IOException {
+  public long accept(ParsedDocument written) throws IOException {
     InstanceDocument document = written.document();
     synchronized (this) {
-      InstanceDocument held = current;
-      if (held != null) {
-        if (!sameInstance(held, document)) {
+      InstanceDocument existing = current;
+      if (existing != null) {
+        if (!sameInstance(existing, document)) {
           throw new IllegalArgumentException(
               "the document is for unit %s, but this unit is %s"
-                  .formatted(name(document), name(held)));
+                  .formatted(name(document), name(existing)));
         }
-        if (document.revision() < held.revision()) {
-          throw new StaleRevisionException(document.revision(), held.revision());
+        if (document.revision() < existing.revision()) {
+          throw new StaleRevisionException(document.revision(), existing.revision());
         }
-        if (document.revision() == held.revision() && !adds(document, held)) {
-          return held.revision();
+        if (document.revision() == existing.revision() && !addsRestoreFlag(document, existing)) {
+          return existing.revision();
         }
       }
-      keep(written);
+      persist(written);
     }
     onChange.run();
     return document.revision();
@@ -101,18 +101,20 @@ public final class DocumentStore {
    * Returns whether a document of the same revision adds that the unit once had data, so that an
    * empty volume must not be initialized. This does not affect a running engine.
    */
-  private static boolean adds(InstanceDocument next, InstanceDocument held) {
-    return next.revision() == held.revision() && next.awaitsRestore() && !held.awaitsRestore();
+  private static boolean addsRestoreFlag(InstanceDocument next, InstanceDocument existing) {
+    return next.revision() == existing.revision()
+        && next.awaitsRestore()
+        && !existing.awaitsRestore();
   }
 
-  private void keep(Written written) throws IOException {
+  private void persist(ParsedDocument written) throws IOException {
     DurableFile.write(file, written.text());
     InstanceDocument document = written.document();
     current = document;
     LOG.info("instance document {} of {}", document.revision(), name(document));
   }
 
-  private Optional<InstanceDocument> kept() throws IOException {
+  private Optional<InstanceDocument> readStored() throws IOException {
     try {
       return Optional.of(InstanceDocuments.read(Files.readString(file)));
     } catch (NoSuchFileException e) {

@@ -16,17 +16,17 @@ public final class MountedDocument {
   private static final Logger LOG = LoggerFactory.getLogger(MountedDocument.class);
 
   private final Path file;
-  private String seen = "";
+  private String lastText = "";
 
   public MountedDocument(Path file) {
     this.file = file;
   }
 
   /** Returns the document, or empty if it is missing or unreadable. */
-  public Optional<Written> read() {
+  public Optional<ParsedDocument> read() {
     try {
-      seen = Files.readString(file);
-      return Optional.of(Written.read(seen));
+      lastText = Files.readString(file);
+      return Optional.of(ParsedDocument.read(lastText));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException | IllegalArgumentException e) {
@@ -38,10 +38,10 @@ public final class MountedDocument {
   /** Passes the document to the store if its text has changed since the last read. */
   public void offerIfChanged(DocumentStore store) {
     try {
-      if (!Files.exists(file) || Files.readString(file).equals(seen)) {
+      if (!Files.exists(file) || Files.readString(file).equals(lastText)) {
         return;
       }
-      Optional<Written> document = read();
+      Optional<ParsedDocument> document = read();
       if (document.isPresent()) {
         store.accept(document.get());
       }

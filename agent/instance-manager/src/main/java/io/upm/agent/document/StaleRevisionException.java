@@ -4,7 +4,7 @@ package io.upm.agent.document;
 public final class StaleRevisionException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  public StaleRevisionException(long given, long held) {
-    super("revision %d is older than the current revision %d".formatted(given, held));
+  public StaleRevisionException(long given, long current) {
+    super("revision %d is older than the current revision %d".formatted(given, current));
   }
 }

@@ -33,32 +33,32 @@ public final class DetachedEngine {
   private static final long LAUNCH_SECONDS = 30;
 
   private final Path launcher;
-  private final Path record;
-  private final Path noted;
-  private final Path answered;
+  private final Path pidFile;
+  private final Path startFile;
+  private final Path answeredFile;
   private final Path exits;
   private final InstantSource clock;
 
   /** Held while the pid file changes, so that a signal reaches the intended process. */
-  private final ReentrantLock recording = new ReentrantLock();
+  private final ReentrantLock pidFileLock = new ReentrantLock();
 
-  private volatile @Nullable EngineRun condemned;
+  private volatile @Nullable EngineRun killedRun;
 
   /**
    * @param name prefix of its files in the run directory
    */
   public DetachedEngine(Path launcher, Path run, String name, InstantSource clock) {
     this.launcher = launcher;
-    this.record = run.resolve(name + ".pid");
-    this.noted = run.resolve(name + ".start");
-    this.answered = run.resolve(name + ".answered");
+    this.pidFile = run.resolve(name + ".pid");
+    this.startFile = run.resolve(name + ".start");
+    this.answeredFile = run.resolve(name + ".answered");
     this.exits = run.resolve("exits");
     this.clock = clock;
   }
 
   /** Returns the engine that is running in this container, even if another agent started it. */
   public Optional<EngineRun> find() throws IOException {
-    return recorded()
+    return readPidFile()
         .filter(ProcessIdentity::exists)
         .map(process -> new EngineRun(process, lastStart()));
   }
@@ -78,35 +78,36 @@ public final class DetachedEngine {
    * @throws IOException if the program cannot be executed
    */
   public EngineRun start(ProcessSpec spec, String configDigest) throws IOException {
-    recording.lock();
+    pidFileLock.lock();
     try {
-      return launched(spec, configDigest);
+      return startLocked(spec, configDigest);
     } finally {
-      recording.unlock();
+      pidFileLock.unlock();
     }
   }
 
-  private EngineRun launched(ProcessSpec spec, String configDigest) throws IOException {
+  private EngineRun startLocked(ProcessSpec spec, String configDigest) throws IOException {
     var start = new EngineRun.Start(starts() + 1, clock.millis(), configDigest);
-    DurableFile.write(noted, start.write());
-    Files.deleteIfExists(record);
+    DurableFile.write(startFile, start.write());
+    Files.deleteIfExists(pidFile);
     var command = command("detach", spec.command());
     var builder = new ProcessBuilder(command).directory(spec.directory().toFile());
     ChildEnvironment.prepare(builder.environment(), spec.environment());
     launch(builder);
-    return recorded()
+    return readPidFile()
         .map(process -> new EngineRun(process, start))
         .orElseThrow(() -> new IOException("the launcher wrote no pid file for the engine"));
   }
 
   /** Records for a later agent that a run has answered a probe. */
-  public void noteAnswer(EngineRun run) throws IOException {
-    DurableFile.write(answered, run.process().toString());
+  public void recordAnswer(EngineRun run) throws IOException {
+    DurableFile.write(answeredFile, run.process().toString());
   }
 
   /** Whether a run has ever answered a probe. */
   public boolean hasAnswered(EngineRun run) throws IOException {
-    return Files.exists(answered) && Files.readString(answered).equals(run.process().toString());
+    return Files.exists(answeredFile)
+        && Files.readString(answeredFile).equals(run.process().toString());
   }
 
   /** Signals the engine to stop. Does nothing if it has exited. */
@@ -124,25 +125,25 @@ public final class DetachedEngine {
    *
    * @return the run, which may take a moment to exit; empty if no matching run exists
    */
-  public Optional<EngineRun> kill(Predicate<EngineRun> meant) throws IOException {
-    recording.lock();
+  public Optional<EngineRun> kill(Predicate<EngineRun> matcher) throws IOException {
+    pidFileLock.lock();
     try {
-      Optional<EngineRun> found = find().filter(meant);
+      Optional<EngineRun> found = find().filter(matcher);
       if (found.isPresent()) {
-        condemned = found.get();
+        killedRun = found.get();
         kill();
       }
       return found;
     } finally {
-      recording.unlock();
+      pidFileLock.unlock();
     }
   }
 
   /**
    * Returns whether a run was ended by {@link #kill(Predicate)}, which does not count as a crash.
    */
-  public boolean wasMeant(EngineRun run) {
-    return run.equals(condemned);
+  public boolean wasKilledOnRequest(EngineRun run) {
+    return run.equals(killedRun);
   }
 
   /**
@@ -161,7 +162,7 @@ public final class DetachedEngine {
    * Describes how a run ended, as a predicate such as {@code was ended by signal 9}, and deletes
    * its exit file.
    */
-  public String ending(EngineRun run) {
+  public String consumeExitDescription(EngineRun run) {
     try {
       int code = exitCode(run);
       Files.deleteIfExists(exitFile(run));
@@ -185,7 +186,7 @@ public final class DetachedEngine {
 
   private List<String> command(String verb, List<String> rest) {
     var command =
-        new ArrayList<>(List.of(launcher.toString(), verb, "--record", record.toString(), "--"));
+        new ArrayList<>(List.of(launcher.toString(), verb, "--record", pidFile.toString(), "--"));
     command.addAll(rest);
     return command;
   }
@@ -209,9 +210,9 @@ public final class DetachedEngine {
     }
   }
 
-  private Optional<ProcessIdentity> recorded() throws IOException {
+  private Optional<ProcessIdentity> readPidFile() throws IOException {
     try {
-      return ProcessIdentity.parse(Files.readString(record));
+      return ProcessIdentity.parse(Files.readString(pidFile));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     }
@@ -219,7 +220,7 @@ public final class DetachedEngine {
 
   private EngineRun.Start lastStart() {
     try {
-      return EngineRun.Start.read(Files.readString(noted));
+      return EngineRun.Start.read(Files.readString(startFile));
     } catch (IOException e) {
       return EngineRun.Start.NONE;
     }

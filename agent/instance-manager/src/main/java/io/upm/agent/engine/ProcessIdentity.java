@@ -16,7 +16,7 @@ public record ProcessIdentity(long pid, long startTicks) {
   /**
    * Index of the start time among the fields after the program's name. In proc(5), it is field 22.
    */
-  private static final int START = 19;
+  private static final int START_TIME_FIELD = 19;
 
   /** Parses the launcher's pid file: both numbers, separated by a space. */
   static Optional<ProcessIdentity> parse(String record) {
@@ -33,7 +33,8 @@ public record ProcessIdentity(long pid, long startTicks) {
       String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
       // The name is in parentheses and may contain any character.
       List<String> fields = List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1));
-      return fields.size() > START && fields.get(START).equals(Long.toString(startTicks));
+      return fields.size() > START_TIME_FIELD
+          && fields.get(START_TIME_FIELD).equals(Long.toString(startTicks));
     } catch (IOException e) {
       return false;
     }

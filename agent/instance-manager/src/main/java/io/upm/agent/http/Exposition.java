@@ -8,7 +8,7 @@ import java.util.Locale;
 /** Writes the Prometheus text format. The samples of a family must be added consecutively. */
 final class Exposition {
   /** A double cannot represent every integer above this value. */
-  private static final double LARGEST_WHOLE = 1L << 53;
+  private static final double MAX_EXACT_INTEGER = 1L << 53;
 
   private final StringBuilder text = new StringBuilder();
   private String family = "";
@@ -33,9 +33,9 @@ final class Exposition {
   }
 
   private void labels(List<String> names, List<String> values) {
-    for (int place = 0; place < names.size(); place++) {
-      text.append(place == 0 ? '{' : ',').append(names.get(place)).append("=\"");
-      text.append(escaped(values.get(place)).replace("\"", "\\\"")).append('"');
+    for (int index = 0; index < names.size(); index++) {
+      text.append(index == 0 ? '{' : ',').append(names.get(index)).append("=\"");
+      text.append(escaped(values.get(index)).replace("\"", "\\\"")).append('"');
     }
     if (!names.isEmpty()) {
       text.append('}');
@@ -47,7 +47,7 @@ final class Exposition {
   }
 
   private static String number(double value) {
-    return value == Math.rint(value) && Math.abs(value) < LARGEST_WHOLE
+    return value == Math.rint(value) && Math.abs(value) < MAX_EXACT_INTEGER
         ? Long.toString((long) value)
         : Double.toString(value);
   }

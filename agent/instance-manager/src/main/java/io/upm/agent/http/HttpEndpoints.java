@@ -3,7 +3,7 @@ package io.upm.agent.http;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.upm.agent.report.Status;
-import io.upm.agent.report.StatusBoard;
+import io.upm.agent.report.StatusHolder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -18,16 +18,16 @@ import java.util.function.Supplier;
 public final class HttpEndpoints implements AutoCloseable {
   private final HttpServer server;
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
-  private final StatusBoard board;
-  private final Supplier<Metrics.Facts> facts;
+  private final StatusHolder board;
+  private final Supplier<Metrics.Snapshot> facts;
 
-  private record Answer(int code, String text) {}
+  private record Response(int code, String text) {}
 
   private interface Endpoint {
-    Answer answer();
+    Response respond();
   }
 
-  private HttpEndpoints(HttpServer server, StatusBoard board, Supplier<Metrics.Facts> facts) {
+  private HttpEndpoints(HttpServer server, StatusHolder board, Supplier<Metrics.Snapshot> facts) {
     this.server = server;
     this.board = board;
     this.facts = facts;
@@ -39,7 +39,7 @@ public final class HttpEndpoints implements AutoCloseable {
    * @param port port on all addresses; 0 for any free port
    * @param facts supplies the values for each scrape
    */
-  public static HttpEndpoints start(StatusBoard board, int port, Supplier<Metrics.Facts> facts)
+  public static HttpEndpoints start(StatusHolder board, int port, Supplier<Metrics.Snapshot> facts)
       throws IOException {
     var endpoints =
         new HttpEndpoints(HttpServer.create(new InetSocketAddress(port), 0), board, facts);
@@ -59,15 +59,15 @@ public final class HttpEndpoints implements AutoCloseable {
 
   private void serve() {
     server.setExecutor(executor);
-    handle("/livez", () -> new Answer(200, "ok\n"));
+    handle("/livez", () -> new Response(200, "ok\n"));
     handle("/readyz", this::ready);
-    handle("/metrics", () -> new Answer(200, Metrics.text(facts.get())));
+    handle("/metrics", () -> new Response(200, Metrics.text(facts.get())));
     server.start();
   }
 
-  private Answer ready() {
+  private Response ready() {
     Status status = board.latest().value();
-    return status.ready() ? new Answer(200, "ok\n") : new Answer(503, status.reason() + "\n");
+    return status.ready() ? new Response(200, "ok\n") : new Response(503, status.reason() + "\n");
   }
 
   private void handle(String path, Endpoint endpoint) {
@@ -77,24 +77,24 @@ public final class HttpEndpoints implements AutoCloseable {
           try (exchange) {
             // Contexts also match longer paths.
             boolean known = exchange.getRequestURI().getPath().equals(path);
-            boolean reads = exchange.getRequestMethod().matches("GET|HEAD");
+            boolean isRead = exchange.getRequestMethod().matches("GET|HEAD");
             send(
                 exchange,
                 !known
-                    ? new Answer(404, "not found\n")
-                    : reads ? endpoint.answer() : new Answer(405, "GET only\n"));
+                    ? new Response(404, "not found\n")
+                    : isRead ? endpoint.respond() : new Response(405, "GET only\n"));
           }
         });
   }
 
-  private static void send(HttpExchange exchange, Answer answer) throws IOException {
-    byte[] body = answer.text().getBytes(StandardCharsets.UTF_8);
+  private static void send(HttpExchange exchange, Response response) throws IOException {
+    byte[] body = response.text().getBytes(StandardCharsets.UTF_8);
     exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
     if (exchange.getRequestMethod().equals("HEAD")) {
-      exchange.sendResponseHeaders(answer.code(), -1);
+      exchange.sendResponseHeaders(response.code(), -1);
       return;
     }
-    exchange.sendResponseHeaders(answer.code(), body.length);
+    exchange.sendResponseHeaders(response.code(), body.length);
     exchange.getResponseBody().write(body);
   }
 }

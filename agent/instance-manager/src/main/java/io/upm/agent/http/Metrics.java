@@ -3,8 +3,8 @@ package io.upm.agent.http;
 import io.upm.agent.report.Phase;
 import io.upm.agent.report.Status;
 import io.upm.agent.scrape.EngineScrape;
-import io.upm.agent.scrape.VolumeUse;
-import io.upm.host.plugin.PluginKey;
+import io.upm.agent.scrape.VolumeUsage;
+import io.upm.host.archive.PluginKey;
 import io.upm.spi.metric.MetricFamily;
 import java.util.List;
 import java.util.Optional;
@@ -46,14 +46,14 @@ public final class Metrics {
    * @param certificateExpiry when its certificate expires, in seconds since the epoch; 0 without
    *     one
    */
-  public record Facts(
+  public record Snapshot(
       Status status,
       Optional<EngineScrape> engine,
-      List<VolumeUse> volumes,
+      List<VolumeUsage> volumes,
       String version,
       long certificateExpiry) {}
 
-  static String text(Facts facts) {
+  static String text(Snapshot facts) {
     var text = new Exposition();
     engine(text, facts.status());
     config(text, facts.status());

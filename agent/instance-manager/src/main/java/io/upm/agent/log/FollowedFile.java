@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 /** Tails a log file across renames and truncation. Not thread-safe. */
 final class FollowedFile implements AutoCloseable {
   /** How much is read of a file that was never tailed before, such as one on a restored volume. */
-  private static final int MOST_OF_THE_PAST = 64 << 10;
+  private static final int MAX_BACKLOG_BYTES = 64 << 10;
 
   private final Path path;
   private final ByteBuffer buffer = ByteBuffer.allocate(8 << 10);
-  private final LineCutter line = new LineCutter();
+  private final LineSplitter line = new LineSplitter();
   private @Nullable FileChannel channel;
   private String key = "";
   private long position;
@@ -27,22 +27,22 @@ final class FollowedFile implements AutoCloseable {
   /**
    * @param checkpoint how far a previous agent had read; empty if none tailed this file
    */
-  FollowedFile(Path path, String mark) {
+  FollowedFile(Path path, String checkpoint) {
     this.path = path;
     try {
-      begin(mark);
+      seekToCheckpoint(checkpoint);
     } catch (IOException | NumberFormatException e) {
       position = 0;
       key = "";
     }
   }
 
-  private void begin(String mark) throws IOException {
-    String[] parts = mark.split(" ", 2);
+  private void seekToCheckpoint(String checkpoint) throws IOException {
+    String[] parts = checkpoint.split(" ", 2);
     String found = Files.exists(path) ? keyOf(path) : "";
     if (parts.length < 2 || parts[1].isEmpty()) {
       key = found;
-      position = found.isEmpty() ? 0 : Math.max(0, Files.size(path) - MOST_OF_THE_PAST);
+      position = found.isEmpty() ? 0 : Math.max(0, Files.size(path) - MAX_BACKLOG_BYTES);
       return;
     }
     if (parts[1].equals(found)) {
@@ -52,20 +52,20 @@ final class FollowedFile implements AutoCloseable {
     }
     // The file was rotated while no agent ran. Read the rest of it first, and then all of the new
     // file.
-    Optional<Path> former = sibling(parts[1]);
-    if (former.isPresent()) {
-      channel = FileChannel.open(former.get(), StandardOpenOption.READ);
+    Optional<Path> rotatedFile = findRotatedFile(parts[1]);
+    if (rotatedFile.isPresent()) {
+      channel = FileChannel.open(rotatedFile.get(), StandardOpenOption.READ);
       key = parts[1];
       position = Long.parseLong(parts[0]);
     }
   }
 
-  private Optional<Path> sibling(String wanted) throws IOException {
+  private Optional<Path> findRotatedFile(String fileKey) throws IOException {
     try (DirectoryStream<Path> siblings =
         Files.newDirectoryStream(
             path.resolveSibling(""), other -> other.toString().startsWith(path + "."))) {
       for (Path sibling : siblings) {
-        if (keyOf(sibling).equals(wanted)) {
+        if (keyOf(sibling).equals(fileKey)) {
           return Optional.of(sibling);
         }
       }
@@ -74,12 +74,12 @@ final class FollowedFile implements AutoCloseable {
   }
 
   /** Returns the read position and file key, from which a later agent can resume. */
-  String mark() {
+  String checkpoint() {
     return position - line.pending() + " " + key;
   }
 
   /** Copies the lines that were added since the last call. */
-  void copyTo(LineCutter.Lines out) throws IOException {
+  void copyTo(LineSplitter.LineConsumer out) throws IOException {
     if (channel == null) {
       open();
     }
@@ -124,10 +124,10 @@ final class FollowedFile implements AutoCloseable {
     }
   }
 
-  private void copyRest(FileChannel from, LineCutter.Lines out) throws IOException {
+  private void copyRest(FileChannel from, LineSplitter.LineConsumer out) throws IOException {
     if (from.size() < position) {
       position = 0;
-      line.forget();
+      line.reset();
     }
     for (int read = from.read(buffer.clear(), position);
         read > 0;

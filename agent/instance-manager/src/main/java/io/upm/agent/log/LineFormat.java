@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * exception.
  */
 final class LineFormat extends Formatter {
-  private static final int CAUSES = 5;
-  private static final int FRAMES = 3;
+  private static final int MAX_CAUSES = 5;
+  private static final int MAX_FRAMES = 3;
 
   @Override
   public String format(LogRecord record) {
@@ -33,10 +33,10 @@ final class LineFormat extends Formatter {
 
   private static void append(StringBuilder line, @Nullable Throwable thrown) {
     Throwable failure = thrown;
-    for (int i = 0; failure != null && i < CAUSES; i++, failure = failure.getCause()) {
+    for (int i = 0; failure != null && i < MAX_CAUSES; i++, failure = failure.getCause()) {
       line.append(i == 0 ? " [" : ", because of ").append(failure);
       StackTraceElement[] frames = failure.getStackTrace();
-      for (int frame = 0; frame < Math.min(FRAMES, frames.length); frame++) {
+      for (int frame = 0; frame < Math.min(MAX_FRAMES, frames.length); frame++) {
         line.append(" < ").append(frames[frame]);
       }
     }

@@ -20,15 +20,15 @@ public final class LogFollower implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
   /** The list of files rarely changes. */
-  private static final int ROUNDS = 20;
+  private static final int ROUNDS_PER_REFRESH = 20;
 
   private final Supplier<List<LogFile>> files;
-  private final Path marks;
+  private final Path checkpointDirectory;
   private final LogRotation rotation;
   private final Output output;
   private final Map<Path, FollowedFile> followed = new HashMap<>();
-  private final Map<Path, String> marked = new HashMap<>();
-  private final Thread thread = Thread.ofVirtual().name("logs").unstarted(this::work);
+  private final Map<Path, String> savedCheckpoints = new HashMap<>();
+  private final Thread thread = Thread.ofVirtual().name("logs").unstarted(this::run);
 
   /**
    * The destination and format of the lines.
@@ -47,9 +47,12 @@ public final class LogFollower implements AutoCloseable {
    * @param checkpointDirectory where the read position of each file is saved
    */
   public LogFollower(
-      Supplier<List<LogFile>> files, Path marks, LogRotation rotation, Output output) {
+      Supplier<List<LogFile>> files,
+      Path checkpointDirectory,
+      LogRotation rotation,
+      Output output) {
     this.files = files;
-    this.marks = marks;
+    this.checkpointDirectory = checkpointDirectory;
     this.rotation = rotation;
     this.output = output;
   }
@@ -63,15 +66,15 @@ public final class LogFollower implements AutoCloseable {
     thread.interrupt();
   }
 
-  private void work() {
+  private void run() {
     try {
-      List<LogFile> wanted = List.of();
+      List<LogFile> logFiles = List.of();
       for (int round = 0; ; round++) {
-        if (round % ROUNDS == 0) {
-          wanted = files.get();
-          rotation.look(wanted);
+        if (round % ROUNDS_PER_REFRESH == 0) {
+          logFiles = files.get();
+          rotation.rotateIfNeeded(logFiles);
         }
-        copy(wanted);
+        copy(logFiles);
         Thread.sleep(INTERVAL);
       }
     } catch (InterruptedException e) {
@@ -80,27 +83,27 @@ public final class LogFollower implements AutoCloseable {
   }
 
   /** Copies the new lines of all files. */
-  void copy(List<LogFile> wanted) {
+  void copy(List<LogFile> logFiles) {
     followed.keySet().stream()
-        .filter(path -> wanted.stream().noneMatch(file -> file.path().equals(path)))
+        .filter(path -> logFiles.stream().noneMatch(file -> file.path().equals(path)))
         .toList()
-        .forEach(this::forget);
-    for (LogFile wish : wanted) {
-      Path path = wish.path();
+        .forEach(this::stopFollowing);
+    for (LogFile logFile : logFiles) {
+      Path path = logFile.path();
       try {
         FollowedFile file =
-            followed.computeIfAbsent(path, fresh -> new FollowedFile(fresh, mark(fresh)));
-        file.copyTo((line, cut) -> output.write(wish, line, cut));
+            followed.computeIfAbsent(path, fresh -> new FollowedFile(fresh, readCheckpoint(fresh)));
+        file.copyTo((line, cut) -> output.write(logFile, line, cut));
         output.stream().flush();
-        note(path, file.mark());
+        saveCheckpoint(path, file.checkpoint());
       } catch (IOException e) {
         LOG.warn("cannot follow {}: {}", path, e.toString());
-        forget(path);
+        stopFollowing(path);
       }
     }
   }
 
-  private void forget(Path path) {
+  private void stopFollowing(Path path) {
     FollowedFile file = followed.remove(path);
     if (file != null) {
       try {
@@ -111,24 +114,25 @@ public final class LogFollower implements AutoCloseable {
     }
   }
 
-  private String mark(Path path) {
+  private String readCheckpoint(Path path) {
     try {
-      return Files.exists(file(path)) ? Files.readString(file(path)) : "";
+      return Files.exists(checkpointFile(path)) ? Files.readString(checkpointFile(path)) : "";
     } catch (IOException e) {
       return "";
     }
   }
 
-  private void note(Path path, String mark) throws IOException {
-    if (!mark.equals(marked.put(path, mark))) {
-      Files.createDirectories(marks);
-      Path whole = file(path);
-      Path fresh = Files.writeString(whole.resolveSibling(whole.getFileName() + ".new"), mark);
+  private void saveCheckpoint(Path path, String checkpoint) throws IOException {
+    if (!checkpoint.equals(savedCheckpoints.put(path, checkpoint))) {
+      Files.createDirectories(checkpointDirectory);
+      Path whole = checkpointFile(path);
+      Path fresh =
+          Files.writeString(whole.resolveSibling(whole.getFileName() + ".new"), checkpoint);
       Files.move(fresh, whole, StandardCopyOption.ATOMIC_MOVE);
     }
   }
 
-  private Path file(Path path) {
-    return marks.resolve(path.toString().replace('/', '_'));
+  private Path checkpointFile(Path path) {
+    return checkpointDirectory.resolve(path.toString().replace('/', '_'));
   }
 }

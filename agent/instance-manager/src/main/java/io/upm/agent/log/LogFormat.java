@@ -38,10 +38,10 @@ public enum LogFormat {
   RAW {
     @Override
     byte[] of(LogFile file, byte[] line, boolean cut, Instant at) {
-      var bytes = new ByteArrayOutputStream(line.length + MARK.length + 1);
+      var bytes = new ByteArrayOutputStream(line.length + CUT_MARKER.length + 1);
       bytes.writeBytes(line);
       if (cut) {
-        bytes.writeBytes(MARK);
+        bytes.writeBytes(CUT_MARKER);
       }
       bytes.write('\n');
       return bytes.toByteArray();
@@ -49,7 +49,7 @@ public enum LogFormat {
   };
 
   private static final JsonFactory FACTORY = new JsonFactory();
-  private static final byte[] MARK = " [cut]".getBytes(StandardCharsets.US_ASCII);
+  private static final byte[] CUT_MARKER = " [cut]".getBytes(StandardCharsets.US_ASCII);
 
   /**
    * Formats a line and appends the terminator.

@@ -16,14 +16,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogRotation {
   /** Size limit of one file. Each log also has one rotated file. */
-  public static final long MOST = 64L << 20;
+  public static final long MAX_FILE_BYTES = 64L << 20;
 
   private static final Logger LOG = LoggerFactory.getLogger(LogRotation.class);
 
-  private final long most;
+  private final long maxBytes;
   private final Engine engine;
   private final Set<Path> known = new HashSet<>();
-  private boolean due;
+  private boolean reopenPending;
 
   /** The engine that writes the logs. */
   public interface Engine {
@@ -41,32 +41,32 @@ public final class LogRotation {
   /**
    * @param maxBytes the size at which a file is rotated
    */
-  public LogRotation(long most, Engine engine) {
-    this.most = most;
+  public LogRotation(long maxBytes, Engine engine) {
+    this.maxBytes = maxBytes;
     this.engine = engine;
   }
 
   /** Rotates the files that have reached the limit. */
-  void look(List<LogFile> files) {
+  void rotateIfNeeded(List<LogFile> files) {
     for (LogFile file : files) {
       try {
         if (isLarge(file.path()) && engine.rotates()) {
           Files.move(file.path(), file.rotated(), StandardCopyOption.ATOMIC_MOVE);
-          due = true;
+          reopenPending = true;
         } else if (known.add(file.path())) {
           // A previous agent may have renamed the file and died before it notified the engine.
-          due |= !Files.exists(file.path()) && isLarge(file.rotated());
+          reopenPending |= !Files.exists(file.path()) && isLarge(file.rotated());
         }
       } catch (IOException e) {
         LOG.warn("cannot rotate {}: {}", file.path(), e.toString());
       }
     }
-    if (due && engine.rotates()) {
-      due = !engine.reopen();
+    if (reopenPending && engine.rotates()) {
+      reopenPending = !engine.reopen();
     }
   }
 
   private boolean isLarge(Path file) throws IOException {
-    return Files.exists(file) && Files.size(file) >= most;
+    return Files.exists(file) && Files.size(file) >= maxBytes;
   }
 }

@@ -1,7 +1,7 @@
 package io.upm.agent.plugin;
 
+import io.upm.host.archive.PluginKey;
 import io.upm.host.plugin.LoadedPlugin;
-import io.upm.host.plugin.PluginKey;
 import io.upm.host.plugin.PluginObject;
 import io.upm.spi.instance.EngineLifecycle;
 

@@ -1,11 +1,11 @@
 package io.upm.agent.plugin;
 
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginArchiveException;
+import io.upm.host.archive.PluginKey;
 import io.upm.host.plugin.LoadedPlugin;
-import io.upm.host.plugin.PluginArchive;
-import io.upm.host.plugin.PluginArchiveException;
 import io.upm.host.plugin.PluginFault;
 import io.upm.host.plugin.PluginHost;
-import io.upm.host.plugin.PluginKey;
 import io.upm.host.plugin.PluginLoadException;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
@@ -26,7 +26,7 @@ public final class PluginSlot {
   private static final Logger LOG = LoggerFactory.getLogger(PluginSlot.class);
 
   /** An initialization on the old plugin may take long, and is never aborted. */
-  private static final Duration DRAIN = Duration.ofHours(12);
+  private static final Duration DRAIN_TIMEOUT = Duration.ofHours(12);
 
   private final PluginStore store;
   private final PluginHost host;
@@ -56,13 +56,13 @@ public final class PluginSlot {
   }
 
   /** Loads the last active plugin or, if that fails, the desired one. */
-  public void recover(Optional<PluginKey> wanted) throws IOException {
+  public void recover(Optional<PluginKey> desired) throws IOException {
     var candidates = new ArrayList<PluginKey>();
     store.lastActive().ifPresent(candidates::add);
-    wanted.filter(key -> !candidates.contains(key)).ifPresent(candidates::add);
-    List<PluginKey> kept = store.kept();
+    desired.filter(key -> !candidates.contains(key)).ifPresent(candidates::add);
+    List<PluginKey> stored = store.list();
     for (PluginKey key : candidates) {
-      if (!kept.contains(key)) {
+      if (!stored.contains(key)) {
         continue;
       }
       try {
@@ -101,15 +101,15 @@ public final class PluginSlot {
       }
       active = load(archive);
       if (before != null) {
-        shut(before.plugin());
+        rejectNewCalls(before.plugin());
       }
       problem = "";
-      store.noteActive(key);
+      store.recordActive(key);
       LOG.info("plugin {} is in use", key);
     }
     onChange.run();
     if (before != null) {
-      Thread.ofVirtual().name("retire " + before.key()).start(() -> retire(before));
+      Thread.ofVirtual().name("retire " + before.key()).start(() -> drainAndUnload(before));
     }
   }
 
@@ -133,7 +133,7 @@ public final class PluginSlot {
    * Closes the plugin before it can be requested again, so that such a request loads a new
    * instance.
    */
-  private static void shut(LoadedPlugin plugin) {
+  private static void rejectNewCalls(LoadedPlugin plugin) {
     try {
       plugin.drain(Duration.ZERO);
     } catch (InterruptedException e) {
@@ -141,9 +141,9 @@ public final class PluginSlot {
     }
   }
 
-  private void retire(ActivePlugin old) {
+  private void drainAndUnload(ActivePlugin old) {
     try {
-      if (old.plugin().drain(DRAIN)) {
+      if (old.plugin().drain(DRAIN_TIMEOUT)) {
         old.plugin().unload();
         host.prune();
         LOG.info("plugin {} is unloaded", old.key());

@@ -1,8 +1,8 @@
 package io.upm.agent.plugin;
 
 import io.upm.agent.state.DurableFile;
-import io.upm.host.plugin.PluginArchive;
-import io.upm.host.plugin.PluginKey;
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class PluginStore {
   private static final Logger LOG = LoggerFactory.getLogger(PluginStore.class);
-  private static final String KEY = ".key";
-  private static final String ARRIVING = ".part";
+  private static final String KEY_SUFFIX = ".key";
+  private static final String PARTIAL_SUFFIX = ".part";
 
   private final Path directory;
 
@@ -33,15 +33,15 @@ public final class PluginStore {
   /** Creates the directory and deletes incomplete uploads. */
   public void open() throws IOException {
     Files.createDirectories(directory);
-    for (Path file : files(ARRIVING)) {
+    for (Path file : files(PARTIAL_SUFFIX)) {
       Files.delete(file);
     }
   }
 
   /** Returns the stored plugins, sorted by id, version and digest. */
-  public synchronized List<PluginKey> kept() throws IOException {
+  public synchronized List<PluginKey> list() throws IOException {
     var keys = new ArrayList<PluginKey>();
-    for (Path file : files(KEY)) {
+    for (Path file : files(KEY_SUFFIX)) {
       read(file).filter(key -> Files.isRegularFile(zip(key.digest()))).ifPresent(keys::add);
     }
     keys.sort(
@@ -52,38 +52,38 @@ public final class PluginStore {
   }
 
   /** Starts an upload. */
-  public PluginIntake receive(PluginKey key) throws IOException {
-    return PluginIntake.into(
-        Files.createTempFile(directory, key.digest(), ARRIVING), key, this::keep);
+  public PluginUpload receive(PluginKey key) throws IOException {
+    return PluginUpload.into(
+        Files.createTempFile(directory, key.digest(), PARTIAL_SUFFIX), key, this::store);
   }
 
   /**
    * Reads and verifies a stored archive.
    *
-   * @throws io.upm.host.plugin.PluginArchiveException if it is missing or corrupt
+   * @throws io.upm.host.archive.PluginArchiveException if it is missing or corrupt
    */
   public PluginArchive archive(PluginKey key) {
     return PluginArchive.read(zip(key.digest()));
   }
 
   /** Deletes an archive if it exists. */
-  public synchronized void drop(String digest) throws IOException {
+  public synchronized void delete(String digest) throws IOException {
     Files.deleteIfExists(keyFile(digest));
     Files.deleteIfExists(zip(digest));
   }
 
   /** Records which plugin is active. */
-  public synchronized void noteActive(PluginKey key) throws IOException {
-    DurableFile.write(active(), line(key));
+  public synchronized void recordActive(PluginKey key) throws IOException {
+    DurableFile.write(activeKeyFile(), line(key));
   }
 
   /** Returns the plugin that was active last. */
   public synchronized Optional<PluginKey> lastActive() throws IOException {
-    return read(active());
+    return read(activeKeyFile());
   }
 
-  private synchronized void keep(Path arrived, PluginKey key) throws IOException {
-    DurableFile.replace(arrived, zip(key.digest()));
+  private synchronized void store(Path received, PluginKey key) throws IOException {
+    DurableFile.replace(received, zip(key.digest()));
     DurableFile.write(keyFile(key.digest()), line(key));
     LOG.info("stored plugin {}", key);
   }
@@ -113,7 +113,7 @@ public final class PluginStore {
     }
   }
 
-  private Path active() {
+  private Path activeKeyFile() {
     return directory.resolveSibling("active.key");
   }
 
@@ -122,6 +122,6 @@ public final class PluginStore {
   }
 
   private Path keyFile(String digest) {
-    return directory.resolve(digest + KEY);
+    return directory.resolve(digest + KEY_SUFFIX);
   }
 }

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * running.
  */
 public final class LimitedProcessRunner implements ProcessRunner {
-  private static final int OUTPUT_KEPT = 64 << 10;
-  private static final Duration LAST_OUTPUT = Duration.ofSeconds(2);
+  private static final int MAX_OUTPUT_BYTES = 64 << 10;
+  private static final Duration OUTPUT_TIMEOUT = Duration.ofSeconds(2);
 
   @Override
   public Result run(ProcessSpec spec, byte[] input, Duration limit) {
@@ -30,12 +30,12 @@ public final class LimitedProcessRunner implements ProcessRunner {
     try {
       var output = new FutureTask<>(() -> tail(process.getInputStream()));
       Thread.ofVirtual().name("output of " + program).start(output);
-      Thread.ofVirtual().name("input of " + program).start(() -> feed(process, input));
+      Thread.ofVirtual().name("input of " + program).start(() -> writeInput(process, input));
       if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
         throw PluginException.retryable(
             "%s did not finish within %d s".formatted(program, limit.toSeconds()), null);
       }
-      return new Result(process.exitValue(), text(output));
+      return new Result(process.exitValue(), awaitOutput(output));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw PluginException.retryable(program + " was interrupted", e);
@@ -60,16 +60,16 @@ public final class LimitedProcessRunner implements ProcessRunner {
   }
 
   /** The program's children may keep its output open, so the wait is limited. */
-  private static String text(FutureTask<String> output)
+  private static String awaitOutput(FutureTask<String> output)
       throws InterruptedException, ExecutionException {
     try {
-      return output.get(LAST_OUTPUT.toMillis(), TimeUnit.MILLISECONDS);
+      return output.get(OUTPUT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       return "";
     }
   }
 
-  private static void feed(Process process, byte[] input) {
+  private static void writeInput(Process process, byte[] input) {
     try (OutputStream stream = process.getOutputStream()) {
       stream.write(input);
     } catch (IOException e) {
@@ -79,19 +79,19 @@ public final class LimitedProcessRunner implements ProcessRunner {
   }
 
   private static String tail(InputStream stream) throws IOException {
-    byte[] kept = new byte[OUTPUT_KEPT];
+    byte[] kept = new byte[MAX_OUTPUT_BYTES];
     byte[] buffer = new byte[8 << 10];
     long total = 0;
     for (int read = stream.read(buffer); read >= 0; read = stream.read(buffer)) {
       for (int i = 0; i < read; i++) {
-        kept[(int) (total++ % OUTPUT_KEPT)] = buffer[i];
+        kept[(int) (total++ % MAX_OUTPUT_BYTES)] = buffer[i];
       }
     }
-    if (total <= OUTPUT_KEPT) {
+    if (total <= MAX_OUTPUT_BYTES) {
       return new String(kept, 0, (int) total, StandardCharsets.UTF_8);
     }
-    int start = (int) (total % OUTPUT_KEPT);
-    return new String(kept, start, OUTPUT_KEPT - start, StandardCharsets.UTF_8)
+    int start = (int) (total % MAX_OUTPUT_BYTES);
+    return new String(kept, start, MAX_OUTPUT_BYTES - start, StandardCharsets.UTF_8)
         + new String(kept, 0, start, StandardCharsets.UTF_8);
   }
 

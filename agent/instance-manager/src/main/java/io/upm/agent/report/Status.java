@@ -1,6 +1,6 @@
 package io.upm.agent.report;
 
-import io.upm.host.plugin.PluginKey;
+import io.upm.host.archive.PluginKey;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Health;
 import java.util.List;
@@ -165,14 +165,14 @@ public record Status(
    * Returns a copy without gauges and timestamps. Two such copies differ only if there is a change
    * to report.
    */
-  Status essence() {
+  Status withoutVolatileFields() {
     return new Status(
         plugin, revision, process, probe.map(Status::withoutGauges), config, accounts, fullVolumes);
   }
 
   private static Probe withoutGauges(Probe probe) {
     Health health = probe.health();
-    var still =
+    var stable =
         new Health(
             health.alive(),
             health.ready(),
@@ -180,6 +180,6 @@ public record Status(
             health.reason(),
             health.facts(),
             Map.of());
-    return new Probe(still, 0, 0);
+    return new Probe(stable, 0, 0);
   }
 }

@@ -11,7 +11,7 @@ import io.upm.agent.protocol.v1.BeginRequest;
 import io.upm.agent.protocol.v1.CancelRequest;
 import io.upm.agent.protocol.v1.FollowRequest;
 import io.upm.agent.protocol.v1.OperationReport;
-import io.upm.agent.report.Board.Posted;
+import io.upm.agent.report.WatchedValue.Versioned;
 import io.upm.spi.Password;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 /** The gRPC service that starts, follows and cancels operations. */
 final class ActionEndpoint extends ActionServiceImplBase {
   /** Minimum interval between progress reports. The result is sent immediately. */
-  private static final Duration PACE = Duration.ofMillis(500);
+  private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(500);
 
-  private static final Duration LOOK = Duration.ofMinutes(1);
+  private static final Duration MAX_REPORT_INTERVAL = Duration.ofMinutes(1);
 
   private final Operations operations;
 
@@ -36,7 +36,7 @@ final class ActionEndpoint extends ActionServiceImplBase {
     try {
       Operation operation =
           operations.begin(
-              new Operations.Order(
+              new Operations.Request(
                   request.getOperation(),
                   request.getAction(),
                   request.getParameters(),
@@ -45,7 +45,7 @@ final class ActionEndpoint extends ActionServiceImplBase {
       observer.onNext(operation.report());
       observer.onCompleted();
     } catch (IOException | RuntimeException e) {
-      observer.onError(Failures.of(e));
+      observer.onError(GrpcErrors.of(e));
     }
   }
 
@@ -61,28 +61,29 @@ final class ActionEndpoint extends ActionServiceImplBase {
     var stream = (ServerCallStreamObserver<OperationReport>) observer;
     try {
       Operation operation = find(request.getOperation());
-      Thread feeder =
+      Thread sender =
           Thread.ofVirtual()
               .name("follow " + request.getOperation())
               .unstarted(() -> {
-                feed(operation, stream);
+                streamReports(operation, stream);
               });
-      stream.setOnCancelHandler(feeder::interrupt);
-      feeder.start();
+      stream.setOnCancelHandler(sender::interrupt);
+      sender.start();
     } catch (RuntimeException e) {
-      observer.onError(Failures.of(e));
+      observer.onError(GrpcErrors.of(e));
     }
   }
 
-  private static void feed(Operation operation, ServerCallStreamObserver<OperationReport> stream) {
+  private static void streamReports(
+      Operation operation, ServerCallStreamObserver<OperationReport> stream) {
     try {
-      Posted<OperationReport> told = operation.latest();
-      stream.onNext(told.value());
-      while (!Operation.hasEnded(told.value()) && !stream.isCancelled()) {
-        operation.awaitEnd(PACE);
-        operation.awaitAfter(told.version(), LOOK);
-        told = operation.latest();
-        stream.onNext(told.value());
+      Versioned<OperationReport> sent = operation.latest();
+      stream.onNext(sent.value());
+      while (!Operation.hasEnded(sent.value()) && !stream.isCancelled()) {
+        operation.awaitEnd(PROGRESS_INTERVAL);
+        operation.awaitAfter(sent.version(), MAX_REPORT_INTERVAL);
+        sent = operation.latest();
+        stream.onNext(sent.value());
       }
       stream.onCompleted();
     } catch (InterruptedException e) {
@@ -99,7 +100,7 @@ final class ActionEndpoint extends ActionServiceImplBase {
       observer.onNext(operation.report());
       observer.onCompleted();
     } catch (RuntimeException e) {
-      observer.onError(Failures.of(e));
+      observer.onError(GrpcErrors.of(e));
     }
   }
 

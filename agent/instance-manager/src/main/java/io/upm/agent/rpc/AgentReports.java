@@ -11,8 +11,8 @@ import io.upm.agent.protocol.v1.ProcessState;
 import io.upm.agent.protocol.v1.TreeReport;
 import io.upm.agent.report.Phase;
 import io.upm.agent.report.Status;
-import io.upm.agent.tree.Tree;
-import io.upm.host.plugin.PluginKey;
+import io.upm.agent.tree.AgentInstallation;
+import io.upm.host.archive.PluginKey;
 import io.upm.spi.instance.Health;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,10 +21,10 @@ import java.util.UUID;
 final class AgentReports {
   private final String agentId = UUID.randomUUID().toString();
   private final String agentVersion;
-  private final Optional<Tree> tree;
+  private final Optional<AgentInstallation> tree;
   private long sequence;
 
-  AgentReports(String agentVersion, Optional<Tree> tree) {
+  AgentReports(String agentVersion, Optional<AgentInstallation> tree) {
     this.agentVersion = agentVersion;
     this.tree = tree;
   }

@@ -3,8 +3,8 @@ package io.upm.agent.rpc;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.upm.agent.document.DocumentStore;
+import io.upm.agent.document.ParsedDocument;
 import io.upm.agent.document.StaleRevisionException;
-import io.upm.agent.document.Written;
 import io.upm.agent.protocol.v1.ConfigureRequest;
 import io.upm.agent.protocol.v1.ConfigureResponse;
 import io.upm.agent.protocol.v1.ControlMessage;
@@ -12,7 +12,7 @@ import io.upm.agent.protocol.v1.KillRequest;
 import io.upm.agent.protocol.v1.KillResponse;
 import io.upm.agent.protocol.v1.RestartRequest;
 import io.upm.agent.protocol.v1.RestartResponse;
-import io.upm.agent.report.StatusBoard;
+import io.upm.agent.report.StatusHolder;
 import io.upm.agent.supervise.Supervisor;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.spi.PluginException;
@@ -24,7 +24,7 @@ final class InstanceEndpoint extends WatchEndpoint {
   private final Supervisor supervisor;
 
   InstanceEndpoint(
-      DocumentStore documents, Supervisor supervisor, StatusBoard board, AgentReports reports) {
+      DocumentStore documents, Supervisor supervisor, StatusHolder board, AgentReports reports) {
     super(board, reports);
     this.documents = documents;
     this.supervisor = supervisor;
@@ -33,19 +33,20 @@ final class InstanceEndpoint extends WatchEndpoint {
   @Override
   public void configure(ConfigureRequest request, StreamObserver<ConfigureResponse> observer) {
     try {
-      long held = documents.accept(Written.read(request.getDocument()));
-      observer.onNext(ConfigureResponse.newBuilder().setRevision(held).build());
+      long currentRevision = documents.accept(ParsedDocument.read(request.getDocument()));
+      observer.onNext(ConfigureResponse.newBuilder().setRevision(currentRevision).build());
       observer.onCompleted();
     } catch (IOException | RuntimeException e) {
-      observer.onError(Failures.of(e));
+      observer.onError(GrpcErrors.of(e));
     }
   }
 
   @Override
   public void restart(RestartRequest request, StreamObserver<RestartResponse> observer) {
-    long held = documents.revision();
-    if (request.getRevision() < held) {
-      observer.onError(Failures.of(new StaleRevisionException(request.getRevision(), held)));
+    long currentRevision = documents.revision();
+    if (request.getRevision() < currentRevision) {
+      observer.onError(
+          GrpcErrors.of(new StaleRevisionException(request.getRevision(), currentRevision)));
       return;
     }
     var unused =
@@ -53,7 +54,7 @@ final class InstanceEndpoint extends WatchEndpoint {
             .restart()
             .whenComplete((done, failure) -> {
               if (failure != null) {
-                observer.onError(Failures.of(failure));
+                observer.onError(GrpcErrors.of(failure));
               } else {
                 observer.onNext(RestartResponse.getDefaultInstance());
                 observer.onCompleted();
@@ -64,13 +65,13 @@ final class InstanceEndpoint extends WatchEndpoint {
   @Override
   public void kill(KillRequest request, StreamObserver<KillResponse> observer) {
     try {
-      boolean gone =
+      boolean exited =
           supervisor.kill(
               run ->
                   run.pid() == request.getEnginePid()
                       && run.start().atMillis() == request.getEngineStartedMillis(),
               request.getReason());
-      if (!gone) {
+      if (!exited) {
         throw Status.DEADLINE_EXCEEDED
             .withDescription(
                 "the engine was killed but has not exited: it is blocked in the kernel")
@@ -80,9 +81,9 @@ final class InstanceEndpoint extends WatchEndpoint {
       observer.onCompleted();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      observer.onError(Failures.of(e));
+      observer.onError(GrpcErrors.of(e));
     } catch (IOException | RuntimeException e) {
-      observer.onError(Failures.of(e));
+      observer.onError(GrpcErrors.of(e));
     }
   }
 
@@ -98,7 +99,7 @@ final class InstanceEndpoint extends WatchEndpoint {
       observer.onError(
           Status.FAILED_PRECONDITION.withDescription(e.getMessage()).asRuntimeException());
     } catch (RuntimeException e) {
-      observer.onError(Failures.of(e));
+      observer.onError(GrpcErrors.of(e));
     }
   }
 }

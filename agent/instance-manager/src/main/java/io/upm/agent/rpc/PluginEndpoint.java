@@ -28,11 +28,11 @@ final class PluginEndpoint extends PluginServiceImplBase {
 
   @Override
   public void inventory(InventoryRequest request, StreamObserver<InventoryResponse> observer) {
-    answer(
+    respond(
         observer,
         () -> {
           var inventory = InventoryResponse.newBuilder();
-          store.kept().forEach(key -> inventory.addKept(AgentReports.ref(key)));
+          store.list().forEach(key -> inventory.addKept(AgentReports.ref(key)));
           slot.active().ifPresent(plugin -> inventory.setActive(AgentReports.ref(plugin.key())));
           return inventory.build();
         });
@@ -48,7 +48,7 @@ final class PluginEndpoint extends PluginServiceImplBase {
 
   @Override
   public void activate(ActivateRequest request, StreamObserver<ActivateResponse> observer) {
-    answer(
+    respond(
         observer,
         () -> {
           slot.activate(AgentReports.key(request.getRef()));
@@ -58,7 +58,7 @@ final class PluginEndpoint extends PluginServiceImplBase {
 
   @Override
   public void drop(DropRequest request, StreamObserver<DropResponse> observer) {
-    answer(
+    respond(
         observer,
         () -> {
           if (!request.getDigest().matches("[0-9a-f]{64}")) {
@@ -69,21 +69,21 @@ final class PluginEndpoint extends PluginServiceImplBase {
                 .withDescription("the plugin is in use")
                 .asRuntimeException();
           }
-          store.drop(request.getDigest());
+          store.delete(request.getDigest());
           return DropResponse.getDefaultInstance();
         });
   }
 
-  private interface Answer<T> {
+  private interface Handler<T> {
     T get() throws IOException;
   }
 
-  private static <T> void answer(StreamObserver<T> observer, Answer<T> answer) {
+  private static <T> void respond(StreamObserver<T> observer, Handler<T> handler) {
     T message;
     try {
-      message = answer.get();
+      message = handler.get();
     } catch (IOException | RuntimeException e) {
-      observer.onError(Failures.of(e));
+      observer.onError(GrpcErrors.of(e));
       return;
     }
     observer.onNext(message);

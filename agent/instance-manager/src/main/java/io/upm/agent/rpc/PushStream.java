@@ -1,8 +1,8 @@
 package io.upm.agent.rpc;
 
 import io.grpc.stub.StreamObserver;
-import io.upm.agent.plugin.PluginIntake;
 import io.upm.agent.plugin.PluginStore;
+import io.upm.agent.plugin.PluginUpload;
 import io.upm.agent.protocol.v1.PushRequest;
 import io.upm.agent.protocol.v1.PushResponse;
 import java.io.IOException;
@@ -22,7 +22,7 @@ final class PushStream implements StreamObserver<PushRequest> {
 
   private final PluginStore store;
   private final StreamObserver<PushResponse> observer;
-  private @Nullable PluginIntake intake;
+  private @Nullable PluginUpload upload;
   private @Nullable Exception failure;
 
   PushStream(PluginStore store, StreamObserver<PushResponse> observer) {
@@ -36,21 +36,21 @@ final class PushStream implements StreamObserver<PushRequest> {
       return;
     }
     try {
-      take(request);
+      handle(request);
     } catch (IOException | RuntimeException e) {
       failure = e;
       close();
     }
   }
 
-  private void take(PushRequest request) throws IOException {
-    PluginIntake current = intake;
+  private void handle(PushRequest request) throws IOException {
+    PluginUpload current = upload;
     switch (request.getPartCase()) {
       case REF -> {
         if (current != null) {
           throw new IllegalArgumentException("received a second plugin reference");
         }
-        intake = store.receive(AgentReports.key(request.getRef()));
+        upload = store.receive(AgentReports.key(request.getRef()));
       }
       case CHUNK -> {
         if (current == null) {
@@ -71,7 +71,7 @@ final class PushStream implements StreamObserver<PushRequest> {
       complete();
     }
     if (failure != null) {
-      observer.onError(Failures.of(failure));
+      observer.onError(GrpcErrors.of(failure));
       return;
     }
     observer.onNext(PushResponse.getDefaultInstance());
@@ -85,7 +85,7 @@ final class PushStream implements StreamObserver<PushRequest> {
   }
 
   private void complete() {
-    PluginIntake current = intake;
+    PluginUpload current = upload;
     try {
       if (current == null) {
         throw new IllegalArgumentException("nothing was pushed");
@@ -99,9 +99,9 @@ final class PushStream implements StreamObserver<PushRequest> {
 
   /** Discards an incomplete upload. */
   void close() {
-    if (intake != null) {
-      intake.close();
-      intake = null;
+    if (upload != null) {
+      upload.close();
+      upload = null;
     }
   }
 }

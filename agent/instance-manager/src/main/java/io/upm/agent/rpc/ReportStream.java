@@ -2,9 +2,9 @@ package io.upm.agent.rpc;
 
 import io.grpc.stub.ServerCallStreamObserver;
 import io.upm.agent.protocol.v1.InstanceReport;
-import io.upm.agent.report.Board.Posted;
 import io.upm.agent.report.Status;
-import io.upm.agent.report.StatusBoard;
+import io.upm.agent.report.StatusHolder;
+import io.upm.agent.report.WatchedValue.Versioned;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -12,16 +12,16 @@ import java.util.concurrent.TimeUnit;
 /** Streams reports to one client: immediately, after each change, and as heartbeats. */
 final class ReportStream {
   static final Duration HEARTBEAT = Duration.ofSeconds(1);
-  static final Duration FASTEST = Duration.ofMillis(50);
+  static final Duration MIN_HEARTBEAT = Duration.ofMillis(50);
 
   /** A new agent probes the engine before its first report, but waits no longer than this. */
-  private static final Duration SETTLE = Duration.ofSeconds(3);
+  private static final Duration INITIAL_STATUS_TIMEOUT = Duration.ofSeconds(3);
 
   private final ServerCallStreamObserver<InstanceReport> stream;
-  private final StatusBoard board;
+  private final StatusHolder board;
   private final AgentReports reports;
   private final Heartbeats heartbeats;
-  private final Semaphore room = new Semaphore(0);
+  private final Semaphore readySignal = new Semaphore(0);
 
   /**
    * How a client wants to receive heartbeats.
@@ -33,7 +33,7 @@ final class ReportStream {
 
   ReportStream(
       ServerCallStreamObserver<InstanceReport> stream,
-      StatusBoard board,
+      StatusHolder board,
       AgentReports reports,
       Heartbeats heartbeats) {
     this.stream = stream;
@@ -44,27 +44,27 @@ final class ReportStream {
 
   /** Returns immediately, because gRPC calls the stream's handlers on the caller's thread. */
   void start() {
-    Thread feeder = Thread.ofVirtual().name("reports").unstarted(this::feed);
-    stream.setOnCancelHandler(feeder::interrupt);
-    stream.setOnReadyHandler(room::release);
-    feeder.start();
+    Thread sender = Thread.ofVirtual().name("reports").unstarted(this::streamReports);
+    stream.setOnCancelHandler(sender::interrupt);
+    stream.setOnReadyHandler(readySignal::release);
+    sender.start();
   }
 
-  private void feed() {
+  private void streamReports() {
     try {
-      board.awaitSettled(SETTLE);
-      long told = 0;
+      board.awaitInitialized(INITIAL_STATUS_TIMEOUT);
+      long sentVersion = 0;
       while (!stream.isCancelled()) {
         if (stream.isReady()) {
-          Posted<Status> latest = board.latest();
-          boolean news = latest.version() != told || !heartbeats.brief();
-          stream.onNext(news ? reports.report(latest.value()) : reports.unchanged());
-          told = latest.version();
-          board.awaitAfter(told, heartbeats.every());
+          Versioned<Status> latest = board.latest();
+          boolean sendFullReport = latest.version() != sentVersion || !heartbeats.brief();
+          stream.onNext(sendFullReport ? reports.report(latest.value()) : reports.unchanged());
+          sentVersion = latest.version();
+          board.awaitAfter(sentVersion, heartbeats.every());
         } else {
           // Nothing is queued for a slow client. It gets the latest report when it reads again.
-          room.drainPermits();
-          room.tryAcquire(heartbeats.every().toMillis(), TimeUnit.MILLISECONDS);
+          readySignal.drainPermits();
+          readySignal.tryAcquire(heartbeats.every().toMillis(), TimeUnit.MILLISECONDS);
         }
       }
     } catch (InterruptedException e) {

@@ -7,9 +7,9 @@ import io.upm.agent.action.Operations;
 import io.upm.agent.document.DocumentStore;
 import io.upm.agent.plugin.PluginSlot;
 import io.upm.agent.plugin.PluginStore;
-import io.upm.agent.report.StatusBoard;
+import io.upm.agent.report.StatusHolder;
 import io.upm.agent.supervise.Supervisor;
-import io.upm.agent.tree.Tree;
+import io.upm.agent.tree.AgentInstallation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -30,10 +30,10 @@ public final class RpcServer implements AutoCloseable {
    * How often the certificate files are checked. Kubernetes itself takes about a minute to update
    * them.
    */
-  private static final Duration RELOAD = Duration.ofSeconds(5);
+  private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(5);
 
   /** Time for final reports, such as that the engine has stopped, to reach the clients. */
-  private static final Duration LAST_WORDS = Duration.ofMillis(250);
+  private static final Duration SHUTDOWN_GRACE = Duration.ofMillis(250);
 
   private final TlsFiles tls;
   private final Server server;
@@ -53,16 +53,16 @@ public final class RpcServer implements AutoCloseable {
   public record Services(
       DocumentStore documents,
       Supervisor supervisor,
-      StatusBoard board,
+      StatusHolder board,
       PluginStore store,
       PluginSlot slot,
       Operations operations,
-      Optional<Tree> tree) {}
+      Optional<AgentInstallation> tree) {}
 
   private RpcServer(TlsFiles tls, Server server) {
     this.tls = tls;
     this.server = server;
-    this.reloader = Thread.ofVirtual().name("certificates").unstarted(this::reload);
+    this.reloader = Thread.ofVirtual().name("certificates").unstarted(this::reloadCertificates);
   }
 
   /** Returns when the server's certificate expires. */
@@ -93,7 +93,8 @@ public final class RpcServer implements AutoCloseable {
   }
 
   /** Starts a server that only streams status reports, for a degraded agent. */
-  public static RpcServer tell(StatusBoard board, Path certificates, int port, String version)
+  public static RpcServer startStatusOnly(
+      StatusHolder board, Path certificates, int port, String version)
       throws IOException, GeneralSecurityException {
     return start(
         List.of(new WatchEndpoint(board, new AgentReports(version, Optional.empty()))),
@@ -108,7 +109,7 @@ public final class RpcServer implements AutoCloseable {
     Server server =
         OkHttpServerBuilder.forPort(port, tls.credentials())
             .executor(Executors.newVirtualThreadPerTaskExecutor())
-            .intercept(new RuntimeOnly())
+            .intercept(new RuntimeAuthInterceptor())
             .keepAliveTime(30, TimeUnit.SECONDS)
             .keepAliveTimeout(10, TimeUnit.SECONDS)
             .permitKeepAliveTime(2, TimeUnit.SECONDS)
@@ -131,17 +132,17 @@ public final class RpcServer implements AutoCloseable {
     reloader.interrupt();
     server.shutdown();
     try {
-      server.awaitTermination(LAST_WORDS.toMillis(), TimeUnit.MILLISECONDS);
+      server.awaitTermination(SHUTDOWN_GRACE.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     server.shutdownNow();
   }
 
-  private void reload() {
+  private void reloadCertificates() {
     try {
       while (true) {
-        Thread.sleep(RELOAD);
+        Thread.sleep(RELOAD_INTERVAL);
         try {
           tls.load();
         } catch (IOException | GeneralSecurityException e) {

@@ -6,15 +6,15 @@ import io.grpc.stub.StreamObserver;
 import io.upm.agent.protocol.v1.InstanceReport;
 import io.upm.agent.protocol.v1.InstanceServiceGrpc.InstanceServiceImplBase;
 import io.upm.agent.protocol.v1.WatchRequest;
-import io.upm.agent.report.StatusBoard;
+import io.upm.agent.report.StatusHolder;
 import java.time.Duration;
 
 /** The gRPC service that streams status reports. A degraded agent provides it too. */
 class WatchEndpoint extends InstanceServiceImplBase {
-  private final StatusBoard board;
+  private final StatusHolder board;
   private final AgentReports reports;
 
-  WatchEndpoint(StatusBoard board, AgentReports reports) {
+  WatchEndpoint(StatusHolder board, AgentReports reports) {
     this.board = board;
     this.reports = reports;
   }
@@ -26,10 +26,11 @@ class WatchEndpoint extends InstanceServiceImplBase {
         request.getHeartbeatMillis() == 0
             ? ReportStream.HEARTBEAT
             : Duration.ofMillis(request.getHeartbeatMillis());
-    if (heartbeat.compareTo(ReportStream.FASTEST) < 0) {
+    if (heartbeat.compareTo(ReportStream.MIN_HEARTBEAT) < 0) {
       observer.onError(
           Status.INVALID_ARGUMENT
-              .withDescription("heartbeat_millis is less than " + ReportStream.FASTEST.toMillis())
+              .withDescription(
+                  "heartbeat_millis is less than " + ReportStream.MIN_HEARTBEAT.toMillis())
               .asRuntimeException());
       return;
     }

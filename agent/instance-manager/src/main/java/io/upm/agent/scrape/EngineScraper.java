@@ -21,15 +21,15 @@ public final class EngineScraper {
   private static final Logger LOG = LoggerFactory.getLogger(EngineScraper.class);
 
   /** The timeout that is passed to the plugin. */
-  private static final Duration LIMIT = Duration.ofSeconds(3);
+  private static final Duration PLUGIN_TIMEOUT = Duration.ofSeconds(3);
 
   /** Shorter than the default scrape timeout of Prometheus, ten seconds. */
-  private static final Duration PATIENCE = Duration.ofSeconds(4);
+  private static final Duration SCRAPE_TIMEOUT = Duration.ofSeconds(4);
 
   private final Supplier<Optional<EngineTarget>> running;
   private final SharedCall<Optional<List<MetricSample>>> call =
-      new SharedCall<>("metrics", this::ask, PATIENCE);
-  private volatile String trouble = "";
+      new SharedCall<>("metrics", this::collectFromEngine, SCRAPE_TIMEOUT);
+  private volatile String lastProblem = "";
 
   /**
    * @param running supplies the engine while it is running
@@ -46,22 +46,22 @@ public final class EngineScraper {
     long begin = System.nanoTime();
     try {
       Optional<List<MetricSample>> found = call.get();
-      note("");
-      return found.map(samples -> new EngineScrape(true, since(begin), samples));
+      logIfChanged("");
+      return found.map(samples -> new EngineScrape(true, secondsSince(begin), samples));
     } catch (TimeoutException e) {
-      note(String.valueOf(e.getMessage()));
+      logIfChanged(String.valueOf(e.getMessage()));
     } catch (ExecutionException e) {
       // A plugin that was just replaced is not a problem. The next scrape calls the new one.
       if (!(e.getCause() instanceof PluginDrainedException)) {
-        note(String.valueOf(e.getCause()));
+        logIfChanged(String.valueOf(e.getCause()));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return Optional.of(new EngineScrape(false, since(begin), List.of()));
+    return Optional.of(new EngineScrape(false, secondsSince(begin), List.of()));
   }
 
-  private Optional<List<MetricSample>> ask() {
+  private Optional<List<MetricSample>> collectFromEngine() {
     Optional<EngineTarget> current = running.get();
     if (current.isEmpty()) {
       return Optional.empty();
@@ -74,13 +74,14 @@ public final class EngineScraper {
   }
 
   private static List<MetricSample> collect(EngineMetrics metrics, EngineTarget target) {
-    return SampleRules.inOrder(metrics.families(), metrics.collect(target.instance(), LIMIT));
+    return SampleRules.validateAndSort(
+        metrics.families(), metrics.collect(target.instance(), PLUGIN_TIMEOUT));
   }
 
   /** Logs a problem once, not at every scrape. */
-  private void note(String problem) {
-    if (!problem.equals(trouble)) {
-      trouble = problem;
+  private void logIfChanged(String problem) {
+    if (!problem.equals(lastProblem)) {
+      lastProblem = problem;
       if (problem.isEmpty()) {
         LOG.info("the engine's metrics can be read again");
       } else {
@@ -89,7 +90,7 @@ public final class EngineScraper {
     }
   }
 
-  private static double since(long begin) {
+  private static double secondsSince(long begin) {
     return (System.nanoTime() - begin) / 1e9;
   }
 }

@@ -11,10 +11,10 @@ import java.util.Optional;
  */
 public final class FullVolumes {
   /** A volume is full below this percentage of free space, as in the alert UpmVolumeFull. */
-  private static final int FULL = 3;
+  private static final int FULL_PERCENT = 3;
 
   /** A full volume has recovered at this percentage of free space. */
-  private static final int ROOM = 5;
+  private static final int RECOVERED_PERCENT = 5;
 
   private static final long MEBI = 1L << 20;
 
@@ -26,27 +26,28 @@ public final class FullVolumes {
    * @param uses usage of all volumes
    * @param before the volumes that were full at the last check
    */
-  public static List<FullVolume> among(List<VolumeUse> uses, List<FullVolume> before) {
-    return uses.stream().flatMap(use -> full(use, known(use, before)).stream()).toList();
+  public static List<FullVolume> among(List<VolumeUsage> uses, List<FullVolume> before) {
+    return uses.stream().flatMap(use -> full(use, findPrevious(use, before)).stream()).toList();
   }
 
-  private static Optional<FullVolume> known(VolumeUse use, List<FullVolume> before) {
+  private static Optional<FullVolume> findPrevious(VolumeUsage use, List<FullVolume> before) {
     return before.stream().filter(volume -> volume.name().equals(use.name())).findFirst();
   }
 
-  private static Optional<FullVolume> full(VolumeUse use, Optional<FullVolume> before) {
-    int limit = before.isPresent() ? ROOM : FULL;
+  private static Optional<FullVolume> full(VolumeUsage use, Optional<FullVolume> before) {
+    int limit = before.isPresent() ? RECOVERED_PERCENT : FULL_PERCENT;
     // A file system that reports no size is never full.
     if (use.availableBytes() >= use.sizeBytes() / 100.0 * limit) {
       return Optional.empty();
     }
     return before
-        .filter(volume -> stillSays(volume, use))
+        .filter(volume -> isStillAccurate(volume, use))
         .or(() ->
-            Optional.of(new FullVolume(use.name(), use.sizeBytes(), above(use.availableBytes()))));
+            Optional.of(
+                new FullVolume(use.name(), use.sizeBytes(), nextPowerOfTwo(use.availableBytes()))));
   }
 
-  private static boolean stillSays(FullVolume volume, VolumeUse use) {
+  private static boolean isStillAccurate(FullVolume volume, VolumeUsage use) {
     long below = volume.belowBytes();
     return volume.sizeBytes() == use.sizeBytes()
         && use.availableBytes() < below
@@ -54,7 +55,7 @@ public final class FullVolumes {
   }
 
   /** Returns the next power of two, and at least one MiB. */
-  private static long above(long bytes) {
+  private static long nextPowerOfTwo(long bytes) {
     return Math.max(MEBI, 2 * Long.highestOneBit(bytes));
   }
 }

@@ -34,22 +34,22 @@ final class SharedCall<T> {
    * @throws ExecutionException with what the call threw
    */
   T get() throws ExecutionException, TimeoutException, InterruptedException {
-    FutureTask<T> task = join();
+    FutureTask<T> task = startOrJoin();
     try {
       return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       task.cancel(true);
-      throw tooLong();
+      throw timeoutException();
     } catch (CancellationException e) {
-      throw tooLong();
+      throw timeoutException();
     }
   }
 
-  private synchronized FutureTask<T> join() throws TimeoutException {
+  private synchronized FutureTask<T> startOrJoin() throws TimeoutException {
     Run<T> run = last;
     if (run != null && run.thread.isAlive()) {
       if (run.task.isCancelled()) {
-        throw tooLong();
+        throw timeoutException();
       }
       if (!run.task.isDone()) {
         return run.task;
@@ -60,7 +60,7 @@ final class SharedCall<T> {
     return task;
   }
 
-  private TimeoutException tooLong() {
+  private TimeoutException timeoutException() {
     return new TimeoutException("no answer within %d ms".formatted(limit.toMillis()));
   }
 }

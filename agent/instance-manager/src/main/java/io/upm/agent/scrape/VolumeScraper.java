@@ -21,11 +21,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class VolumeScraper {
   private static final Logger LOG = LoggerFactory.getLogger(VolumeScraper.class);
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final Supplier<Map<String, Path>> volumes;
-  private final SharedCall<List<VolumeUse>> call =
-      new SharedCall<>("volumes", this::look, PATIENCE);
+  private final SharedCall<List<VolumeUsage>> call =
+      new SharedCall<>("volumes", this::readUsage, TIMEOUT);
 
   /**
    * @param volumes mount points by name
@@ -35,7 +35,7 @@ public final class VolumeScraper {
   }
 
   /** Returns the usage of all volumes, sorted by name, or an empty list if one does not respond. */
-  public List<VolumeUse> scrape() {
+  public List<VolumeUsage> scrape() {
     try {
       return call.get();
     } catch (TimeoutException | ExecutionException e) {
@@ -46,11 +46,11 @@ public final class VolumeScraper {
     return List.of();
   }
 
-  private List<VolumeUse> look() throws IOException {
-    var uses = new ArrayList<VolumeUse>();
+  private List<VolumeUsage> readUsage() throws IOException {
+    var uses = new ArrayList<VolumeUsage>();
     for (Map.Entry<String, Path> volume : new TreeMap<>(volumes.get()).entrySet()) {
       FileStore store = Files.getFileStore(volume.getValue());
-      uses.add(new VolumeUse(volume.getKey(), store.getTotalSpace(), store.getUsableSpace()));
+      uses.add(new VolumeUsage(volume.getKey(), store.getTotalSpace(), store.getUsableSpace()));
     }
     return uses;
   }

@@ -25,7 +25,7 @@ public final class DurableFile {
   /** Readable only by the engine's user. */
   public static final String PRIVATE = "rw-------";
 
-  private static final String NEW = ".new";
+  private static final String TEMP_SUFFIX = ".new";
 
   private DurableFile() {}
 
@@ -37,24 +37,24 @@ public final class DurableFile {
   /** Writes a file with the given permissions. Creates the directory if necessary. */
   public static void write(Path file, byte[] content, String permissions) throws IOException {
     Files.createDirectories(file.getParent());
-    Path fresh = file.resolveSibling(file.getFileName() + NEW);
-    Files.deleteIfExists(fresh);
+    Path temporary = file.resolveSibling(file.getFileName() + TEMP_SUFFIX);
+    Files.deleteIfExists(temporary);
     var attribute =
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions));
     try (var channel =
-        FileChannel.open(fresh, Set.of(CREATE, WRITE, TRUNCATE_EXISTING), attribute)) {
+        FileChannel.open(temporary, Set.of(CREATE, WRITE, TRUNCATE_EXISTING), attribute)) {
       var buffer = ByteBuffer.wrap(content);
       while (buffer.hasRemaining()) {
         channel.write(buffer);
       }
       channel.force(true);
     }
-    replace(fresh, file);
+    replace(temporary, file);
   }
 
   /** Atomically replaces a file, directory or link with a complete one of the same kind. */
-  public static void replace(Path fresh, Path file) throws IOException {
-    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+  public static void replace(Path temporary, Path file) throws IOException {
+    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     try (var directory = FileChannel.open(file.getParent(), READ)) {
       directory.force(true);
     }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param data mount point of the data volume
  */
 public record StateDirectory(Path data) {
-  private static final String USUAL_NAME = "data";
+  private static final String DEFAULT_VOLUME_NAME = "data";
 
   /**
    * Finds the data volume of an instance. The plugin knows which volume that is, but is itself
@@ -31,7 +31,7 @@ public record StateDirectory(Path data) {
         .filter(state -> Files.isDirectory(state.root()))
         .findFirst()
         .or(() ->
-            Optional.ofNullable(mounts.get(USUAL_NAME))
+            Optional.ofNullable(mounts.get(DEFAULT_VOLUME_NAME))
                 .or(() -> only(mounts))
                 .map(Path::of)
                 .map(StateDirectory::new))
@@ -50,14 +50,14 @@ public record StateDirectory(Path data) {
    *
    * @throws UnusableVolumeException if this process cannot write to it
    */
-  public void create() throws UnusableVolume {
+  public void create() throws UnusableVolumeException {
     try {
       Files.createDirectories(root());
       if (!Files.isWritable(root())) {
         throw new AccessDeniedException(root().toString());
       }
     } catch (IOException e) {
-      throw new UnusableVolume(data, e);
+      throw new UnusableVolumeException(data, e);
     }
   }
 
@@ -86,7 +86,7 @@ public record StateDirectory(Path data) {
   }
 
   /** The read position of each log file. */
-  public Path logMarks() {
+  public Path logCheckpoints() {
     return root().resolve("logs");
   }
 
@@ -96,7 +96,7 @@ public record StateDirectory(Path data) {
   }
 
   /** The engine's initial passwords, if its plugin cannot rotate them. */
-  public Path firstSecret() {
+  public Path initialSecret() {
     return root().resolve("first-secret");
   }
 
@@ -106,12 +106,12 @@ public record StateDirectory(Path data) {
   }
 
   /** The digest of the last configuration that the engine ran with on this data. */
-  public Path servedConfig() {
+  public Path verifiedConfig() {
     return root().resolve("config.served");
   }
 
   /** The symbolic link to the active configuration. */
-  public Path configInForce() {
+  public Path activeConfig() {
     return data.resolve(InstanceDocuments.CONFIG_DIRECTORY);
   }
 }

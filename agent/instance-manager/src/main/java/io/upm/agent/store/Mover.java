@@ -46,7 +46,7 @@ public final class Mover {
     Process process = start();
     try {
       OutputStream input = process.getOutputStream();
-      var report = new FutureTask<>(() -> follow(process, progress));
+      var report = new FutureTask<>(() -> readReports(process, progress));
       Thread.ofVirtual().name("mover " + process.pid()).start(report);
       // Standard input stays open, because closing it tells the mover to abort.
       input.write(JSON.writeValueAsBytes(task));
@@ -59,7 +59,7 @@ public final class Mover {
     } catch (IOException | ExecutionException e) {
       throw PluginException.retryable("the mover failed: " + e.getMessage(), e);
     } finally {
-      end(process);
+      stop(process);
     }
   }
 
@@ -74,7 +74,8 @@ public final class Mover {
   }
 
   /** Reads the mover's progress lines. The last line is the result. */
-  private static MoverReport follow(Process process, LongConsumer progress) throws IOException {
+  private static MoverReport readReports(Process process, LongConsumer progress)
+      throws IOException {
     try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         MoverReport report = JSON.readValue(line, MoverReport.class);
@@ -87,7 +88,7 @@ public final class Mover {
     throw new IOException("it exited without a result");
   }
 
-  private static void end(Process process) {
+  private static void stop(Process process) {
     boolean interrupted = Thread.interrupted();
     try {
       process.getOutputStream().close();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An object store that is accessed through the mover. */
 public final class MoverStore implements ObjectStore {
-  private static final LongConsumer NOBODY = bytes -> {};
+  private static final LongConsumer NO_PROGRESS = bytes -> {};
 
   private final Mover mover;
   private final MoverTask.Store store;
@@ -66,18 +66,18 @@ public final class MoverStore implements ObjectStore {
 
   @Override
   public void get(StoredObject object, Encoding encoding, Feed reader, LongConsumer progress) {
-    done(read("get", object, encoding, Optional.of(reader), null), progress);
+    done(readTask("get", object, encoding, Optional.of(reader), null), progress);
   }
 
   @Override
   public void unpack(
       StoredObject object, Encoding encoding, Path directory, LongConsumer progress) {
-    done(read("get", object, encoding, Optional.empty(), directory.toString()), progress);
+    done(readTask("get", object, encoding, Optional.empty(), directory.toString()), progress);
   }
 
   @Override
   public void check(StoredObject object, Encoding encoding, LongConsumer progress) {
-    done(read("check", object, encoding, Optional.empty(), null), progress);
+    done(readTask("check", object, encoding, Optional.empty(), null), progress);
   }
 
   @Override
@@ -86,13 +86,13 @@ public final class MoverStore implements ObjectStore {
     done(
         new MoverTask(
             "write", store, prefix + BackupManifest.NAME, null, null, null, null, null, content),
-        NOBODY);
+        NO_PROGRESS);
   }
 
   @Override
   public Optional<BackupManifest> manifest(String prefix) {
     String key = prefix + BackupManifest.NAME;
-    MoverReport report = mover.run(MoverTask.of("read", store, key), NOBODY);
+    MoverReport report = mover.run(MoverTask.of("read", store, key), NO_PROGRESS);
     MoverReport.Failure failure = report.error();
     return failure != null && failure.missing()
         ? Optional.empty()
@@ -110,16 +110,16 @@ public final class MoverStore implements ObjectStore {
   }
 
   private List<String> keys(String verb, String prefix) {
-    List<String> keys = done(MoverTask.of(verb, store, prefix), NOBODY).keys();
+    List<String> keys = done(MoverTask.of(verb, store, prefix), NO_PROGRESS).keys();
     return keys == null ? List.of() : keys;
   }
 
   @Override
   public void remove(String prefix) {
-    done(MoverTask.of("remove", store, prefix), NOBODY);
+    done(MoverTask.of("remove", store, prefix), NO_PROGRESS);
   }
 
-  private MoverTask read(
+  private MoverTask readTask(
       String verb,
       StoredObject object,
       Encoding encoding,

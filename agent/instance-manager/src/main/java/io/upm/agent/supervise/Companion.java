@@ -2,7 +2,7 @@ package io.upm.agent.supervise;
 
 import io.upm.agent.engine.DetachedEngine;
 import io.upm.agent.engine.EngineRun;
-import io.upm.agent.supervise.EngineSituation.Wish;
+import io.upm.agent.supervise.EngineSituation.DesiredState;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;
 import io.upm.spi.PluginException;
@@ -55,34 +55,35 @@ final class Companion {
    * @param step the step that was just performed for the engine
    * @param target the document and plugin; empty before the engine's first start
    */
-  void follow(EngineStep step, Wish wish, Optional<EngineTarget> target, long nowNanos) {
-    if (wish == Wish.STOPPED || step == EngineStep.FINISH) {
+  void reconcile(
+      EngineStep step, DesiredState desired, Optional<EngineTarget> target, long nowNanos) {
+    if (desired == DesiredState.STOPPED || step == EngineStep.FINISH) {
       stop(nowNanos);
-    } else if (wish != Wish.END) {
-      target.ifPresent(to -> keep(to, nowNanos));
+    } else if (desired != DesiredState.END) {
+      target.ifPresent(current -> ensureRunning(current, nowNanos));
     }
   }
 
   /** Starts or restarts the companion, or stops it if the plugin no longer wants one. */
-  private void keep(EngineTarget target, long nowNanos) {
-    look(nowNanos);
-    boolean asked = revision == target.document().revision();
-    if (run != null && (asked || stopping) || run == null && backoff.pausing(nowNanos)) {
+  private void ensureRunning(EngineTarget target, long nowNanos) {
+    checkForExit(nowNanos);
+    boolean upToDate = revision == target.document().revision();
+    if (run != null && (upToDate || stopping) || run == null && backoff.isDelaying(nowNanos)) {
       return;
     }
     try {
-      Optional<ProcessSpec> wanted =
+      Optional<ProcessSpec> spec =
           target
               .plugin()
               .lifecycle()
               .call("companion", lifecycle -> lifecycle.companion(target.instance()));
       revision = target.document().revision();
       if (run != null) {
-        if (wanted.isEmpty()) {
+        if (spec.isEmpty()) {
           stop(nowNanos);
         }
-      } else if (wanted.isPresent()) {
-        EngineRun started = process.start(wanted.get(), "");
+      } else if (spec.isPresent()) {
+        EngineRun started = process.start(spec.get(), "");
         run = started;
         sinceNanos = nowNanos;
         LOG.info("started the companion process with pid {}", started.pid());
@@ -91,13 +92,13 @@ final class Companion {
       LOG.debug("the plugin was replaced: {}", e.getMessage());
     } catch (PluginException | PluginFault | IOException e) {
       LOG.warn("cannot start the companion process: {}", e.getMessage());
-      backoff = backoff.failed(nowNanos);
+      backoff = backoff.afterFailure(nowNanos);
     }
   }
 
   /** Sends SIGTERM, once. */
   private void stop(long nowNanos) {
-    look(nowNanos);
+    checkForExit(nowNanos);
     if (run == null || stopping) {
       return;
     }
@@ -109,15 +110,15 @@ final class Companion {
     }
   }
 
-  private void look(long nowNanos) {
+  private void checkForExit(long nowNanos) {
     EngineRun current = run;
     if (current == null || process.exists(current)) {
       return;
     }
-    String how = process.ending(current);
+    String how = process.consumeExitDescription(current);
     if (!stopping) {
       LOG.warn("the companion process {}", how);
-      backoff = backoff.died(nowNanos, Duration.ofNanos(nowNanos - sinceNanos));
+      backoff = backoff.afterCrash(nowNanos, Duration.ofNanos(nowNanos - sinceNanos));
     }
     run = null;
     stopping = false;

@@ -2,7 +2,7 @@ package io.upm.agent.supervise;
 
 import io.upm.agent.config.ConfigApplier;
 import io.upm.agent.config.LiveConfig;
-import io.upm.agent.config.ServedConfig;
+import io.upm.agent.config.VerifiedConfig;
 import io.upm.agent.engine.EngineRun;
 import io.upm.agent.supervise.EngineSituation.Config;
 import io.upm.host.plugin.PluginFault;
@@ -27,47 +27,47 @@ final class ConfigState {
    * Delay before a check that could not run is retried. The last good configuration stays active
    * meanwhile.
    */
-  private static final Duration AGAIN = Duration.ofSeconds(30);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
 
   /** Interval between checks for settings that were changed directly in the engine. */
-  private static final Duration LOOK = Duration.ofSeconds(60);
+  private static final Duration DRIFT_CHECK_INTERVAL = Duration.ofSeconds(60);
 
   private final ConfigApplier applier;
   private final LiveConfig live;
-  private final ServedConfig served;
-  private EngineTarget.@Nullable Key tried;
+  private final VerifiedConfig verified;
+  private EngineTarget.@Nullable Key lastAttempt;
   private String digest = "";
-  private String checked = "";
+  private String checkedDigest = "";
   private String refused = "";
-  private long againNanos = Long.MAX_VALUE;
-  private @Nullable Compared compared;
+  private long retryAtNanos = Long.MAX_VALUE;
+  private @Nullable CachedComparison cachedComparison;
   private List<String> drift = List.of();
   private long driftNanos;
   private boolean driftKnown;
 
   /** The cached pending changes for one run and configuration. */
-  private record Compared(
+  private record CachedComparison(
       EngineRun run, String digest, EngineTarget.@Nullable Key key, LiveConfig.Pending pending) {}
 
-  ConfigState(Parts parts) {
+  ConfigState(SupervisorDependencies parts) {
     this.applier = parts.configs();
     this.live = parts.live();
-    this.served = parts.served();
+    this.verified = parts.verified();
   }
 
   /** Loads the configuration that a previous agent activated. */
   void recover() throws IOException {
-    digest = applier.inForce().orElse("");
+    digest = applier.activeDigest().orElse("");
   }
 
   Config of(EngineTarget target, long nowNanos) {
-    if (!target.key().equals(tried) || nowNanos >= againNanos) {
+    if (!target.key().equals(lastAttempt) || nowNanos >= retryAtNanos) {
       return Config.DUE;
     }
     if (!refused.isEmpty()) {
       return digest.isEmpty() ? Config.REFUSED : Config.LAST_GOOD;
     }
-    return checked.equals(digest) ? Config.GOOD : Config.UNCHECKED;
+    return checkedDigest.equals(digest) ? Config.GOOD : Config.UNCHECKED;
   }
 
   /**
@@ -80,12 +80,16 @@ final class ConfigState {
    * @throws PluginException if the configuration is refused and there is no other
    */
   void apply(
-      EngineTarget target, boolean askable, Optional<EngineRun> run, boolean answers, long nowNanos)
+      EngineTarget target,
+      boolean initialized,
+      Optional<EngineRun> run,
+      boolean responding,
+      long nowNanos)
       throws IOException {
-    tried = target.key();
-    againNanos = Long.MAX_VALUE;
-    if (run.isPresent() && answers) {
-      served.note(run.get().start().configDigest());
+    lastAttempt = target.key();
+    retryAtNanos = Long.MAX_VALUE;
+    if (run.isPresent() && responding) {
+      verified.record(run.get().start().configDigest());
     }
     try {
       String before = digest;
@@ -94,15 +98,15 @@ final class ConfigState {
               target.plugin(),
               target.document(),
               target.instance(),
-              new Present(target, askable, run, answers));
-      checked = askable ? digest : checked;
+              new CurrentEngineView(target, initialized, run, responding));
+      checkedDigest = initialized ? digest : checkedDigest;
       refused = "";
       if (!digest.equals(before)) {
         LOG.info("configuration {} is active", digest.substring(0, 12));
         // The drift was measured against the previous configuration.
         drift = List.of();
       }
-      forgetOthers(run);
+      deleteUnused(run);
       driftKnown = false;
     } catch (PluginException e) {
       refused = String.valueOf(e.getMessage());
@@ -110,40 +114,41 @@ final class ConfigState {
         throw e;
       }
       if (run.isPresent() && e.kind() == PluginException.Kind.USER) {
-        putBack(run.get());
+        revertToRunning(run.get());
       }
-      if (askable) {
-        putBackServed(target);
+      if (initialized) {
+        revertToVerified(target);
       }
       LOG.warn("keeping the last good configuration: {}", refused);
       if (e.kind() != PluginException.Kind.USER) {
-        againNanos = nowNanos + AGAIN.toNanos();
+        retryAtNanos = nowNanos + RETRY_INTERVAL.toNanos();
       }
     }
   }
 
   /** The engine and data that a desired configuration is applied to. */
-  private final class Present implements ConfigApplier.Served {
+  private final class CurrentEngineView implements ConfigApplier.EngineView {
     private final EngineTarget target;
-    private final boolean data;
+    private final boolean hasData;
     private final Optional<EngineRun> run;
-    private final boolean answers;
+    private final boolean responding;
 
-    Present(EngineTarget target, boolean data, Optional<EngineRun> run, boolean answers) {
+    CurrentEngineView(
+        EngineTarget target, boolean hasData, Optional<EngineRun> run, boolean responding) {
       this.target = target;
-      this.data = data;
+      this.hasData = hasData;
       this.run = run;
-      this.answers = answers;
+      this.responding = responding;
     }
 
     @Override
-    public boolean runsWith(String wanted) throws IOException {
-      return run.isPresent() && answers && live.has(run.get(), wanted);
+    public boolean runsWith(String desiredDigest) throws IOException {
+      return run.isPresent() && responding && live.runsWith(run.get(), desiredDigest);
     }
 
     @Override
-    public void judge(String wanted) throws IOException {
-      List<Problem> problems = data ? problems(target, wanted) : List.of();
+    public void checkAgainstData(String desiredDigest) throws IOException {
+      List<Problem> problems = hasData ? problems(target, desiredDigest) : List.of();
       if (!problems.isEmpty()) {
         throw PluginException.user(
             problems.stream().map(Problem::sentence).collect(Collectors.joining("; ")));
@@ -151,39 +156,39 @@ final class ConfigState {
     }
 
     @Override
-    public boolean isAsked(String wanted) {
-      String running = run.map(by -> by.start().configDigest()).orElse("");
-      return data && !wanted.equals(running) && !wanted.equals(checked);
+    public boolean needsEngineCheck(String desiredDigest) {
+      String running = run.map(engineRun -> engineRun.start().configDigest()).orElse("");
+      return hasData && !desiredDigest.equals(running) && !desiredDigest.equals(checkedDigest);
     }
 
     @Override
-    public void bring(String wanted) throws IOException {
-      if (run.isPresent() && answers) {
-        live.bring(target.plugin(), target.instance(), run.get(), wanted);
+    public void applyLive(String desiredDigest) throws IOException {
+      if (run.isPresent() && responding) {
+        live.applyToEngine(target.plugin(), target.instance(), run.get(), desiredDigest);
       }
     }
   }
 
-  private List<Problem> problems(EngineTarget target, String wanted) throws IOException {
-    return served.problems(target.plugin(), target.instance(), wanted);
+  private List<Problem> problems(EngineTarget target, String desiredDigest) throws IOException {
+    return verified.problems(target.plugin(), target.instance(), desiredDigest);
   }
 
   /**
    * Reverts a configuration that an older agent activated without checking it against the data. The
    * engine could not restart with it.
    */
-  private void putBackServed(EngineTarget target) throws IOException {
-    Optional<String> proven = served.digest();
-    if (proven.isPresent() && !problems(target, digest).isEmpty()) {
-      digest = proven.get();
-      applier.putInForce(digest);
+  private void revertToVerified(EngineTarget target) throws IOException {
+    Optional<String> verifiedDigest = verified.digest();
+    if (verifiedDigest.isPresent() && !problems(target, digest).isEmpty()) {
+      digest = verifiedDigest.get();
+      applier.activate(digest);
     }
   }
 
   /** Forgets the verified configuration, because the data may have been replaced. */
-  void dataChanged() {
+  void onDataChanged() {
     try {
-      served.forget();
+      verified.clear();
     } catch (IOException e) {
       LOG.warn("cannot delete the record of the verified configuration", e);
     }
@@ -193,38 +198,38 @@ final class ConfigState {
    * Handles the first answer of a run. Its configuration is compatible with the data, and changes
    * made during its start can now be applied.
    */
-  void engineAnswers(EngineRun by) throws IOException {
-    if (!by.start().configDigest().equals(digest)) {
-      tried = null;
+  void onFirstAnswer(EngineRun engineRun) throws IOException {
+    if (!engineRun.start().configDigest().equals(digest)) {
+      lastAttempt = null;
     }
-    served.note(by.start().configDigest());
+    verified.record(engineRun.start().configDigest());
   }
 
   /**
    * Reverts a configuration that was activated while the engine was starting, and that it then
    * refused.
    */
-  private void putBack(EngineRun run) throws IOException {
-    Set<String> has = live.digests(run);
-    if (has.size() == 1 && !has.contains(digest)) {
-      digest = has.iterator().next();
-      applier.putInForce(digest);
+  private void revertToRunning(EngineRun run) throws IOException {
+    Set<String> liveDigests = live.digests(run);
+    if (liveDigests.size() == 1 && !liveDigests.contains(digest)) {
+      digest = liveDigests.iterator().next();
+      applier.activate(digest);
     }
   }
 
-  private void forgetOthers(Optional<EngineRun> run) throws IOException {
+  private void deleteUnused(Optional<EngineRun> run) throws IOException {
     var used = new HashSet<String>();
-    served.digest().ifPresent(used::add);
+    verified.digest().ifPresent(used::add);
     if (run.isPresent()) {
       used.add(run.get().start().configDigest());
       used.addAll(live.digests(run.get()));
     }
-    applier.forgetOthers(used);
+    applier.deleteUnused(used);
   }
 
   /** Returns the changes that need a restart of the running engine. */
   LiveConfig.Pending pending(Optional<EngineTarget> target, EngineRun run) {
-    Compared last = compared;
+    CachedComparison last = cachedComparison;
     EngineTarget.Key key = target.map(EngineTarget::key).orElse(null);
     if (last != null
         && last.run().equals(run)
@@ -233,7 +238,7 @@ final class ConfigState {
       return last.pending();
     }
     LiveConfig.Pending found = compare(target, run);
-    compared = new Compared(run, digest, key, found);
+    cachedComparison = new CachedComparison(run, digest, key, found);
     return found;
   }
 
@@ -249,8 +254,8 @@ final class ConfigState {
   }
 
   /** Checks periodically for engine settings that differ from the configuration. */
-  void lookForDrift(EngineTarget target, long nowNanos) {
-    if (driftKnown && nowNanos - driftNanos < LOOK.toNanos()) {
+  void checkForDrift(EngineTarget target, long nowNanos) {
+    if (driftKnown && nowNanos - driftNanos < DRIFT_CHECK_INTERVAL.toNanos()) {
       return;
     }
     driftKnown = true;
@@ -267,7 +272,7 @@ final class ConfigState {
     return drift;
   }
 
-  void engineEnded() {
+  void onEngineExit() {
     drift = List.of();
     driftKnown = false;
   }
@@ -278,7 +283,7 @@ final class ConfigState {
 
   /** Returns the revision of the last document that was rendered, or 0 before the first. */
   long revision() {
-    EngineTarget.Key last = tried;
+    EngineTarget.Key last = lastAttempt;
     return last == null ? 0 : last.revision();
   }
 

@@ -1,8 +1,8 @@
 package io.upm.agent.supervise;
 
+import io.upm.agent.supervise.EngineSituation.Availability;
 import io.upm.agent.supervise.EngineSituation.Config;
-import io.upm.agent.supervise.EngineSituation.Given;
-import io.upm.agent.supervise.EngineSituation.Wish;
+import io.upm.agent.supervise.EngineSituation.DesiredState;
 
 /**
  * Decides the supervisor's next step, as a pure function.
@@ -31,40 +31,42 @@ final class EngineDecision {
   }
 
   private static EngineStep whenPresent(EngineSituation situation) {
-    if (situation.wish() == Wish.END) {
+    if (situation.desired() == DesiredState.END) {
       return EngineStep.STOP;
     }
-    if (situation.given() == Given.NO_DOCUMENT) {
+    if (situation.availability() == Availability.NO_DOCUMENT) {
       return EngineStep.WATCH;
     }
-    if (situation.wish() == Wish.STOPPED) {
+    if (situation.desired() == DesiredState.STOPPED) {
       return EngineStep.STOP;
     }
-    if (situation.given() == Given.NO_PLUGIN) {
+    if (situation.availability() == Availability.NO_PLUGIN) {
       return EngineStep.WATCH;
     }
-    if (situation.config() == Config.DUE && !situation.pausing()) {
+    if (situation.config() == Config.DUE && !situation.backingOff()) {
       return EngineStep.CONFIGURE;
     }
     boolean canStartAgain =
         situation.config() != Config.DUE && situation.config() != Config.REFUSED;
-    return situation.wish() == Wish.RESTART && canStartAgain ? EngineStep.STOP : EngineStep.WATCH;
+    return situation.desired() == DesiredState.RESTART && canStartAgain
+        ? EngineStep.STOP
+        : EngineStep.WATCH;
   }
 
   private static EngineStep whenAbsent(EngineSituation situation) {
-    if (situation.wish() == Wish.END) {
+    if (situation.desired() == DesiredState.END) {
       return EngineStep.FINISH;
     }
-    if (situation.given() == Given.NO_DOCUMENT) {
+    if (situation.availability() == Availability.NO_DOCUMENT) {
       return EngineStep.AWAIT_DOCUMENT;
     }
-    if (situation.wish() == Wish.STOPPED) {
+    if (situation.desired() == DesiredState.STOPPED) {
       return EngineStep.REST;
     }
-    if (situation.given() == Given.NO_PLUGIN) {
+    if (situation.availability() == Availability.NO_PLUGIN) {
       return EngineStep.AWAIT_PLUGIN;
     }
-    if (situation.pausing()) {
+    if (situation.backingOff()) {
       return EngineStep.PAUSE;
     }
     return towardsStart(situation);

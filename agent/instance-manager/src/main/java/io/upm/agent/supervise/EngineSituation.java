@@ -11,9 +11,14 @@ package io.upm.agent.supervise;
  * @param backingOff whether the next attempt is delayed, for example after a failure
  */
 record EngineSituation(
-    Wish wish, Given given, Engine engine, Config config, Data data, boolean pausing) {
+    DesiredState desired,
+    Availability availability,
+    Engine engine,
+    Config config,
+    Data data,
+    boolean backingOff) {
   /** The desired state of the engine. */
-  enum Wish {
+  enum DesiredState {
     /** The engine should run. */
     RUN,
     /** The engine should run in a new process. */
@@ -35,7 +40,7 @@ record EngineSituation(
   }
 
   /** Whether the document and the plugin are available. */
-  enum Given {
+  enum Availability {
     NO_DOCUMENT,
     NO_PLUGIN,
     ALL

@@ -34,7 +34,7 @@ final class EngineState {
    * @param ranFor how long this agent saw it run
    * @param answered whether it ever answered a probe
    */
-  record Ended(String how, boolean asked, Duration ranFor, boolean answered) {
+  record Exit(String how, boolean asked, Duration ranFor, boolean answered) {
     /** A failed start does not count as a recovery, however long it took. */
     Duration recoveredFor() {
       return answered ? ranFor : Duration.ZERO;
@@ -44,7 +44,7 @@ final class EngineState {
      * Returns the text that the status shows during the next start, which may take longer than the
      * delay before it.
      */
-    String noteForNextStart() {
+    String nextStartSuffix() {
       return asked || answered
           ? ""
           : " again, because it %s during its last start; its log has the error".formatted(how);
@@ -67,16 +67,20 @@ final class EngineState {
   }
 
   /** Returns how the engine exited, if it has since the last call. */
-  Optional<Ended> look(long nowNanos) {
+  Optional<Exit> checkForExit(long nowNanos) {
     EngineRun current = run;
     if (current == null || engine.exists(current)) {
       return Optional.empty();
     }
-    boolean asked = stopping || engine.wasMeant(current);
+    boolean asked = stopping || engine.wasKilledOnRequest(current);
     crashCause =
         !asked && engine.endedBySigkill(current) ? Status.Cause.ENGINE_KILLED : Status.Cause.NONE;
     var ended =
-        new Ended(engine.ending(current), asked, Duration.ofNanos(nowNanos - sinceNanos), answered);
+        new Exit(
+            engine.consumeExitDescription(current),
+            asked,
+            Duration.ofNanos(nowNanos - sinceNanos),
+            answered);
     run = null;
     stopping = false;
     killed = false;
@@ -122,7 +126,7 @@ final class EngineState {
   }
 
   /** Shortens a running grace period to the budget, because the container is terminating. */
-  void hurry(Duration budget, long nowNanos) {
+  void limitStopDeadline(Duration budget, long nowNanos) {
     if (stopping) {
       deadlineNanos = Math.min(deadlineNanos, nowNanos + budget.toNanos());
     }
@@ -141,11 +145,11 @@ final class EngineState {
    *
    * @return whether this is its first answer
    */
-  boolean answered(EngineRun by) throws IOException {
-    boolean first = by.equals(run) && !answered;
+  boolean recordAnswer(EngineRun engineRun) throws IOException {
+    boolean first = engineRun.equals(run) && !answered;
     if (first) {
       answered = true;
-      engine.noteAnswer(by);
+      engine.recordAnswer(engineRun);
     }
     return first;
   }

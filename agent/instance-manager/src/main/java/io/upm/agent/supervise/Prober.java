@@ -1,7 +1,7 @@
 package io.upm.agent.supervise;
 
 import io.upm.agent.report.Status;
-import io.upm.agent.report.StatusBoard;
+import io.upm.agent.report.StatusHolder;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;
 import io.upm.spi.PluginException;
@@ -23,40 +23,41 @@ final class Prober {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /** The interval while the engine starts, so that it becomes ready as early as possible. */
-  private static final Duration EAGER = Duration.ofMillis(200);
+  private static final Duration STARTUP_INTERVAL = Duration.ofMillis(200);
 
   /** The minimum interval, even if the engine reports changes more often. */
-  private static final Duration BREATH = Duration.ofMillis(50);
+  private static final Duration MIN_INTERVAL = Duration.ofMillis(50);
 
   /** A probe limits itself to 3 seconds. One that does not is cancelled after this time. */
-  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
-  private final Supplier<Optional<Watched>> watched;
-  private final StatusBoard board;
-  private final Consumer<Watched> onAnswer;
+  private final Supplier<Optional<ProbeTarget>> watched;
+  private final StatusHolder board;
+  private final Consumer<ProbeTarget> onAnswer;
 
   /**
    * @param onAnswer called for each probe that the engine answered
    */
-  Prober(Supplier<Optional<Watched>> watched, StatusBoard board, Consumer<Watched> onAnswer) {
+  Prober(
+      Supplier<Optional<ProbeTarget>> watched, StatusHolder board, Consumer<ProbeTarget> onAnswer) {
     this.watched = watched;
     this.board = board;
     this.onAnswer = onAnswer;
   }
 
   void start() {
-    Thread.ofVirtual().name("prober").start(this::work);
+    Thread.ofVirtual().name("prober").start(this::run);
   }
 
-  private void work() {
+  private void run() {
     try {
       while (true) {
-        Optional<Watched> current = watched.get();
+        Optional<ProbeTarget> current = watched.get();
         boolean alive = current.isPresent() && probe(current.get());
         if (alive) {
-          awaitNews(current.orElseThrow());
+          awaitNextProbe(current.orElseThrow());
         } else {
-          Thread.sleep(current.isPresent() ? EAGER : INTERVAL);
+          Thread.sleep(current.isPresent() ? STARTUP_INTERVAL : INTERVAL);
         }
       }
     } catch (InterruptedException e) {
@@ -65,11 +66,11 @@ final class Prober {
   }
 
   /** Waits until the next probe is due, or the engine reports a change. */
-  private static void awaitNews(Watched current) throws InterruptedException {
+  private static void awaitNextProbe(ProbeTarget current) throws InterruptedException {
     long began = System.nanoTime();
-    boolean told;
+    boolean notified;
     try {
-      told =
+      notified =
           current
               .target()
               .plugin()
@@ -79,24 +80,24 @@ final class Prober {
                   lifecycle -> lifecycle.awaitNews(current.target().instance(), INTERVAL));
     } catch (PluginDrainedException | PluginException | PluginFault e) {
       LOG.debug("cannot wait for changes in the engine: {}", e.getMessage());
-      told = false;
+      notified = false;
     }
-    Duration left = (told ? BREATH : INTERVAL).minusNanos(System.nanoTime() - began);
-    if (left.isPositive()) {
-      Thread.sleep(left);
+    Duration remaining = (notified ? MIN_INTERVAL : INTERVAL).minusNanos(System.nanoTime() - began);
+    if (remaining.isPositive()) {
+      Thread.sleep(remaining);
     }
   }
 
-  private boolean probe(Watched current) throws InterruptedException {
+  private boolean probe(ProbeTarget current) throws InterruptedException {
     long begin = System.nanoTime();
-    var call = new FutureTask<>(() -> ask(current));
+    var call = new FutureTask<>(() -> callProbe(current));
     Thread thread = Thread.ofVirtual().name("probe").start(call);
     Optional<Health> found;
     try {
-      found = call.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+      found = call.get(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       call.cancel(true);
-      tell(current, Health.down("the probe timed out"), begin);
+      publishResult(current, Health.down("the probe timed out"), begin);
       // Do not start more probes while one ignores the interrupt.
       thread.join();
       return true;
@@ -104,11 +105,11 @@ final class Prober {
       LOG.error("probe", e);
       found = Optional.of(Health.down("the probe failed: " + e.getCause()));
     }
-    found.ifPresent(health -> tell(current, health, begin));
+    found.ifPresent(health -> publishResult(current, health, begin));
     return found.map(Health::alive).orElse(false);
   }
 
-  private static Optional<Health> ask(Watched current) {
+  private static Optional<Health> callProbe(ProbeTarget current) {
     EngineTarget target = current.target();
     try {
       return Optional.of(
@@ -124,7 +125,7 @@ final class Prober {
     }
   }
 
-  private void tell(Watched current, Health health, long begin) {
+  private void publishResult(ProbeTarget current, Health health, long begin) {
     var probe = new Status.Probe(health, System.currentTimeMillis(), System.nanoTime() - begin);
     if (health.alive()) {
       onAnswer.accept(current);
@@ -140,6 +141,6 @@ final class Prober {
                 status.accounts(),
                 status.fullVolumes())
             : status);
-    board.settle();
+    board.markInitialized();
   }
 }

@@ -10,40 +10,40 @@ import java.time.Duration;
  * @param notBeforeNanos earliest time of the next attempt
  */
 record RestartBackoff(int failures, long notBeforeNanos) {
-  static final Duration FIRST = Duration.ofSeconds(1);
-  static final Duration LONGEST = Duration.ofSeconds(30);
+  static final Duration INITIAL_DELAY = Duration.ofSeconds(1);
+  static final Duration MAX_DELAY = Duration.ofSeconds(30);
 
   /** An engine that ran for this long has recovered. */
-  static final Duration RECOVERED = Duration.ofMinutes(1);
+  static final Duration RESET_AFTER = Duration.ofMinutes(1);
 
   static RestartBackoff none(long nowNanos) {
     return new RestartBackoff(0, nowNanos);
   }
 
   /** Returns the backoff after the engine crashed. */
-  RestartBackoff died(long nowNanos, Duration ranFor) {
-    int before = ranFor.compareTo(RECOVERED) >= 0 ? 0 : failures;
-    Duration pause = before == 0 ? Duration.ZERO : pauseAfter(before);
-    return new RestartBackoff(before + 1, nowNanos + pause.toNanos());
+  RestartBackoff afterCrash(long nowNanos, Duration ranFor) {
+    int before = ranFor.compareTo(RESET_AFTER) >= 0 ? 0 : failures;
+    Duration delay = before == 0 ? Duration.ZERO : delayAfter(before);
+    return new RestartBackoff(before + 1, nowNanos + delay.toNanos());
   }
 
   /** Returns the backoff after a step failed. */
-  RestartBackoff failed(long nowNanos) {
-    return new RestartBackoff(failures + 1, nowNanos + pauseAfter(failures + 1).toNanos());
+  RestartBackoff afterFailure(long nowNanos) {
+    return new RestartBackoff(failures + 1, nowNanos + delayAfter(failures + 1).toNanos());
   }
 
   /** Allows an immediate attempt, because an input has changed. */
-  RestartBackoff hurried(long nowNanos) {
+  RestartBackoff withoutDelay(long nowNanos) {
     return new RestartBackoff(failures, nowNanos);
   }
 
-  boolean pausing(long nowNanos) {
+  boolean isDelaying(long nowNanos) {
     return notBeforeNanos - nowNanos > 0;
   }
 
-  private static Duration pauseAfter(int failures) {
+  private static Duration delayAfter(int failures) {
     int doublings = Math.min(failures - 1, 16);
-    Duration pause = FIRST.multipliedBy(1L << doublings);
-    return pause.compareTo(LONGEST) > 0 ? LONGEST : pause;
+    Duration delay = INITIAL_DELAY.multipliedBy(1L << doublings);
+    return delay.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : delay;
   }
 }

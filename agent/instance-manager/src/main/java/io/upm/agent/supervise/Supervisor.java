@@ -37,43 +37,43 @@ public final class Supervisor implements EngineGate {
    * Time for the kernel to release a killed engine's resources. A process that is blocked on disk
    * I/O takes longer.
    */
-  private static final Duration GOING = Duration.ofSeconds(10);
+  private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final Duration GLANCE = Duration.ofMillis(5);
+  private static final Duration KILL_POLL_INTERVAL = Duration.ofMillis(5);
 
-  private static final Duration LOOK = Duration.ofMinutes(1);
+  private static final Duration STATUS_WAIT_TIMEOUT = Duration.ofMinutes(1);
 
   /** A full pass runs after this many ticks even if nothing seems to have changed. */
-  private static final int TICKS = 10;
+  private static final int TICKS_PER_PASS = 10;
 
-  private final Parts parts;
-  private final EngineKeeper keeper;
+  private final SupervisorDependencies dependencies;
+  private final EngineReconciler reconciler;
   private final LinkedBlockingQueue<Runnable> mailbox = new LinkedBlockingQueue<>();
   private final CountDownLatch finished = new CountDownLatch(1);
-  private final Interrupts interrupts = new Interrupts();
+  private final ShutdownInterrupter interrupts = new ShutdownInterrupter();
 
   /**
    * @param run directory for sockets and pid files
    * @param stopBudget how long the engine may take to stop when the container terminates
    */
-  public Supervisor(Parts parts, Path run, Duration stopBudget) {
-    this.parts = parts;
-    this.keeper = new EngineKeeper(parts, run, stopBudget, interrupts);
+  public Supervisor(SupervisorDependencies dependencies, Path run, Duration stopBudget) {
+    this.dependencies = dependencies;
+    this.reconciler = new EngineReconciler(dependencies, run, stopBudget, interrupts);
   }
 
   /** Recovers the state of a previous agent, and starts the loop. */
   public void start() throws IOException {
-    keeper.recover();
-    parts.documents().onChange(() -> mailbox.add(keeper::hurry));
-    parts.plugins().onChange(() -> mailbox.add(keeper::hurry));
-    Thread.ofVirtual().name("supervisor").start(this::work);
-    new Prober(this::watched, parts.board(), this::answered).start();
+    reconciler.recover();
+    dependencies.documents().onChange(() -> mailbox.add(reconciler::retryNow));
+    dependencies.plugins().onChange(() -> mailbox.add(reconciler::retryNow));
+    Thread.ofVirtual().name("supervisor").start(this::runLoop);
+    new Prober(this::watched, dependencies.board(), this::onProbeAnswered).start();
   }
 
   /** Stops the engine, and then the loop. */
   public void terminate() {
-    mailbox.add(keeper::terminate);
-    interrupts.end();
+    mailbox.add(reconciler::terminate);
+    interrupts.shutDown();
   }
 
   /**
@@ -84,7 +84,7 @@ public final class Supervisor implements EngineGate {
    */
   public CompletableFuture<@Nullable Void> restart() {
     var done = new CompletableFuture<@Nullable Void>();
-    mailbox.add(() -> keeper.restart(done));
+    mailbox.add(() -> reconciler.restart(done));
     return done;
   }
 
@@ -94,21 +94,21 @@ public final class Supervisor implements EngineGate {
    *
    * @return whether no matching run exists any more
    */
-  public boolean kill(Predicate<EngineRun> meant, String reason)
+  public boolean kill(Predicate<EngineRun> matcher, String reason)
       throws IOException, InterruptedException {
-    Optional<EngineRun> run = parts.engine().kill(meant);
+    Optional<EngineRun> run = dependencies.engine().kill(matcher);
     if (run.isEmpty()) {
       return true;
     }
     LOG.warn("killing the engine with pid {}: {}", run.get().pid(), reason);
     long began = System.nanoTime();
-    while (parts.engine().exists(run.get())) {
-      if (System.nanoTime() - began > GOING.toNanos()) {
+    while (dependencies.engine().exists(run.get())) {
+      if (System.nanoTime() - began > KILL_TIMEOUT.toNanos()) {
         return false;
       }
-      Thread.sleep(GLANCE);
+      Thread.sleep(KILL_POLL_INTERVAL);
     }
-    mailbox.add(keeper::hurry);
+    mailbox.add(reconciler::retryNow);
     return true;
   }
 
@@ -116,14 +116,14 @@ public final class Supervisor implements EngineGate {
   public void enter(ActionDescriptor.Engine needed) {
     switch (needed) {
       case RUNNING -> {
-        Status.EngineProcess process = parts.board().latest().value().process();
+        Status.EngineProcess process = dependencies.board().latest().value().process();
         if (process.phase() != Phase.RUNNING) {
           throw new IllegalStateException("the action needs a running engine: " + process.reason());
         }
       }
       case STOPPED -> {
         var held = new CompletableFuture<@Nullable Void>();
-        mailbox.add(() -> keeper.hold(false, held));
+        mailbox.add(() -> reconciler.holdStopped(false, held));
         join(held);
       }
       case ANY -> {
@@ -135,16 +135,16 @@ public final class Supervisor implements EngineGate {
   @Override
   public void stop() throws InterruptedException {
     var held = new CompletableFuture<@Nullable Void>();
-    mailbox.add(() -> keeper.hold(true, held));
+    mailbox.add(() -> reconciler.holdStopped(true, held));
     join(held);
     // From now on no pass starts the engine, and each pass publishes the status before it acts.
     while (true) {
-      var posted = parts.board().latest();
-      Phase phase = posted.value().process().phase();
+      var versioned = dependencies.board().latest();
+      Phase phase = versioned.value().process().phase();
       if (phase == Phase.STOPPED || phase == Phase.AWAITING_RESTORE) {
         return;
       }
-      parts.board().awaitAfter(posted.version(), LOOK);
+      dependencies.board().awaitAfter(versioned.version(), STATUS_WAIT_TIMEOUT);
     }
   }
 
@@ -152,13 +152,15 @@ public final class Supervisor implements EngineGate {
     try {
       held.join();
     } catch (CompletionException e) {
-      throw e.getCause() instanceof IllegalStateException no ? no : new IllegalStateException(e);
+      throw e.getCause() instanceof IllegalStateException refusal
+          ? refusal
+          : new IllegalStateException(e);
     }
   }
 
   @Override
   public void leave() {
-    mailbox.add(keeper::release);
+    mailbox.add(reconciler::release);
   }
 
   /**
@@ -180,26 +182,26 @@ public final class Supervisor implements EngineGate {
     finished.await();
   }
 
-  private Optional<Watched> watched() {
-    return keeper.watched();
+  private Optional<ProbeTarget> watched() {
+    return reconciler.watched();
   }
 
-  private void answered(Watched by) {
-    mailbox.add(() -> keeper.answered(by.run()));
+  private void onProbeAnswered(ProbeTarget engine) {
+    mailbox.add(() -> reconciler.onProbeAnswered(engine.run()));
   }
 
-  private void work() {
+  private void runLoop() {
     for (EngineStep step = EngineStep.PAUSE; step != EngineStep.FINISH; ) {
-      step = keeper.turn();
-      if (waits(step)) {
-        await();
+      step = reconciler.reconcileOnce();
+      if (isIdleStep(step)) {
+        awaitWork();
       }
-      takeOrders(Duration.ZERO);
+      runQueuedTasks(Duration.ZERO);
     }
     finished.countDown();
   }
 
-  private static boolean waits(EngineStep step) {
+  private static boolean isIdleStep(EngineStep step) {
     return switch (step) {
       case CONFIGURE, INITIALIZE, START, STOP, FINISH -> false;
       case AWAIT_DOCUMENT, AWAIT_PLUGIN, AWAIT_RESTORE, PAUSE, WATCH, AWAIT_STOP, KILL, REST ->
@@ -208,20 +210,20 @@ public final class Supervisor implements EngineGate {
   }
 
   /** Waits until a task arrives or another pass is due. */
-  private void await() {
-    for (int tick = 0; tick < TICKS; tick++) {
-      if (takeOrders(TICK) || keeper.isDue()) {
+  private void awaitWork() {
+    for (int tick = 0; tick < TICKS_PER_PASS; tick++) {
+      if (runQueuedTasks(TICK) || reconciler.isDue()) {
         return;
       }
     }
   }
 
-  private boolean takeOrders(Duration patience) {
+  private boolean runQueuedTasks(Duration timeout) {
     try {
-      Runnable order = mailbox.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
-      boolean any = order != null;
-      for (; order != null; order = mailbox.poll()) {
-        order.run();
+      Runnable task = mailbox.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      boolean any = task != null;
+      for (; task != null; task = mailbox.poll()) {
+        task.run();
       }
       return any;
     } catch (InterruptedException e) {

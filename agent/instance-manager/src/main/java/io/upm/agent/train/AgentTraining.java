@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AgentTraining {
   private static final Logger LOG = LoggerFactory.getLogger(AgentTraining.class);
-  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final Path directory;
   private final LimitedProcessRunner processes = new LimitedProcessRunner();
@@ -82,11 +82,11 @@ public final class AgentTraining {
           TrainingClient.class,
           List.of(Integer.toString(agent.grpcPort()), directory.toString()),
           zip);
-      agent.rehearse();
+      agent.warmUpPlugin();
       for (String path : List.of("/livez", "/readyz", "/metrics")) {
         get(agent.httpPort(), path);
       }
-      detach(launcher, files.run());
+      startDummyEngine(launcher, files.run());
       agent.terminate();
       agent.awaitFinished();
     }
@@ -108,14 +108,14 @@ public final class AgentTraining {
                 main.getName()));
     command.addAll(arguments);
     zip.ifPresent(command::add);
-    var result = processes.run(new ProcessSpec(command, Map.of(), directory), new byte[0], LIMIT);
+    var result = processes.run(new ProcessSpec(command, Map.of(), directory), new byte[0], TIMEOUT);
     if (!result.succeeded()) {
       throw new IllegalStateException(main.getSimpleName() + ": " + result.output());
     }
   }
 
   /** Exercises the start of an engine if there is a launcher. Any program will do. */
-  private void detach(Path launcher, Path run) throws IOException {
+  private void startDummyEngine(Path launcher, Path run) throws IOException {
     if (!Files.isExecutable(launcher)) {
       LOG.info("trained without the launcher");
       return;
@@ -131,7 +131,7 @@ public final class AgentTraining {
             "");
     LOG.info("detached as process {}: {}", started.pid(), engine.exists(started));
     engine.kill();
-    LOG.info("the process {}", engine.ending(started));
+    LOG.info("the process {}", engine.consumeExitDescription(started));
   }
 
   private static void get(int port, String path) throws IOException {

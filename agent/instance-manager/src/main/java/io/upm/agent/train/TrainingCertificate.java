@@ -21,7 +21,7 @@ import java.util.UUID;
 record TrainingCertificate(String certificate, String key) {
   private static final String ALIAS = "training";
 
-  static TrainingCertificate make(Path directory, ProcessRunner processes)
+  static TrainingCertificate generate(Path directory, ProcessRunner processes)
       throws IOException, GeneralSecurityException {
     Path store = directory.resolve("training.p12");
     String password = UUID.randomUUID().toString();
@@ -49,11 +49,11 @@ record TrainingCertificate(String certificate, String key) {
             store.toString(),
             "-storepass:file",
             secret.toString());
-    var made =
+    var result =
         processes.run(
             new ProcessSpec(command, Map.of(), directory), new byte[0], Duration.ofMinutes(1));
-    if (!made.succeeded()) {
-      throw new IOException("keytool: " + made.output());
+    if (!result.succeeded()) {
+      throw new IOException("keytool: " + result.output());
     }
     KeyStore keys = KeyStore.getInstance(store.toFile(), password.toCharArray());
     return new TrainingCertificate(

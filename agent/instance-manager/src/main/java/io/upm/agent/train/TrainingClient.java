@@ -15,8 +15,8 @@ import io.upm.agent.protocol.v1.PluginServiceGrpc;
 import io.upm.agent.protocol.v1.PushRequest;
 import io.upm.agent.protocol.v1.PushResponse;
 import io.upm.agent.protocol.v1.WatchRequest;
-import io.upm.host.plugin.PluginArchive;
-import io.upm.host.plugin.PluginKey;
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +66,7 @@ public final class TrainingClient implements AutoCloseable {
       if (arguments.length > 2) {
         Path zip = Path.of(arguments[2]);
         client.push(zip, PluginArchive.read(zip).key());
-        client.configure(Files.readString(directory.resolve(TrainingSetup.WANTED)));
+        client.configure(Files.readString(directory.resolve(TrainingSetup.NEXT_DOCUMENT)));
       }
       client.watch(5);
       client.list(CALLS);
@@ -116,7 +116,7 @@ public final class TrainingClient implements AutoCloseable {
     StreamObserver<PushRequest> stream =
         PluginServiceGrpc.newStub(channel)
             .withDeadlineAfter(60, TimeUnit.SECONDS)
-            .push(new Answer(done));
+            .push(new PushObserver(done));
     stream.onNext(PushRequest.newBuilder().setRef(ref).build());
     byte[] content = Files.readAllBytes(zip);
     for (int at = 0; at < content.length; at += CHUNK) {
@@ -131,7 +131,7 @@ public final class TrainingClient implements AutoCloseable {
         .activate(ActivateRequest.newBuilder().setRef(ref).build());
   }
 
-  private record Answer(CompletableFuture<@Nullable Void> done)
+  private record PushObserver(CompletableFuture<@Nullable Void> done)
       implements StreamObserver<PushResponse> {
     @Override
     public void onNext(PushResponse response) {}

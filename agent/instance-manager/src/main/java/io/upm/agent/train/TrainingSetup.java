@@ -1,9 +1,9 @@
 package io.upm.agent.train;
 
 import io.upm.agent.process.LimitedProcessRunner;
+import io.upm.host.archive.PluginArchive;
 import io.upm.host.document.InstanceDocument;
 import io.upm.host.document.InstanceDocuments;
-import io.upm.host.plugin.PluginArchive;
 import io.upm.host.plugin.PluginHost;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.engine.Account;
@@ -26,7 +26,7 @@ public final class TrainingSetup {
   static final String MOUNTED = "instance.json";
 
   /** The next document, for the plugin's engine. */
-  static final String WANTED = "wanted.json";
+  static final String NEXT_DOCUMENT = "wanted.json";
 
   static final String CERTIFICATES = "tls";
 
@@ -43,14 +43,14 @@ public final class TrainingSetup {
    */
   public static void main(String[] arguments) throws Exception {
     Path directory = Path.of(arguments[0]);
-    TrainingCertificate.make(directory, new LimitedProcessRunner())
+    TrainingCertificate.generate(directory, new LimitedProcessRunner())
         .writeTo(directory.resolve(CERTIFICATES));
     var setup = new TrainingSetup(directory);
     setup.write(MOUNTED, 1, EngineDescriptor.of("none", "None").build());
     if (arguments.length > 1) {
       PluginArchive archive = PluginArchive.read(Path.of(arguments[1]));
       try (var host = new PluginHost(directory.resolve("expanded"), EnginePlugin.SPI_VERSION)) {
-        setup.write(WANTED, 2, host.load(archive).descriptor());
+        setup.write(NEXT_DOCUMENT, 2, host.load(archive).descriptor());
       }
     }
   }

@@ -9,50 +9,50 @@ import org.junit.jupiter.api.Test;
 class KnownPasswordsTest {
   private final KnownPasswords first =
       KnownPasswords.NONE
-          .beginning(of("root", "a", "mon", "m"))
-          .changedTo(of("root", "a", "mon", "m"), 5);
+          .withRotationStarted(of("root", "a", "mon", "m"))
+          .withRotationDone(of("root", "a", "mon", "m"), 5);
 
   @Test
   void whatIsProvenFirstHasNoFormer() {
     assertThat(first.inForce()).isEqualTo(of("root", "a", "mon", "m"));
     assertThat(first.former()).isEmpty();
     assertThat(first.begun()).isEmpty();
-    assertThat(first.second()).isEmpty();
+    assertThat(first.secondary()).isEmpty();
   }
 
   @Test
   void aChangeRetainsWhatItReplaces() {
-    KnownPasswords begun = first.beginning(of("root", "b", "mon", "m"));
+    KnownPasswords begun = first.withRotationStarted(of("root", "b", "mon", "m"));
     assertThat(begun.inForce()).isEqualTo(first.inForce());
-    assertThat(begun.second()).as("should it be taken back").isEqualTo(of("root", "a"));
+    assertThat(begun.secondary()).as("should it be taken back").isEqualTo(of("root", "a"));
 
-    KnownPasswords changed = begun.changedTo(of("root", "b", "mon", "m"), 7);
+    KnownPasswords changed = begun.withRotationDone(of("root", "b", "mon", "m"), 7);
     assertThat(changed.inForce()).isEqualTo(of("root", "b", "mon", "m"));
     assertThat(changed.former()).isEqualTo(of("root", "a"));
-    assertThat(changed.second()).isEqualTo(of("root", "a"));
+    assertThat(changed.secondary()).isEqualTo(of("root", "a"));
     assertThat(changed.begun()).isEmpty();
     assertThat(changed.sinceMillis()).isEqualTo(7);
-    assertThat(changed.settled().former()).isEmpty();
-    assertThat(changed.settled().inForce()).isEqualTo(changed.inForce());
+    assertThat(changed.withoutPrevious().former()).isEmpty();
+    assertThat(changed.withoutPrevious().inForce()).isEqualTo(changed.inForce());
   }
 
   @Test
   void goingBackForgetsNothingOfWhatWasBegun() {
-    KnownPasswords begun = first.beginning(of("root", "b", "mon", "m"));
+    KnownPasswords begun = first.withRotationStarted(of("root", "b", "mon", "m"));
 
-    KnownPasswords back = begun.beginning(first.inForce());
+    KnownPasswords back = begun.withRotationStarted(first.inForce());
     assertThat(back).isEqualTo(begun);
 
-    KnownPasswords done = back.changedTo(first.inForce(), 9);
+    KnownPasswords done = back.withRotationDone(first.inForce(), 9);
     assertThat(done.inForce()).isEqualTo(first.inForce());
     assertThat(done.former()).as("the engine may take it").isEqualTo(of("root", "b"));
   }
 
   @Test
   void aRevertRetainsTheOneBetween() {
-    KnownPasswords changed = first.changedTo(of("root", "b", "mon", "m"), 7);
+    KnownPasswords changed = first.withRotationDone(of("root", "b", "mon", "m"), 7);
 
-    KnownPasswords reverted = changed.changedTo(first.inForce(), 9);
+    KnownPasswords reverted = changed.withRotationDone(first.inForce(), 9);
 
     assertThat(reverted.inForce()).isEqualTo(first.inForce());
     assertThat(reverted.former()).isEqualTo(of("root", "b"));
@@ -60,16 +60,16 @@ class KnownPasswordsTest {
 
   @Test
   void whoHasNoKeyAnyMoreIsForgotten() {
-    assertThat(first.changedTo(of("root", "b"), 7).former()).isEqualTo(of("root", "a"));
-    assertThat(first.changedTo(of("root", "b"), 7).inForce()).isEqualTo(of("root", "b"));
+    assertThat(first.withRotationDone(of("root", "b"), 7).former()).isEqualTo(of("root", "a"));
+    assertThat(first.withRotationDone(of("root", "b"), 7).inForce()).isEqualTo(of("root", "b"));
   }
 
   @Test
   void itIsReadAsItWasWritten() {
     KnownPasswords all =
         first
-            .changedTo(of("root", "b==", "mon", ""), 1_800_000_000_000L)
-            .beginning(of("root", "c", "mon", "m"));
+            .withRotationDone(of("root", "b==", "mon", ""), 1_800_000_000_000L)
+            .withRotationStarted(of("root", "c", "mon", "m"));
 
     assertThat(KnownPasswords.parse(all.text())).isEqualTo(all);
     assertThat(KnownPasswords.parse("")).isEqualTo(KnownPasswords.NONE);

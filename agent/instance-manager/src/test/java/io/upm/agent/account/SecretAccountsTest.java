@@ -38,7 +38,9 @@ class SecretAccountsTest {
   void knowsBothPasswordsUntilTheEngineHasTheNewOne() throws IOException {
     SecretAccounts accounts = accounts("");
     Files.writeString(secret.resolve("root"), "one");
-    accounts.book().write(KnownPasswords.NONE.changedTo(accounts.mounted(Set.of("root")), 0));
+    accounts
+        .store()
+        .write(KnownPasswords.NONE.withRotationDone(accounts.mounted(Set.of("root")), 0));
     assertThat(accounts.outdated()).isEmpty();
 
     Files.writeString(secret.resolve("root"), "two");
@@ -84,7 +86,7 @@ class SecretAccountsTest {
         () -> Optional.of(DocumentsForTests.withSecrets(secret.toString(), cipherPath)), book());
   }
 
-  private PasswordBook book() {
-    return new PasswordBook(secret.resolve("none"));
+  private PasswordStore book() {
+    return new PasswordStore(secret.resolve("none"));
   }
 }

@@ -32,7 +32,7 @@ class ConfigFilesTest {
     String digest = ConfigFiles.digest(ONE);
     Path staged = files.stage(digest, ONE);
     assertThat(staged.resolve("d/b.cnf")).hasContent("b");
-    assertThat(files.inForce()).isEmpty();
+    assertThat(files.activeDigest()).isEmpty();
     assertThat(data.resolve("conf")).doesNotExist();
   }
 
@@ -43,7 +43,7 @@ class ConfigFilesTest {
     put(OTHER);
     assertThat(data.resolve("conf/a.cnf")).hasContent("other");
     assertThat(data.resolve("conf/d")).doesNotExist();
-    assertThat(files.inForce()).contains(ConfigFiles.digest(OTHER));
+    assertThat(files.activeDigest()).contains(ConfigFiles.digest(OTHER));
   }
 
   @Test
@@ -74,7 +74,7 @@ class ConfigFilesTest {
   void directoryOfTheUsersIsLeftAlone() throws IOException {
     Files.createDirectories(data.resolve("conf/theirs"));
     files.stage(ConfigFiles.digest(ONE), ONE);
-    assertThatThrownBy(() -> files.putInForce(ConfigFiles.digest(ONE)))
+    assertThatThrownBy(() -> files.activate(ConfigFiles.digest(ONE)))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("was not created by the agent");
     assertThat(data.resolve("conf/theirs")).exists();
@@ -107,7 +107,7 @@ class ConfigFilesTest {
   private void put(List<ConfigFile> configuration) throws IOException {
     String digest = ConfigFiles.digest(configuration);
     files.stage(digest, configuration);
-    files.putInForce(digest);
+    files.activate(digest);
   }
 
   private String permissions(String file) throws IOException {

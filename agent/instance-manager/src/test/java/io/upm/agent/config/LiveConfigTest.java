@@ -18,14 +18,14 @@ class LiveConfigTest {
   void anEngineHasWhatItWasStartedWithOrBroughtTo(@TempDir Path directory) throws IOException {
     Path note = directory.resolve("live");
     var live = new LiveConfig(directory, note);
-    assertThat(live.has(RUN, "started")).isTrue();
-    assertThat(live.has(RUN, "changed")).isFalse();
+    assertThat(live.runsWith(RUN, "started")).isTrue();
+    assertThat(live.runsWith(RUN, "changed")).isFalse();
 
     // As the agent before this one left it.
     Files.writeString(note, RUN.process() + "\nchanged\n");
-    assertThat(live.has(RUN, "changed")).isTrue();
+    assertThat(live.runsWith(RUN, "changed")).isTrue();
 
     Files.writeString(note, RUN.process() + "\nchanged\nhalf\n");
-    assertThat(live.has(RUN, "changed")).isFalse();
+    assertThat(live.runsWith(RUN, "changed")).isFalse();
   }
 }

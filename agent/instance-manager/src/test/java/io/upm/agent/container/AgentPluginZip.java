@@ -1,8 +1,8 @@
 package io.upm.agent.container;
 
 import io.upm.agent.testplugin.TestPlugin;
-import io.upm.host.plugin.PluginArchive;
-import io.upm.host.plugin.PluginKey;
+import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginKey;
 import io.upm.spi.EnginePlugin;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -40,7 +40,8 @@ class DocumentStoreTest {
 
   @Test
   void isToldWithoutAnotherRevisionThatThereHaveBeenData() throws IOException {
-    Written had = Written.read(InstanceDocuments.write(document(5, "demo-0").awaitingRestore()));
+    ParsedDocument had =
+        ParsedDocument.read(InstanceDocuments.write(document(5, "demo-0").awaitingRestore()));
     DocumentStore running = recovered(Optional.of(written(5, "demo-0")));
     assertThat(recovered(Optional.of(had)).current()).contains(had.document());
 
@@ -86,14 +87,14 @@ class DocumentStoreTest {
     assertThat(store.revision()).isEqualTo(4);
   }
 
-  private DocumentStore recovered(Optional<Written> mounted) throws IOException {
+  private DocumentStore recovered(Optional<ParsedDocument> mounted) throws IOException {
     var store = new DocumentStore(file());
     store.recover(mounted);
     return store;
   }
 
-  private static Written written(long revision, String unit) {
-    return Written.read(InstanceDocuments.write(document(revision, unit)));
+  private static ParsedDocument written(long revision, String unit) {
+    return ParsedDocument.read(InstanceDocuments.write(document(revision, unit)));
   }
 
   private Path file() {

@@ -7,7 +7,7 @@ import io.grpc.StatusRuntimeException;
 import io.upm.agent.container.AgentPluginZip;
 import io.upm.agent.container.Pod;
 import io.upm.agent.protocol.v1.DropRequest;
-import io.upm.host.plugin.PluginKey;
+import io.upm.host.archive.PluginKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

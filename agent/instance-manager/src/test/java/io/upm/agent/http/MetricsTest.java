@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.agent.report.Status;
 import io.upm.agent.scrape.EngineScrape;
-import io.upm.agent.scrape.VolumeUse;
+import io.upm.agent.scrape.VolumeUsage;
 import io.upm.spi.instance.Health;
 import io.upm.spi.metric.MetricFamily;
 import java.util.List;
@@ -38,7 +38,7 @@ class MetricsTest {
             true, 0.25, List.of(COMMANDS.sample(7, "select"), COMMANDS.sample(0.5, "a\"b\\c\nd")));
 
     String text =
-        Metrics.text(new Metrics.Facts(Status.NONE, Optional.of(scrape), List.of(), "1.0", 0));
+        Metrics.text(new Metrics.Snapshot(Status.NONE, Optional.of(scrape), List.of(), "1.0", 0));
 
     assertThat(text)
         .contains("\nupm_engine_scrape_success 1\n")
@@ -57,7 +57,8 @@ class MetricsTest {
     var scrape = new EngineScrape(false, 4, List.of());
 
     assertThat(
-            Metrics.text(new Metrics.Facts(Status.NONE, Optional.of(scrape), List.of(), "1.0", 0)))
+            Metrics.text(
+                new Metrics.Snapshot(Status.NONE, Optional.of(scrape), List.of(), "1.0", 0)))
         .contains("\nupm_engine_scrape_success 0\n")
         .endsWith("\nupm_engine_scrape_duration_seconds 4\n");
     assertThat(Metrics.text(facts(Status.NONE))).doesNotContain("scrape");
@@ -65,16 +66,17 @@ class MetricsTest {
 
   @Test
   void tellsHowFullTheVolumesAre() {
-    var volumes = List.of(new VolumeUse("data", 1L << 40, 1L << 30), new VolumeUse("log", 10, 9));
+    var volumes =
+        List.of(new VolumeUsage("data", 1L << 40, 1L << 30), new VolumeUsage("log", 10, 9));
 
-    assertThat(Metrics.text(new Metrics.Facts(Status.NONE, Optional.empty(), volumes, "1.0", 0)))
+    assertThat(Metrics.text(new Metrics.Snapshot(Status.NONE, Optional.empty(), volumes, "1.0", 0)))
         .contains("upm_volume_size_bytes{volume=\"data\"} 1099511627776\n")
         .contains("upm_volume_size_bytes{volume=\"log\"} 10\n# HELP upm_volume_available_bytes ")
         .endsWith("upm_volume_available_bytes{volume=\"log\"} 9\n");
   }
 
-  private static Metrics.Facts facts(Status status) {
-    return new Metrics.Facts(status, Optional.empty(), List.of(), "0.1.0", 1_800_000_000);
+  private static Metrics.Snapshot facts(Status status) {
+    return new Metrics.Snapshot(status, Optional.empty(), List.of(), "0.1.0", 1_800_000_000);
   }
 
   private static Status lag(String seconds) {

@@ -209,26 +209,26 @@ class LogFollowerTest {
     var rotation = new LogRotation(8, engine);
     LogFollower follower = follower();
     append("one\n");
-    rotation.look(files());
+    rotation.rotateIfNeeded(files());
     follower.copy(files());
     append("two\n");
-    rotation.look(files());
+    rotation.rotateIfNeeded(files());
     follower.copy(files());
     // The engine writes on to what it has open.
     Files.writeString(directory.resolve("slow.log.1"), "three\n", APPEND);
     follower.copy(files());
     listens[0] = true;
-    rotation.look(files());
+    rotation.rotateIfNeeded(files());
     append("four\n");
-    rotation.look(files());
+    rotation.rotateIfNeeded(files());
     follower.copy(files());
 
     assertThat(copied()).isEqualTo("one\ntwo\nthree\nfour\n");
     assertThat(reopened).hasValue(2);
-    new LogRotation(8, engine).look(files());
+    new LogRotation(8, engine).rotateIfNeeded(files());
     assertThat(reopened).as("a new agent has nothing to do").hasValue(2);
     Files.delete(file);
-    new LogRotation(8, engine).look(files());
+    new LogRotation(8, engine).rotateIfNeeded(files());
     assertThat(reopened).as("the former one died between").hasValue(3);
   }
 
@@ -248,7 +248,7 @@ class LogFollowerTest {
                 throw new IllegalStateException("asked");
               }
             })
-        .look(files());
+        .rotateIfNeeded(files());
     assertThat(file).hasContent("a long line");
   }
 

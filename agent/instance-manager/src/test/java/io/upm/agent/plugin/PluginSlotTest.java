@@ -40,7 +40,7 @@ class PluginSlotTest {
 
   private AgentPluginZip keep(String version) throws IOException {
     AgentPluginZip zip = AgentPluginZip.of(directory, version);
-    try (PluginIntake intake = store.receive(zip.key())) {
+    try (PluginUpload intake = store.receive(zip.key())) {
       intake.write(ByteBuffer.wrap(Files.readAllBytes(zip.path())));
       intake.complete();
     }

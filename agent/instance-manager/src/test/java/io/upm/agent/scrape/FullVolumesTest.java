@@ -46,15 +46,15 @@ class FullVolumesTest {
   void tellsOnlyOfThoseThatAreFull() {
     var uses =
         List.of(
-            new VolumeUse("data", SIZE, SIZE / 2),
-            new VolumeUse("log", SIZE, 0),
-            new VolumeUse("small", 100, 3),
-            new VolumeUse("unknown", 0, 0));
+            new VolumeUsage("data", SIZE, SIZE / 2),
+            new VolumeUsage("log", SIZE, 0),
+            new VolumeUsage("small", 100, 3),
+            new VolumeUsage("unknown", 0, 0));
     assertThat(FullVolumes.among(uses, List.of()))
         .containsExactly(new FullVolume("log", SIZE, MEBI));
   }
 
   private void look(long available) {
-    full = FullVolumes.among(List.of(new VolumeUse("data", SIZE, available)), full);
+    full = FullVolumes.among(List.of(new VolumeUsage("data", SIZE, available)), full);
   }
 }

@@ -16,7 +16,7 @@ class SampleRulesTest {
   @Test
   void samplesOfAFamilyComeTogether() {
     List<MetricSample> ordered =
-        SampleRules.inOrder(
+        SampleRules.validateAndSort(
             List.of(TWO, ONE), List.of(TWO.sample(1, "a"), ONE.sample(2), TWO.sample(3, "b")));
 
     assertThat(ordered).extracting(MetricSample::value).containsExactly(1.0, 3.0, 2.0);
@@ -42,7 +42,7 @@ class SampleRulesTest {
   }
 
   private static void refused(String why, List<MetricFamily> families, MetricSample... samples) {
-    assertThatThrownBy(() -> SampleRules.inOrder(families, List.of(samples)))
+    assertThatThrownBy(() -> SampleRules.validateAndSort(families, List.of(samples)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(why);
   }

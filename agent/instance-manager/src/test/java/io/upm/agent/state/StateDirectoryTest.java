@@ -43,12 +43,12 @@ class StateDirectoryTest {
   void saysWhoMayNotWriteToTheVolume() {
     var denied = new AccessDeniedException("/DATA_MOUNT/.upm");
     assertThat(
-            UnusableVolume.sentence(
+            UnusableVolumeException.buildMessage(
                 Path.of("/DATA_MOUNT"), denied, Optional.of(0), Optional.of(999)))
         .isEqualTo(
             "the engine may not write to its data volume /DATA_MOUNT: it belongs to user 0, but the engine runs as user 999; make the engine's user its owner, or use a storage class that supports fsGroup");
     assertThat(
-            UnusableVolume.sentence(
+            UnusableVolumeException.buildMessage(
                 Path.of("/a"),
                 new IOException("Read-only file system"),
                 Optional.of(0),

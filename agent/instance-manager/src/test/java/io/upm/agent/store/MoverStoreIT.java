@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.agent.container.AgentPrograms;
-import io.upm.agent.plugin.LentContext;
+import io.upm.agent.plugin.DefaultAgentContext;
 import io.upm.agent.process.LimitedProcessRunner;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
@@ -79,7 +79,7 @@ class MoverStoreIT {
     var mover = new Mover(AgentPrograms.mover());
     // As a plugin gets it outside of an action.
     var lent =
-        new LentContext(
+        new DefaultAgentContext(
             new LimitedProcessRunner(), user -> Optional.empty(), Clock.systemUTC(), mover::at);
     store =
         lent.store(

@@ -2,11 +2,11 @@ package io.upm.agent.supervise;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.agent.supervise.EngineSituation.Availability;
 import io.upm.agent.supervise.EngineSituation.Config;
 import io.upm.agent.supervise.EngineSituation.Data;
+import io.upm.agent.supervise.EngineSituation.DesiredState;
 import io.upm.agent.supervise.EngineSituation.Engine;
-import io.upm.agent.supervise.EngineSituation.Given;
-import io.upm.agent.supervise.EngineSituation.Wish;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -31,17 +31,17 @@ class EngineDecisionTest {
     assertThat(ALL)
         .filteredOn(situation -> EngineDecision.next(situation) == EngineStep.STOP)
         .isNotEmpty()
-        .allMatch(situation -> situation.wish() != Wish.RUN)
+        .allMatch(situation -> situation.desired() != DesiredState.RUN)
         .allMatch(situation -> situation.engine() == Engine.PRESENT);
   }
 
   @Test
   void engineIsStoppedForARestartOnlyWithAllThatItTakesToStartIt() {
     assertThat(ALL)
-        .filteredOn(situation -> situation.wish() == Wish.RESTART)
+        .filteredOn(situation -> situation.desired() == DesiredState.RESTART)
         .filteredOn(situation -> EngineDecision.next(situation) == EngineStep.STOP)
         .isNotEmpty()
-        .allMatch(situation -> situation.given() == Given.ALL)
+        .allMatch(situation -> situation.availability() == Availability.ALL)
         .allMatch(situation ->
             situation.config() == Config.GOOD
                 || situation.config() == Config.UNCHECKED
@@ -59,8 +59,8 @@ class EngineDecisionTest {
   @Test
   void nothingIsTouchedWithoutADocumentUnlessTheContainerEnds() {
     assertThat(ALL)
-        .filteredOn(situation -> situation.given() == Given.NO_DOCUMENT)
-        .filteredOn(situation -> situation.wish() != Wish.END)
+        .filteredOn(situation -> situation.availability() == Availability.NO_DOCUMENT)
+        .filteredOn(situation -> situation.desired() != DesiredState.END)
         .filteredOn(
             situation -> EnumSet.of(Engine.ABSENT, Engine.PRESENT).contains(situation.engine()))
         .extracting(EngineDecision::next)
@@ -73,12 +73,13 @@ class EngineDecisionTest {
         .filteredOn(situation -> EngineDecision.next(situation) == EngineStep.START)
         .isNotEmpty()
         .allMatch(situation -> situation.engine() == Engine.ABSENT)
-        .allMatch(situation -> situation.wish() == Wish.RUN || situation.wish() == Wish.RESTART)
-        .allMatch(situation -> situation.given() == Given.ALL)
+        .allMatch(situation ->
+            situation.desired() == DesiredState.RUN || situation.desired() == DesiredState.RESTART)
+        .allMatch(situation -> situation.availability() == Availability.ALL)
         .allMatch(situation -> situation.data() == Data.INITIALIZED)
         .allMatch(situation ->
             situation.config() == Config.GOOD || situation.config() == Config.LAST_GOOD)
-        .noneMatch(EngineSituation::pausing);
+        .noneMatch(EngineSituation::backingOff);
   }
 
   @Test
@@ -87,7 +88,8 @@ class EngineDecisionTest {
         .filteredOn(situation -> EngineDecision.next(situation) == EngineStep.INITIALIZE)
         .isNotEmpty()
         .allMatch(situation -> situation.engine() == Engine.ABSENT)
-        .allMatch(situation -> situation.wish() == Wish.RUN || situation.wish() == Wish.RESTART)
+        .allMatch(situation ->
+            situation.desired() == DesiredState.RUN || situation.desired() == DesiredState.RESTART)
         .allMatch(situation -> situation.data() == Data.EMPTY)
         .noneMatch(situation -> situation.config() == Config.DUE)
         .noneMatch(situation -> situation.config() == Config.REFUSED);
@@ -109,7 +111,7 @@ class EngineDecisionTest {
     assertThat(ALL)
         .filteredOn(situation -> EngineDecision.next(situation) == EngineStep.FINISH)
         .isNotEmpty()
-        .allMatch(situation -> situation.wish() == Wish.END)
+        .allMatch(situation -> situation.desired() == DesiredState.END)
         .allMatch(situation -> situation.engine() == Engine.ABSENT);
   }
 
@@ -129,19 +131,19 @@ class EngineDecisionTest {
   }
 
   private static Set<EngineStep> expected(EngineSituation situation) {
-    if (situation.wish() == Wish.END) {
+    if (situation.desired() == DesiredState.END) {
       return EnumSet.of(EngineStep.FINISH);
     }
-    return switch (situation.given()) {
+    return switch (situation.availability()) {
       case NO_DOCUMENT -> EnumSet.of(EngineStep.AWAIT_DOCUMENT, EngineStep.WATCH);
       case NO_PLUGIN ->
-          situation.wish() == Wish.STOPPED
+          situation.desired() == DesiredState.STOPPED
               ? EnumSet.of(EngineStep.REST)
               : EnumSet.of(EngineStep.AWAIT_PLUGIN, EngineStep.WATCH);
       case ALL ->
-          situation.wish() == Wish.STOPPED
+          situation.desired() == DesiredState.STOPPED
               ? EnumSet.of(EngineStep.REST)
-              : situation.pausing()
+              : situation.backingOff()
                   ? EnumSet.of(EngineStep.PAUSE, EngineStep.WATCH)
                   : situation.data() == Data.TO_BE_RESTORED
                       ? EnumSet.of(EngineStep.AWAIT_RESTORE, EngineStep.WATCH)
@@ -162,21 +164,23 @@ class EngineDecisionTest {
             ? before.config()
             : before.data() == Data.INITIALIZED ? Config.GOOD : Config.UNCHECKED;
     // A restart is over when the new process is there.
-    Wish wish =
-        step == EngineStep.START && before.wish() == Wish.RESTART ? Wish.RUN : before.wish();
+    DesiredState wish =
+        step == EngineStep.START && before.desired() == DesiredState.RESTART
+            ? DesiredState.RUN
+            : before.desired();
     return new EngineSituation(
         wish,
-        before.given(),
+        before.availability(),
         engine,
         config,
         step == EngineStep.INITIALIZE ? Data.INITIALIZED : before.data(),
-        before.pausing());
+        before.backingOff());
   }
 
   private static List<EngineSituation> all() {
     var all = new ArrayList<EngineSituation>();
-    for (Wish wish : Wish.values()) {
-      for (Given given : Given.values()) {
+    for (DesiredState wish : DesiredState.values()) {
+      for (Availability given : Availability.values()) {
         for (Engine engine : Engine.values()) {
           for (Config config : Config.values()) {
             for (Data data : Data.values()) {

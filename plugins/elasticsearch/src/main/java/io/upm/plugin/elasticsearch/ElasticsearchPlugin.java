@@ -1,17 +1,17 @@
 package io.upm.plugin.elasticsearch;
 
+import io.upm.plugin.elasticsearch.backup.CheckIndices;
+import io.upm.plugin.elasticsearch.backup.DiscardSnapshot;
+import io.upm.plugin.elasticsearch.backup.RestoreCluster;
+import io.upm.plugin.elasticsearch.backup.RestoreIndices;
+import io.upm.plugin.elasticsearch.backup.TakeSnapshot;
 import io.upm.plugin.elasticsearch.cluster.ElasticsearchCluster;
 import io.upm.plugin.elasticsearch.config.ElasticsearchConfig;
-import io.upm.plugin.elasticsearch.node.AdmitNode;
-import io.upm.plugin.elasticsearch.node.ElasticsearchLifecycle;
-import io.upm.plugin.elasticsearch.node.RecoverNode;
-import io.upm.plugin.elasticsearch.security.ApplyElasticsearchUser;
-import io.upm.plugin.elasticsearch.security.DropElasticsearchUser;
-import io.upm.plugin.elasticsearch.snapshot.CheckIndices;
-import io.upm.plugin.elasticsearch.snapshot.DiscardSnapshot;
-import io.upm.plugin.elasticsearch.snapshot.RestoreCluster;
-import io.upm.plugin.elasticsearch.snapshot.RestoreIndices;
-import io.upm.plugin.elasticsearch.snapshot.TakeSnapshot;
+import io.upm.plugin.elasticsearch.engine.AdmitNode;
+import io.upm.plugin.elasticsearch.engine.ElasticsearchLifecycle;
+import io.upm.plugin.elasticsearch.engine.RecoverNode;
+import io.upm.plugin.elasticsearch.provision.ApplyElasticsearchUser;
+import io.upm.plugin.elasticsearch.provision.DropElasticsearchUser;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;

@@ -2,9 +2,9 @@ package io.upm.plugin.elasticsearch.cluster;
 
 import io.upm.plugin.elasticsearch.client.Sha256;
 import io.upm.plugin.elasticsearch.config.VolumeState;
-import io.upm.plugin.elasticsearch.node.AdmitNode;
-import io.upm.plugin.elasticsearch.node.NodeProbe;
-import io.upm.plugin.elasticsearch.node.StartPermit;
+import io.upm.plugin.elasticsearch.engine.AdmitNode;
+import io.upm.plugin.elasticsearch.engine.NodeProbe;
+import io.upm.plugin.elasticsearch.engine.StartPermit;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import java.util.List;

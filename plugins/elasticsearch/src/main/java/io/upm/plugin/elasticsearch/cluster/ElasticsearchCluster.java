@@ -5,7 +5,7 @@ import io.upm.plugin.elasticsearch.NodeMode;
 import io.upm.plugin.elasticsearch.client.LocalClusterState;
 import io.upm.plugin.elasticsearch.client.OperatorIdentity;
 import io.upm.plugin.elasticsearch.client.RestApi;
-import io.upm.plugin.elasticsearch.node.NodeProbe;
+import io.upm.plugin.elasticsearch.engine.NodeProbe;
 import io.upm.plugin.kit.topology.ClientServices;
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.plugin.kit.topology.SpecProblems;

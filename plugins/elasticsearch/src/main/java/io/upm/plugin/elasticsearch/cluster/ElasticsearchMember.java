@@ -1,7 +1,7 @@
 package io.upm.plugin.elasticsearch.cluster;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.upm.plugin.elasticsearch.node.StartPermit;
+import io.upm.plugin.elasticsearch.engine.StartPermit;
 import io.upm.plugin.kit.topology.Participant;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.SetView;

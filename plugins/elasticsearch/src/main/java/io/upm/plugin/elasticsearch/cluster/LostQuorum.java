@@ -2,7 +2,7 @@ package io.upm.plugin.elasticsearch.cluster;
 
 import io.upm.plugin.elasticsearch.client.Sha256;
 import io.upm.plugin.elasticsearch.config.VolumeState;
-import io.upm.plugin.elasticsearch.node.RecoverNode;
+import io.upm.plugin.elasticsearch.engine.RecoverNode;
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;

@@ -65,7 +65,7 @@ public record ElasticsearchUser(
     return "upm-user-" + user;
   }
 
-  static void refuseReserved(String user, Instance instance) {
+  public static void refuseReserved(String user, Instance instance) {
     DeclaredUsers.refuseOwn(user, ElasticsearchEngine.DESCRIPTOR, instance);
     if (user.equals(OperatorIdentity.USER)) {
       throw DeclaredUsers.own(user);

@@ -16,11 +16,11 @@ import java.util.Optional;
  * Keeps declared users in Elasticsearch's native realm. During a rotation the new password is in
  * the file realm of every node, so both work until the old one is discarded.
  */
-record NativeUsers(RestApi api, SharedSecrets shared) {
+public record NativeUsers(RestApi api, SharedSecrets shared) {
   private static final String ROLES = "/_security/role/";
   static final String AUTHENTICATE = "/_security/_authenticate";
 
-  NativeUsers(LocalServer server) {
+  public NativeUsers(LocalServer server) {
     this(server.connect(), SharedSecrets.of(server));
   }
 
@@ -29,7 +29,7 @@ record NativeUsers(RestApi api, SharedSecrets shared) {
   }
 
   /** Returns whether the user has a second password afterwards. */
-  boolean apply(ElasticsearchUser user, Password password) {
+  public boolean apply(ElasticsearchUser user, Password password) {
     user.requireRoles(api, ROLES);
     api.put(
         ROLES + RestApi.segment(ElasticsearchUser.ownRole(user.name())),
@@ -67,7 +67,7 @@ record NativeUsers(RestApi api, SharedSecrets shared) {
     return true;
   }
 
-  void drop(String user) {
+  public void drop(String user) {
     shared.remove(SharedSecrets.USER, key(user));
     api.deleteIfExists(path(user));
     api.deleteIfExists(ROLES + RestApi.segment(ElasticsearchUser.ownRole(user)));

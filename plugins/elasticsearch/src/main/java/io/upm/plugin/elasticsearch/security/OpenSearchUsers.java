@@ -45,7 +45,7 @@ public record OpenSearchUsers(RestApi api) {
   }
 
   /** Returns why no user can log in yet. A request to the plugin's API would hang meanwhile. */
-  public Optional<String> awaited() {
+  public Optional<String> notReadyReason() {
     return api.send("GET", "/_plugins/_security/health").succeeded()
         ? Optional.empty()
         : Optional.of("The security plugin has not loaded its index yet");
@@ -53,7 +53,7 @@ public record OpenSearchUsers(RestApi api) {
 
   /** Only UPM's certificate can change a reserved user. */
   void putAdministrator(String user, Password password) {
-    awaited()
+    notReadyReason()
         .ifPresent(reason -> {
           throw PluginException.retryable(reason, null);
         });
@@ -68,7 +68,7 @@ public record OpenSearchUsers(RestApi api) {
             List.of("all_access")));
   }
 
-  void apply(ElasticsearchUser user, Password password) {
+  public void apply(ElasticsearchUser user, Password password) {
     user.requireRoles(api, ROLES);
     Set<String> groups = api.get(API + "actiongroups").fields().keySet();
     for (String privilege :
@@ -106,7 +106,7 @@ public record OpenSearchUsers(RestApi api) {
     return fields;
   }
 
-  void drop(String user) {
+  public void drop(String user) {
     api.deleteIfExists(USERS + user);
     api.deleteIfExists(ROLES + ElasticsearchUser.ownRole(user));
   }

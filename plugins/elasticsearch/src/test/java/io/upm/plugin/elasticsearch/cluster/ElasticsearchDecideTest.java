@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.upm.plugin.elasticsearch.config.VolumeState;
-import io.upm.plugin.elasticsearch.node.StartPermit;
+import io.upm.plugin.elasticsearch.engine.StartPermit;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import java.util.List;

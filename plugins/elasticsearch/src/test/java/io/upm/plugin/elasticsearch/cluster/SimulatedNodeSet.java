@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.elasticsearch.client.LocalClusterState;
 import io.upm.plugin.elasticsearch.config.VolumeState;
-import io.upm.plugin.elasticsearch.node.AdmitNode;
-import io.upm.plugin.elasticsearch.node.RecoverNode;
-import io.upm.plugin.elasticsearch.node.StartPermit;
+import io.upm.plugin.elasticsearch.engine.AdmitNode;
+import io.upm.plugin.elasticsearch.engine.RecoverNode;
+import io.upm.plugin.elasticsearch.engine.StartPermit;
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Decision;

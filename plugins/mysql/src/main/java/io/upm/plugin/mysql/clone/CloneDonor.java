@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * @param administrator the administrator's login, for checks
  * @param recipient the recipient's version
  */
-record CloneDonor(
+public record CloneDonor(
     String unit, MysqlLogin login, MysqlLogin administrator, EngineVersion recipient) {
   /** Checks the privilege that a clone needs on the donor (manual, 7.6.7.3). */
   private static final String HAS_BACKUP_ADMIN =
@@ -36,7 +36,7 @@ record CloneDonor(
    *
    * @throws PluginException of kind USER if it is not another unit of the set
    */
-  static CloneDonor find(String name, ActionContext context) {
+  public static CloneDonor find(String name, ActionContext context) {
     Instance instance = context.instance();
     Peer peer =
         instance.peers().stream()
@@ -65,7 +65,7 @@ record CloneDonor(
    *
    * @throws PluginException of kind USER if it can't be cloned, or TRANSIENT if it is unreachable
    */
-  long bytes() {
+  public long bytes() {
     try (MysqlSession session = MysqlSession.open(administrator, LocalMysql.TIMEOUT)) {
       session
           .row("SELECT @@GLOBAL.version AS version")
@@ -91,7 +91,7 @@ record CloneDonor(
    *
    * @param target the directory for the clone
    */
-  String statements(Path target) {
+  public String statements(Path target) {
     return """
     SET NAMES utf8mb4, SESSION sql_mode = '';
     SET GLOBAL clone_valid_donor_list = %s;

@@ -32,7 +32,7 @@ public final class CloneRules {
   /** From this release on, all patch releases of a series can clone from each other. */
   private static final String CROSS_PATCH_CLONE_SINCE = "8.0.37";
 
-  static final String VERSIONS =
+  public static final String VERSIONS =
       "run the same version on both, or releases of the same series from %s on"
           .formatted(CROSS_PATCH_CLONE_SINCE);
 
@@ -43,7 +43,7 @@ public final class CloneRules {
    *
    * @param donor the donor's version
    */
-  static boolean isCompatible(EngineVersion donor, EngineVersion recipient) {
+  public static boolean isCompatible(EngineVersion donor, EngineVersion recipient) {
     boolean sameSeries = donor.at(0) == recipient.at(0) && donor.at(1) == recipient.at(1);
     return donor.compareTo(recipient) == 0
         || sameSeries

@@ -385,8 +385,7 @@ final class MysqlFailover {
     if (!unapplied.isEmpty()) {
       return new Decision.WaitFor(
           MysqlFailure.shortened(
-              "%s has applied its relay log; remaining: %s"
-                  .formatted(candidate.name(), unapplied)),
+              "%s has applied its relay log; remaining: %s".formatted(candidate.name(), unapplied)),
           situation.at().plus(TIMEOUT),
           "no action is needed: it is promoted afterwards");
     }

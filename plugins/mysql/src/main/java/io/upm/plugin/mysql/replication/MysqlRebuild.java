@@ -1,7 +1,7 @@
 package io.upm.plugin.mysql.replication;
 
+import io.upm.plugin.mysql.backup.CloneUnit;
 import io.upm.plugin.mysql.client.GtidSet;
-import io.upm.plugin.mysql.clone.CloneUnit;
 import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Call;

@@ -3,7 +3,7 @@ package io.upm.plugin.mysql.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.upm.host.plugin.RecordCodec;
+import io.upm.host.codec.RecordCodec;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.spi.Problem;
 import java.util.List;

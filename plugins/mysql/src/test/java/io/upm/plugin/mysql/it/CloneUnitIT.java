@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
-import io.upm.plugin.mysql.clone.CloneUnit;
+import io.upm.plugin.mysql.backup.CloneUnit;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.engine.EngineVersion;

@@ -1,7 +1,7 @@
 package io.upm.plugin.mysql.it;
 
 import io.upm.plugin.mysql.action.CutLog;
-import io.upm.plugin.mysql.clone.CloneUnit;
+import io.upm.plugin.mysql.backup.CloneUnit;
 import io.upm.plugin.mysql.engine.HeldStart;
 import io.upm.plugin.mysql.event.EnableEvents;
 import io.upm.plugin.mysql.event.EventRefresh;

@@ -3,8 +3,8 @@ package io.upm.plugin.mysql.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.host.archive.PluginArchive;
 import io.upm.host.plugin.LoadedPlugin;
-import io.upm.host.plugin.PluginArchive;
 import io.upm.host.plugin.PluginObject;
 import io.upm.plugin.mysql.MysqlInstances;
 import io.upm.spi.EnginePlugin;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.upm.host.plugin.RecordCodec;
+import io.upm.host.codec.RecordCodec;
 import io.upm.plugin.mysql.MysqlDocumented;
 import io.upm.spi.topology.CredentialRef;
 import java.io.IOException;

@@ -52,10 +52,8 @@ record ProxysqlVariables(LocalAdmin local) implements LiveParameters {
     setAllOrNone(instance, values);
   }
 
-  /**
-   * Sets variables. ProxySQL drops a bad value without an error, so they are read back.
-   */
- void setAllOrNone(Instance instance, Map<String, String> values) {
+  /** Sets variables. ProxySQL drops a bad value without an error, so they are read back. */
+  void setAllOrNone(Instance instance, Map<String, String> values) {
     values.forEach((name, value) -> {
       if (name.matches("mysql-ssl_p2s_(ca|capath|cert|crl|crlpath|key)")
           && !value.isEmpty()
@@ -68,7 +66,10 @@ record ProxysqlVariables(LocalAdmin local) implements LiveParameters {
                 .sentence());
       }
     });
-    local.use(instance, admin -> { Map<String, String> previous = read(admin);
+    local.use(
+        instance,
+        admin -> {
+          Map<String, String> previous = read(admin);
           for (String name : values.keySet()) {
             if (!previous.containsKey(name)) {
               throw PluginException.user("This ProxySQL has no variable %s.".formatted(name));

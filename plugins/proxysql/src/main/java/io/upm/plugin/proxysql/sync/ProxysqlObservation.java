@@ -1,13 +1,12 @@
 package io.upm.plugin.proxysql.sync;
 
-import io.upm.spi.topology.TopologyCondition;
-import java.util.TreeSet;
 import io.upm.plugin.kit.proxy.ProxyReports;
 import io.upm.plugin.kit.proxy.ProxySteps;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.FollowedTopology;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.Reading;
+import io.upm.spi.topology.TopologyCondition;
 import io.upm.spi.topology.TopologyReport;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -98,10 +98,14 @@ record ProxysqlObservation(
   /** Returns the conditions that compose-operator's ProxysqlSync has, with the same reasons. */
   List<TopologyCondition> conditions() {
     return List.of(
-        condition("Server", "servers", proxy ->
-            servers(proxy).conflict().isEmpty() && servers(proxy).statements().isEmpty()),
-        condition("User", "users", proxy ->
-            problem.isEmpty() && userProblem(proxy).isEmpty() && !needsUsers(proxy)));
+        condition(
+            "Server",
+            "servers",
+            proxy -> servers(proxy).conflict().isEmpty() && servers(proxy).statements().isEmpty()),
+        condition(
+            "User",
+            "users",
+            proxy -> problem.isEmpty() && userProblem(proxy).isEmpty() && !needsUsers(proxy)));
   }
 
   private TopologyCondition condition(String subject, String rows, Predicate<Proxy> isCurrent) {
@@ -110,10 +114,17 @@ record ProxysqlObservation(
       ProxySteps.select(proxies, isCurrent).forEach(outdated::remove);
     }
     return outdated.isEmpty()
-        ? new TopologyCondition(subject + "Ready", true, "Sync" + subject + "Succeed",
+        ? new TopologyCondition(
+            subject + "Ready",
+            true,
+            "Sync" + subject + "Succeed",
             "All proxies have the %s of %s.".formatted(rows, spec.mysqlReplication()))
-        : new TopologyCondition(subject + "Ready", false, "Sync" + subject + "Failed",
-            "The %s of %s are not up to date on %s.".formatted(rows, spec.mysqlReplication(), String.join(", ", outdated)));
+        : new TopologyCondition(
+            subject + "Ready",
+            false,
+            "Sync" + subject + "Failed",
+            "The %s of %s are not up to date on %s."
+                .formatted(rows, spec.mysqlReplication(), String.join(", ", outdated)));
   }
 
   private NodeReport reportProxy(String name, Proxy proxy) {

@@ -1,6 +1,5 @@
 package io.upm.plugin.proxysql.sync;
 
-import io.upm.spi.topology.TopologyCondition;
 import io.upm.plugin.kit.proxy.ProxyReports;
 import io.upm.plugin.kit.proxy.ProxySteps;
 import io.upm.plugin.kit.proxy.RoutingChange;
@@ -22,6 +21,7 @@ import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.SetView;
 import io.upm.spi.topology.Step;
+import io.upm.spi.topology.TopologyCondition;
 import io.upm.spi.topology.TopologyDescriptor;
 import io.upm.spi.topology.TopologyManager;
 import io.upm.spi.topology.TopologyReport;

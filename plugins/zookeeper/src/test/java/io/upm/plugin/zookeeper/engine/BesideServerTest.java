@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.PemStore;
-import io.upm.plugin.zookeeper.account.SaslLogins;
 import io.upm.plugin.zookeeper.action.JoinEnsemble;
 import io.upm.plugin.zookeeper.action.RecoverEnsemble;
 import io.upm.plugin.zookeeper.client.Membership;

@@ -1,0 +1,236 @@
+package io.upm.plugin.elasticsearch.backup;
+
+import io.upm.plugin.elasticsearch.Distribution;
+import io.upm.plugin.elasticsearch.NodeMode;
+import io.upm.plugin.elasticsearch.client.AllocationExplanation;
+import io.upm.plugin.elasticsearch.client.ClusterHealth;
+import io.upm.plugin.elasticsearch.client.ClusterSettings;
+import io.upm.plugin.elasticsearch.client.JsonValue;
+import io.upm.plugin.elasticsearch.client.RestApi;
+import io.upm.plugin.elasticsearch.client.RestResponse;
+import io.upm.plugin.elasticsearch.config.FlatFile;
+import io.upm.plugin.elasticsearch.config.NodeFiles;
+import io.upm.plugin.elasticsearch.security.LocalServer;
+import io.upm.plugin.kit.FileWork;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The restore that a new cluster runs before it serves. Every master-eligible unit has it on its
+ * volume, so it continues if the master changes. One that leaves shards unassigned is repeated.
+ */
+public record PendingRestore(NodeFiles files) {
+  private static final String FILE = "pending-restore.json";
+  private static final String STARTED = "restore-started";
+  private static final String REPEATING = "restore-repeating";
+  private static final int MAX_ATTEMPTS = 3;
+  private static final int STANDALONE_SHARD_LIMIT = 100_000;
+  private static final String RETRY =
+      ". A change of spec.restoreFrom has no effect now: delete this cluster's UnitSets and their PVCs, and create them again";
+
+  void record(StoredSnapshot snapshot, RestoreSelection selection) {
+    S3Repository repository = snapshot.repository().readOnly();
+    Map<String, String> request = selection.request();
+    request.put("include_global_state", String.valueOf(selection.isEverything()));
+    if (isStandalone()) {
+      request.merge(
+          "ignore_index_settings", "index.routing.allocation.*", (given, own) -> given + "," + own);
+    }
+    FlatFile.write(
+        files.state(FILE),
+        Map.of(
+            "settings",
+            repository.settings(),
+            "credentials",
+            repository.credentials(),
+            "snapshot",
+            snapshot.name(),
+            "request",
+            request));
+  }
+
+  public void discard() {
+    FileWork.run(
+        "The restore's credentials can't be removed",
+        () -> Files.deleteIfExists(files.state(FILE)));
+  }
+
+  /**
+   * Takes the next step, and returns what is awaited; empty when there is no restore left to do.
+   */
+  public Optional<String> advance() {
+    if (Files.notExists(files.state(FILE))) {
+      return Optional.empty();
+    }
+    JsonValue pending = JsonValue.parse(FlatFile.readText(files.state(FILE)));
+    var repository =
+        new S3Repository(pending.at("settings").flatten(), pending.at("credentials").flatten());
+    var server = new LocalServer(files);
+    RestApi api = server.connect();
+    Optional<RestoreProgress> running = RestoreProgress.read(api);
+    if (attempts() == 0 && (running.isPresent() || hasRestoredShards(api))) {
+      // A previous master has started it.
+      countAttempt();
+    }
+    if (running.isPresent()) {
+      return running.map(progress ->
+          "The backup is being restored: %s of %s shards are done"
+              .formatted(progress.done(), progress.total()));
+    }
+    Set<String> incomplete = CheckIndices.withoutPrimary(api);
+    if (attempts() > 0 && incomplete.isEmpty() && Files.notExists(files.state(REPEATING))) {
+      return finish(api, repository, pending.text("request", "indices"));
+    }
+    return obstacle(api)
+        .or(() -> repository.tryToRegister(server))
+        .or(() ->
+            start(
+                api,
+                repository.path() + "/" + pending.text("snapshot"),
+                pending.at("request").flatten()));
+  }
+
+  private Optional<String> obstacle(RestApi api) {
+    JsonValue health = api.get("/_cluster/health");
+    if (health.number("number_of_nodes") < files.instance().peers().size()
+        || health.number("number_of_data_nodes") == 0) {
+      return Optional.of(
+          "The restore waits until all units of this UnitSet and a data node have joined");
+    }
+    if (ClusterHealth.isRecovering(health)) {
+      return Optional.of("The restore waits for recovering shards");
+    }
+    return attempts() < MAX_ATTEMPTS
+        ? Optional.empty()
+        : Optional.of(
+            "The restore failed %s times, because %s. Create a new UnitSet from another backup, or fix the cause and try again: kubectl -n %s delete pod %s"
+                .formatted(
+                    MAX_ATTEMPTS,
+                    AllocationExplanation.ofUnassigned(api),
+                    files.instance().identity().namespace(),
+                    files.instance().identity().unit()));
+  }
+
+  private Optional<String> start(RestApi api, String path, Map<String, String> request) {
+    var overrides = new HashMap<String, Object>();
+    if (attempts() > 0) {
+      FlatFile.writeText(files.state(REPEATING), "true");
+      removeAllocationRules(new ClusterSettings(api));
+      JsonValue snapshot = api.get(path).items("snapshots").getFirst();
+      if (Distribution.isOpenSearch(files.instance())) {
+        deleteRestoredDataStreams(api, snapshot, request);
+      }
+      closeRestoredIndices(api, snapshot, request);
+      // The first attempt has restored the global state, which would bring those rules back.
+      overrides.put("include_global_state", false);
+      if ("true".equals(request.get("include_global_state"))
+          && !snapshot.items("feature_states").isEmpty()) {
+        overrides.put(
+            "feature_states",
+            snapshot.items("feature_states").stream()
+                .map(feature -> feature.text("feature_name"))
+                .toList());
+      }
+    }
+    if (isStandalone()) {
+      api.put(
+          "/_cluster/settings",
+          Map.of("transient", Map.of("cluster.max_shards_per_node", STANDALONE_SHARD_LIMIT)));
+    }
+    var body = new HashMap<String, Object>(InternalIndices.excludeFrom(request, api, path));
+    body.putAll(overrides);
+    RestResponse response =
+        api.within(Duration.ofMinutes(5)).send("POST", path + "/_restore", body);
+    if (!response.succeeded()) {
+      return Optional.of("The server refuses the restore: " + response.error() + RETRY);
+    }
+    countAttempt();
+    FileWork.run(
+        "The restore's state can't be written", () -> Files.deleteIfExists(files.state(REPEATING)));
+    return Optional.of("The backup is being restored");
+  }
+
+  /** A test restore puts a whole cluster's shards on one node, whatever rules they had. */
+  private boolean isStandalone() {
+    return NodeMode.of(files.instance().mode()) == NodeMode.STANDALONE;
+  }
+
+  /**
+   * The original's rules name its nodes and attributes. This set's parameters are applied after the
+   * restore.
+   */
+  private static void removeAllocationRules(ClusterSettings settings) {
+    Map<String, String> rules = settings.read();
+    rules
+        .keySet()
+        .removeIf(name ->
+            !name.matches(
+                "cluster\\.routing\\.allocation\\.(enable|total_shards_per_node|(include|exclude|require|awareness)\\..*)"));
+    rules.replaceAll((_, _) -> "");
+    if (!rules.isEmpty()) {
+      settings.update(rules).require();
+    }
+  }
+
+  /**
+   * OpenSearch can't close the write index of a data stream. The cluster has not served yet, so the
+   * stream has only what the backup has.
+   */
+  private static void deleteRestoredDataStreams(
+      RestApi api, JsonValue snapshot, Map<String, String> request) {
+    for (String stream : snapshot.texts("data_streams")) {
+      api.deleteIfExists(
+          "/_data_stream/" + RestApi.segment(RestoreSelection.targetName(request, stream)));
+    }
+  }
+
+  /** The server restores over a closed index, and copies only the files that it lacks. */
+  private static void closeRestoredIndices(
+      RestApi api, JsonValue snapshot, Map<String, String> request) {
+    Set<String> incomplete = CheckIndices.withoutPrimary(api);
+    var indices = new TreeSet<>(snapshot.texts("indices"));
+    snapshot
+        .items("feature_states")
+        .forEach(feature -> feature.texts("indices").forEach(indices::remove));
+    for (String index : indices) {
+      String target = RestoreSelection.targetName(request, index);
+      if (!InternalIndices.isInternal(target) || incomplete.contains(target)) {
+        // If this fails, the server refuses the restore and names the index.
+        api.send("POST", "/%s/_close?wait_for_active_shards=0".formatted(RestApi.segment(target)));
+      }
+    }
+  }
+
+  private static Optional<String> finish(RestApi api, S3Repository repository, String selection) {
+    if (!selection.equals("*")
+        && !selection.startsWith(".")
+        && CheckIndices.countUserIndices(CheckIndices.list(api)) == 0) {
+      return Optional.of("The backup has no index that matches " + selection + RETRY);
+    }
+    api.deleteIfExists(repository.path());
+    return Optional.empty();
+  }
+
+  private static boolean hasRestoredShards(RestApi api) {
+    return api.get("/_cat/recovery?h=type&format=json").items().stream()
+        .anyMatch(recovery -> recovery.text("type").equalsIgnoreCase("snapshot"));
+  }
+
+  /** A new Pod only remembers that there was one, so a restart allows further attempts. */
+  private int attempts() {
+    String counted = FlatFile.readText(files.run(STARTED));
+    return counted.isEmpty()
+        ? (Files.exists(files.state(STARTED)) ? 1 : 0)
+        : Integer.parseInt(counted);
+  }
+
+  private void countAttempt() {
+    FlatFile.writeText(files.run(STARTED), String.valueOf(attempts() + 1));
+    FlatFile.writeText(files.state(STARTED), "true");
+  }
+}

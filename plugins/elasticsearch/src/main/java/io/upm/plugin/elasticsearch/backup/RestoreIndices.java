@@ -1,0 +1,113 @@
+package io.upm.plugin.elasticsearch.backup;
+
+import io.upm.plugin.elasticsearch.client.AllocationExplanation;
+import io.upm.plugin.elasticsearch.client.JsonValue;
+import io.upm.plugin.elasticsearch.client.Polling;
+import io.upm.plugin.elasticsearch.client.RestApi;
+import io.upm.plugin.elasticsearch.client.RestResponse;
+import io.upm.plugin.elasticsearch.security.LocalServer;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Restores indices into a running cluster. The server replaces an existing index only if it is
+ * closed.
+ */
+public final class RestoreIndices implements AgentAction<RestoreSelection> {
+  private static final Duration TIMEOUT = Duration.ofDays(7);
+
+  @Override
+  public ActionDescriptor<RestoreSelection> descriptor() {
+    return new ActionDescriptor<>(
+        "restore-indices", RestoreSelection.class, true, ActionDescriptor.Engine.RUNNING, false);
+  }
+
+  @Override
+  public String description() {
+    return "Restores indices into the running cluster. It fails if an open index has the same name, and replaces a closed one.";
+  }
+
+  @Override
+  public ActionResult run(RestoreSelection selection, ActionContext context) {
+    LocalServer server = LocalServer.of(context.instance());
+    StoredSnapshot snapshot = selection.find(context);
+    (snapshot.isOf(context.instance()) ? snapshot.repository() : snapshot.repository().readOnly())
+        .register(server, context);
+    RestApi api = server.connect();
+    Map<String, String> request =
+        InternalIndices.excludeFrom(selection.request(), api, snapshot.path());
+    RestResponse response =
+        withProgress(
+            api,
+            context,
+            () ->
+                api.within(TIMEOUT)
+                    .send("POST", snapshot.path() + "/_restore?wait_for_completion=true", request));
+    if (!snapshot.isOf(context.instance())) {
+      // The server refuses this while another restore uses the repository.
+      api.send("DELETE", snapshot.repository().path());
+    }
+    if (!response.succeeded()) {
+      String advice =
+          response.error().contains("more than one write index")
+              ? ". Set the parameter includeAliases to false."
+              : "";
+      throw PluginException.user("The server refuses the restore: " + response.error() + advice);
+    }
+    JsonValue restored = response.require().at("snapshot");
+    if (restored.fields().isEmpty()) {
+      throw PluginException.user(
+          "The master changed during the restore, which continues. Follow it with GET _cat/recovery.");
+    }
+    if (restored.number("shards", "failed") > 0) {
+      throw PluginException.user(
+          "The restore failed for %s shards: %s. Delete the restored indices before you try again."
+              .formatted(
+                  restored.number("shards", "failed"), AllocationExplanation.ofUnassigned(api)));
+    }
+    int count = restored.items("indices").size();
+    if (count == 0) {
+      throw Place.wrong(
+          "indices", selection.indices(), "a name or pattern of an index that the backup has");
+    }
+    return new ActionResult(
+        "The restore of %s is complete.".formatted(request.get("indices")),
+        Map.of("indexCount", String.valueOf(count)));
+  }
+
+  private static RestResponse withProgress(
+      RestApi api, ActionContext context, Supplier<RestResponse> restore) {
+    Thread reporter =
+        Thread.ofVirtual()
+            .name("restore-progress")
+            .start(() -> {
+              while (!Thread.currentThread().isInterrupted()) {
+                try {
+                  Polling.pause();
+                  RestoreProgress.read(api)
+                      .ifPresent(progress ->
+                          context.progress(
+                              new ActionContext.Progress(
+                                  0,
+                                  0,
+                                  "%s of %s shards are restored"
+                                      .formatted(progress.done(), progress.total()))));
+                } catch (PluginException e) {
+                  // The restore request reports failures.
+                }
+              }
+            });
+    try {
+      return restore.get();
+    } finally {
+      reporter.interrupt();
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package io.upm.plugin.elasticsearch.backup;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kit.backup.BackupParameters;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.SourceParameters;
+import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.spi.action.ActionContext;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The parameters of the two actions that restore a snapshot. */
+public record RestoreSelection(
+    @JsonPropertyDescription(SourceParameters.SOURCE)
+        @NotNull
+        @Pattern(regexp = Place.FORM, message = Place.WORDS)
+        String source,
+    @JsonPropertyDescription(BackupParameters.ENDPOINT)
+        @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+        @Nullable String endpoint,
+    @JsonPropertyDescription(REGION) @Nullable String region,
+    @JsonPropertyDescription(
+            "Indices and data streams, with commas between them. Wildcards and exclusions with - are allowed. The default is all.")
+        @Nullable String indices,
+    @JsonPropertyDescription("A regular expression for the names to change. The default is (.+).")
+        @Nullable String renamePattern,
+    @JsonPropertyDescription("The new name, such as restored-$1.")
+        @Nullable String renameReplacement,
+    @JsonPropertyDescription(
+            "Whether aliases are restored. The default is true, unless indices are renamed.")
+        @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
+        @Nullable String includeAliases,
+    @JsonPropertyDescription(
+            "Index settings that are not restored, such as index.routing.allocation.require.*, with commas between them.")
+        @Nullable String ignoreIndexSettings) {
+  static final String REGION = "The region of the bucket. The default is us-east-1.";
+
+  StoredSnapshot find(ActionContext context) {
+    checkRenaming();
+    StoredSnapshot snapshot =
+        StoredSnapshot.find(new SourceParameters(source, endpoint, region), context);
+    snapshot.requireReadableBy(context.instance().version());
+    return snapshot;
+  }
+
+  /**
+   * The body of the restore request. An alias on both an index and its copy would return each
+   * document twice.
+   */
+  Map<String, String> request() {
+    var body = new TreeMap<String, String>();
+    body.put("indices", WantedEncoding.said(indices, "*").replaceAll("\\s", ""));
+    body.put("include_aliases", WantedEncoding.said(includeAliases, String.valueOf(!renames())));
+    if (ignoreIndexSettings != null && !ignoreIndexSettings.isBlank()) {
+      body.put("ignore_index_settings", ignoreIndexSettings.replaceAll("\\s", ""));
+    }
+    if (renames()) {
+      body.putAll(Map.of("rename_pattern", pattern(), "rename_replacement", replacement()));
+    }
+    return body;
+  }
+
+  /** The name that a request gives an index of the snapshot. */
+  static String targetName(Map<String, String> request, String index) {
+    String prefix = index.startsWith(".ds-") ? ".ds-" : "";
+    return prefix
+        + index
+            .substring(prefix.length())
+            .replaceAll(
+                request.getOrDefault("rename_pattern", "^"),
+                request.getOrDefault("rename_replacement", ""));
+  }
+
+  boolean isEverything() {
+    return !renames() && WantedEncoding.said(indices, "*").equals("*");
+  }
+
+  private void checkRenaming() {
+    if (!renames() && !WantedEncoding.said(renamePattern, "").isEmpty()) {
+      throw Place.wrong(
+          "renameReplacement",
+          "",
+          "the new name for what renamePattern matches, such as restored-$1");
+    }
+    try {
+      // The empty alternative always matches, so the replacement's groups are checked too.
+      var _ = "".replaceFirst(pattern() + "|", replacement());
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw Place.wrong(
+          "renamePattern",
+          pattern(),
+          "a Java regular expression with the groups that renameReplacement uses");
+    }
+  }
+
+  private boolean renames() {
+    return !replacement().isEmpty();
+  }
+
+  private String pattern() {
+    return WantedEncoding.said(renamePattern, "(.+)");
+  }
+
+  private String replacement() {
+    return WantedEncoding.said(renameReplacement, "");
+  }
+}

@@ -1,0 +1,158 @@
+package io.upm.plugin.elasticsearch.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.upm.plugin.elasticsearch.client.Polling;
+import io.upm.plugin.elasticsearch.client.RestApi;
+import io.upm.plugin.elasticsearch.client.RestResponse;
+import io.upm.plugin.elasticsearch.client.Sha256;
+import io.upm.plugin.elasticsearch.security.LocalServer;
+import io.upm.plugin.elasticsearch.security.SharedSecrets;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.store.StoreLocation;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * A snapshot repository in a bucket. Each cluster writes to its own, because two writers corrupt a
+ * repository. Other clusters register it read-only.
+ *
+ * @param credentials the client's secure settings, without their prefix; empty for the Pod's role
+ */
+record S3Repository(Map<String, String> settings, Map<String, String> credentials) {
+  /** Each node's agent has to rebuild its keystore first. */
+  private static final Duration REGISTRATION_TIMEOUT = Duration.ofMinutes(2);
+
+  /**
+   * The repository is beside the set's manifests and not among them, so that listing those stays
+   * cheap.
+   */
+  static Place place(Place backup, String clusterUuid) {
+    return new Place(
+            backup.bucket(), backup.parent().prefix().replaceFirst("/$", "") + ".snapshots/")
+        .below(clusterUuid);
+  }
+
+  static S3Repository at(Place place, StoreLocation store) {
+    var settings =
+        new TreeMap<>(
+            Map.of(
+                "bucket",
+                place.bucket(),
+                "base_path",
+                place.prefix().replaceFirst("/$", ""),
+                "region",
+                store.region()));
+    if (!store.endpoint().isEmpty()) {
+      settings.put("endpoint", store.endpoint().replace("{bucket}.", ""));
+      settings.put("path_style_access", String.valueOf(!store.endpoint().contains("{bucket}")));
+    }
+    return new S3Repository(settings, Map.of());
+  }
+
+  S3Repository withCredentialsOf(ActionContext context) {
+    var found = new TreeMap<String, String>();
+    Map.of(
+            Place.ACCESS_KEY,
+            "access_key",
+            Place.SECRET_KEY,
+            "secret_key",
+            Place.SESSION_TOKEN,
+            "session_token")
+        .forEach((key, setting) ->
+            context
+                .secret(key)
+                .filter(value -> !value.isEmpty())
+                .ifPresent(value -> found.put(setting, value.reveal().strip())));
+    return new S3Repository(settings, found);
+  }
+
+  S3Repository readOnly() {
+    var changed = new TreeMap<>(settings);
+    changed.put("readonly", "true");
+    return new S3Repository(changed, credentials);
+  }
+
+  /**
+   * Two names for one location would be two writers, so the spelling of the endpoint is no part of
+   * it.
+   */
+  String path() {
+    return "/_snapshot/upm-"
+        + Sha256.shortHex(settings.get("bucket") + "/" + settings.get("base_path"));
+  }
+
+  void register(LocalServer server, ActionContext context) {
+    context.progress(new ActionContext.Progress(0, 0, "registering the repository on all nodes"));
+    Polling.until(
+        REGISTRATION_TIMEOUT,
+        () -> {
+          Optional<String> obstacle = tryToRegister(server);
+          obstacle.ifPresent(reason ->
+              context.progress(
+                  new ActionContext.Progress(
+                      0, 0, "waiting for all nodes to reach the repository. " + reason)));
+          return obstacle;
+        });
+  }
+
+  /** Returns why not all nodes can use the repository yet. */
+  Optional<String> tryToRegister(LocalServer server) {
+    RestApi api = server.connect().within(Duration.ofMinutes(1));
+    SharedSecrets shared = SharedSecrets.of(server);
+    var all = new TreeMap<>(settings);
+    all.put("client", credentials.isEmpty() ? "default" : shareCredentials(shared));
+    RestResponse response =
+        api.send("PUT", path() + "?verify=false", Map.of("type", "s3", "settings", all));
+    if (response.succeeded()) {
+      response = api.send("POST", path() + "/_verify");
+    }
+    if (response.succeeded()) {
+      removeUnusedCredentials(api, shared);
+      return Optional.empty();
+    }
+    if (response.error().contains("type [s3] does not exist")) {
+      removeUnusedCredentials(api, shared);
+      throw PluginException.user(
+          "The server has no S3 repository type. Use an image that has the plugin repository-s3.");
+    }
+    if (response.body().contains("Unknown s3 client")) {
+      return Optional.of("The nodes are loading the bucket's keys");
+    }
+    return Optional.of("The repository can't be used: " + response.error());
+  }
+
+  /**
+   * Other credentials get another client, so a node never verifies the repository with old ones.
+   */
+  private String shareCredentials(SharedSecrets shared) {
+    String client = "upm-" + Sha256.shortHex(shared.token().reveal() + new TreeMap<>(credentials));
+    var entry = new TreeMap<String, String>();
+    credentials.forEach((name, value) ->
+        entry.put(
+            "s3.client.%s.%s".formatted(client, name),
+            Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
+    shared.publish(SharedSecrets.KEYSTORE, client, entry);
+    return client;
+  }
+
+  private static void removeUnusedCredentials(RestApi api, SharedSecrets shared) {
+    Set<String> unused = shared.read(SharedSecrets.KEYSTORE).keySet();
+    api.get("/_snapshot")
+        .fields()
+        .values()
+        .forEach(repository -> unused.remove(repository.text("settings", "client")));
+    unused.forEach(client -> shared.remove(SharedSecrets.KEYSTORE, client));
+  }
+
+  @Override
+  public String toString() {
+    return settings.toString();
+  }
+}

@@ -1,0 +1,201 @@
+package io.upm.plugin.elasticsearch.backup;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.elasticsearch.ElasticsearchEngine;
+import io.upm.plugin.elasticsearch.client.JsonValue;
+import io.upm.plugin.elasticsearch.client.LocalClusterState;
+import io.upm.plugin.elasticsearch.client.Polling;
+import io.upm.plugin.elasticsearch.client.RestApi;
+import io.upm.plugin.elasticsearch.security.LocalServer;
+import io.upm.plugin.kit.backup.BackupAction;
+import io.upm.plugin.kit.backup.BackupParameters;
+import io.upm.plugin.kit.backup.NewBackup;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.BackupDescriptor;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes a snapshot of all indices and the global state. It becomes a backup only if every shard is
+ * in it.
+ */
+public final class TakeSnapshot extends BackupAction<TakeSnapshot.Parameters> {
+  static final String NAME = "snapshot";
+
+  /** A snapshot that has had no manifest for this long was left by a backup that failed. */
+  private static final Duration ORPHAN_AGE = Duration.ofDays(1);
+
+  /** How long the cluster may be without a master while a snapshot runs. */
+  private static final Duration OUTAGE_TIMEOUT = Duration.ofMinutes(5);
+
+  /** The parameters of the action. The server compresses by itself, and can't encrypt. */
+  public record Parameters(
+      @JsonPropertyDescription(BackupParameters.DESTINATION)
+          @NotNull
+          @Pattern(regexp = Place.FORM, message = Place.WORDS)
+          String destination,
+      @JsonPropertyDescription(BackupParameters.ENDPOINT)
+          @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+          @Nullable String endpoint,
+      @JsonPropertyDescription(RestoreSelection.REGION) @Nullable String region) {}
+
+  public TakeSnapshot(InstantSource clock) {
+    super(ElasticsearchEngine.DESCRIPTOR, NAME, Parameters.class, clock);
+  }
+
+  @Override
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    LocalServer server = LocalServer.of(context.instance());
+    RestApi api = server.connect().within(Duration.ofMinutes(5));
+    String cluster = LocalClusterState.requireCluster(api);
+    try (NewBackup backup =
+        begin(
+            new BackupParameters(
+                parameters.destination(),
+                parameters.endpoint(),
+                parameters.region(),
+                "none",
+                "none"),
+            context)) {
+      Place place = S3Repository.place(backup.place(), cluster);
+      S3Repository repository =
+          S3Repository.at(
+                  place, place.location(parameters.endpoint(), parameters.region(), context))
+              .withCredentialsOf(context);
+      if (backup.store().list(place.prefix() + "index").isEmpty()) {
+        // If the repository was deleted with its last backup, the server must forget what it had.
+        // It refuses while that is in use.
+        api.send("DELETE", repository.path());
+      }
+      repository.register(server, context);
+      deleteOrphans(api, repository, backup);
+      String name = StoredSnapshot.nameFor(backup.place());
+      String path = repository.path() + "/" + name;
+      api.put(path, Map.of("include_global_state", true, "partial", false));
+      JsonValue snapshot = awaitOrDelete(api, path, context);
+      JsonValue stats = status(api, path).at("stats");
+      Map<String, String> position =
+          Map.of(
+              StoredSnapshot.CLUSTER,
+              cluster,
+              StoredSnapshot.SNAPSHOT,
+              name,
+              "indexCount",
+              String.valueOf(CheckIndices.countUserIndices(snapshot.texts("indices"))));
+      backup.publish(position);
+      context.progress(
+          new ActionContext.Progress(
+              stats.number("total", "size_in_bytes"),
+              stats.number("total", "size_in_bytes"),
+              "done"));
+      ActionResult result = backup.result(position);
+      var values = new HashMap<>(result.values());
+      values.put(BackupDescriptor.BYTES, String.valueOf(stats.number("total", "size_in_bytes")));
+      values.put(
+          BackupDescriptor.STORED_BYTES,
+          String.valueOf(stats.number("incremental", "size_in_bytes")));
+      return new ActionResult(result.message(), values);
+    }
+  }
+
+  private JsonValue awaitOrDelete(RestApi api, String path, ActionContext context) {
+    try {
+      awaitEnd(api, path, context);
+      JsonValue snapshot = api.get(path).items("snapshots").getFirst();
+      if (!snapshot.text("state").equals("SUCCESS")) {
+        String cause =
+            snapshot.items("failures").stream()
+                .findFirst()
+                .map(failure ->
+                    "index %s: %s".formatted(failure.text("index"), failure.text("reason")))
+                .orElse(snapshot.text("reason"));
+        throw PluginException.retryable(
+            "The snapshot ended as %s: %s"
+                .formatted(snapshot.text("state"), cause.lines().findFirst().orElse("")),
+            null);
+      }
+      return snapshot;
+    } catch (PluginException e) {
+      // A cancellation interrupts this thread, and deleting a running snapshot aborts it.
+      boolean interrupted = Thread.interrupted();
+      try {
+        api.within(Duration.ofSeconds(10)).deleteIfExists(path);
+      } catch (PluginException leftBehind) {
+        e.addSuppressed(leftBehind);
+      }
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+      throw e;
+    }
+  }
+
+  private void awaitEnd(RestApi api, String path, ActionContext context) {
+    Instant lastAnswer = clock().instant();
+    while (true) {
+      Polling.pause();
+      try {
+        JsonValue status = status(api, path);
+        if (status.text("state").matches("SUCCESS|FAILED|PARTIAL")
+            && !api.get(path + "?filter_path=snapshots.state")
+                .items("snapshots")
+                .getFirst()
+                .text("state")
+                .equals("IN_PROGRESS")) {
+          return;
+        }
+        context.progress(
+            new ActionContext.Progress(
+                status.number("stats", "processed", "size_in_bytes"),
+                status.number("stats", "incremental", "size_in_bytes"),
+                "taking the snapshot"));
+        lastAnswer = clock().instant();
+      } catch (PluginException e) {
+        if (e.kind() == PluginException.Kind.USER) {
+          throw PluginException.retryable(
+              "The snapshot was aborted or deleted. Check that all nodes can reach the object store; the master's log has the cause.",
+              e);
+        }
+        if (clock().instant().isAfter(lastAnswer.plus(OUTAGE_TIMEOUT))) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private static JsonValue status(RestApi api, String path) {
+    return api.get(path + "/_status?filter_path=snapshots.state,snapshots.stats")
+        .items("snapshots")
+        .getFirst();
+  }
+
+  private void deleteOrphans(RestApi api, S3Repository repository, NewBackup backup) {
+    Set<String> published =
+        StoredSnapshot.listBackups(backup.place().parent(), backup.store())
+            .map(StoredSnapshot::nameFor)
+            .collect(Collectors.toSet());
+    for (JsonValue snapshot :
+        api.get(
+                repository.path()
+                    + "/upm-*?ignore_unavailable=true&filter_path=snapshots.snapshot,snapshots.end_time_in_millis")
+            .items("snapshots")) {
+      long ended = snapshot.number("end_time_in_millis");
+      if (!published.contains(snapshot.text("snapshot"))
+          && ended > 0
+          && Instant.ofEpochMilli(ended).plus(ORPHAN_AGE).isBefore(clock().instant())) {
+        api.deleteIfExists(repository.path() + "/" + RestApi.segment(snapshot.text("snapshot")));
+      }
+    }
+  }
+}

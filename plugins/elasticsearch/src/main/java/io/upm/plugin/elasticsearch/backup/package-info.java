@@ -1,0 +1,3 @@
+/** Backups and restores, which are snapshots in S3 repositories. */
+@org.jspecify.annotations.NullMarked
+package io.upm.plugin.elasticsearch.backup;

@@ -1,0 +1,90 @@
+package io.upm.plugin.elasticsearch.engine;
+
+import io.upm.plugin.elasticsearch.config.NodeFiles;
+import io.upm.plugin.elasticsearch.config.VolumeState;
+import io.upm.plugin.elasticsearch.health.ElasticsearchMetrics;
+import io.upm.plugin.elasticsearch.security.AdminPassword;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.EngineLifecycle;
+import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.LiveAccounts;
+import io.upm.spi.instance.LiveParameters;
+import io.upm.spi.instance.ProcessSpec;
+import io.upm.spi.instance.StopRequest;
+import io.upm.spi.metric.EngineMetrics;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Starts, stops and probes a node. A volume that was admitted once starts without the runtime, so a
+ * cluster comes back by itself after the loss of all Pods. An empty volume waits for the topology.
+ */
+public final class ElasticsearchLifecycle implements EngineLifecycle {
+  private final DynamicSettings parameters = new DynamicSettings();
+  private final AdminPassword password;
+  private final NodeMaintenance maintenance;
+  private final NodeProbe probe;
+
+  public ElasticsearchLifecycle(AgentContext context) {
+    this.password = new AdminPassword(context.accounts());
+    this.maintenance = new NodeMaintenance(context, parameters);
+    this.probe = new NodeProbe(context.clock(), maintenance);
+  }
+
+  @Override
+  public boolean isInitialized(Instance instance) {
+    return VolumeState.read(instance).isPresent();
+  }
+
+  @Override
+  public void initialize(Instance instance) {
+    password.initialize(instance);
+    VolumeState.createIfMissing(instance);
+  }
+
+  @Override
+  public Optional<Health> awaits(Instance instance) {
+    var files = new NodeFiles(instance);
+    return new ServerLaunch(files).obstacle().map(reason -> NodeProbe.down(files, reason));
+  }
+
+  @Override
+  public ProcessSpec start(Instance instance) {
+    var files = new NodeFiles(instance);
+    new ServerLaunch(files).writeConfiguration();
+    maintenance.prepareStart(files);
+    return files.command("", files.config(""), List.of());
+  }
+
+  @Override
+  public StopRequest stop(Instance instance, Duration budget) {
+    return new StopRequest(StopRequest.Signal.TERM, budget);
+  }
+
+  @Override
+  public Health probe(Instance instance) {
+    return probe.probe(new NodeFiles(instance));
+  }
+
+  @Override
+  public Optional<LiveParameters> live() {
+    return Optional.of(parameters);
+  }
+
+  @Override
+  public Optional<LiveAccounts> liveAccounts() {
+    return Optional.of(password);
+  }
+
+  @Override
+  public Optional<EngineMetrics> metrics() {
+    return Optional.of(new ElasticsearchMetrics());
+  }
+
+  @Override
+  public void close() {
+    probe.close();
+  }
+}

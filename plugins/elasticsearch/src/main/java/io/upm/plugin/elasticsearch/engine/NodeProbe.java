@@ -1,0 +1,170 @@
+package io.upm.plugin.elasticsearch.engine;
+
+import io.upm.plugin.elasticsearch.ElasticsearchEngine;
+import io.upm.plugin.elasticsearch.client.LocalClusterState;
+import io.upm.plugin.elasticsearch.client.OperatorIdentity;
+import io.upm.plugin.elasticsearch.client.RestApi;
+import io.upm.plugin.elasticsearch.config.ElasticsearchConfig;
+import io.upm.plugin.elasticsearch.config.FlatFile;
+import io.upm.plugin.elasticsearch.config.NodeFiles;
+import io.upm.plugin.elasticsearch.config.ServerSettings;
+import io.upm.plugin.elasticsearch.config.VolumeState;
+import io.upm.plugin.elasticsearch.health.MemoryMaps;
+import io.upm.plugin.elasticsearch.health.NodeAudit;
+import io.upm.plugin.elasticsearch.security.LocalServer;
+import io.upm.plugin.kit.LastGoodCertificate;
+import io.upm.plugin.kit.PeriodicAdvice;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Probes the node, and records on its volume which cluster it has joined. */
+public final class NodeProbe implements AutoCloseable {
+  /** The fact with the fingerprints of the HTTP certificate, which the runtime then trusts. */
+  public static final String CERTIFICATES = "certificates";
+
+  /** The fact with the name of the UnitSet that bootstraps this node's cluster. */
+  public static final String CLUSTER_NAME = "clusterName";
+
+  /** The fact with the server's version. */
+  public static final String VERSION = "version";
+
+  private static final Duration TIMEOUT = Duration.ofMillis(2900);
+
+  /** Requests wait through an election, so it must not take all nodes out of their Service. */
+  private static final Duration ELECTION_GRACE = Duration.ofSeconds(15);
+
+  private final InstantSource clock;
+  private final NodeMaintenance maintenance;
+  private final PeriodicAdvice audit;
+  private volatile Instant lastMaster = Instant.MIN;
+  private volatile @Nullable KeptApi kept;
+
+  /** The JDK reuses a connection only for the same socket factory. */
+  private record KeptApi(OperatorIdentity identity, List<String> fingerprints, RestApi api) {}
+
+  NodeProbe(InstantSource clock, NodeMaintenance maintenance) {
+    this.clock = clock;
+    this.maintenance = maintenance;
+    this.audit = new PeriodicAdvice(clock);
+  }
+
+  Health probe(NodeFiles files) {
+    Optional<LocalClusterState> state = Optional.empty();
+    try {
+      RestApi api = connect(new LocalServer(files));
+      try {
+        state =
+            Optional.of(LocalClusterState.read(api.within(TIMEOUT), files.instance().version()));
+      } finally {
+        maintenance.startIfDue(files, api, state);
+      }
+      return health(files, api, state.orElseThrow());
+    } catch (PluginException e) {
+      return down(files, String.valueOf(e.getMessage()));
+    }
+  }
+
+  static Health down(NodeFiles files, String reason) {
+    return new Health(false, false, "", reason, facts(files), Map.of());
+  }
+
+  private Health health(NodeFiles files, RestApi api, LocalClusterState state) {
+    Instance instance = files.instance();
+    var facts = new HashMap<>(facts(files));
+    facts.putAll(maintenance.facts());
+    facts.put("master", state.master());
+    if (state.hasMaster()) {
+      lastMaster = clock.instant();
+      // The version changes all the time, and only matters without a master.
+      VolumeState.read(instance)
+          .ifPresent(volume ->
+              facts.putAll(recordCluster(instance, volume, state).withStateVersion(0).facts()));
+    }
+    NodeRoles.of(files).advice().ifPresent(advice -> facts.put(Health.ADVICE + "roles", advice));
+    zoneAdvice(files).ifPresent(advice -> facts.put(Health.ADVICE + "zone", advice));
+    MemoryMaps.ofThisNode()
+        .advice(ElasticsearchConfig.read(instance.layout().config()))
+        .ifPresent(advice -> facts.put(Health.ADVICE + "mmap", advice));
+    String reason =
+        lastMaster.plus(ELECTION_GRACE).isBefore(clock.instant())
+            ? withoutMaster(files)
+            : maintenance.awaited(files).orElse("");
+    boolean master = state.master().equals(instance.identity().unit());
+    Health health =
+        LastGoodCertificate.advise(
+            instance,
+            new Health(true, reason.isEmpty(), master ? "master" : "", reason, facts, Map.of()));
+    var check = new NodeAudit(api);
+    return audit.addTo(health, master ? check::ofNodeAndCluster : check::ofNode);
+  }
+
+  private static String withoutMaster(NodeFiles files) {
+    return "The node has not found an elected master"
+        + FlatFile.read(files.serverSettings()).entrySet().stream()
+            .filter(setting -> setting.getKey().matches("gateway\\.recover_after_\\w*nodes"))
+            .findFirst()
+            .map(setting ->
+                ", or fewer nodes have joined than the %s of %s"
+                    .formatted(setting.getValue(), setting.getKey()))
+            .orElse("");
+  }
+
+  private static VolumeState recordCluster(
+      Instance instance, VolumeState volume, LocalClusterState state) {
+    var joined =
+        new VolumeState(
+            volume.id(), state.clusterUuid(), instance.version().toString(), state.version());
+    try {
+      joined.write(instance);
+    } catch (PluginException e) {
+      // A node with a full volume still serves searches, and the agent reports the volume.
+    }
+    return joined;
+  }
+
+  private static Optional<String> zoneAdvice(NodeFiles files) {
+    String started = FlatFile.read(files.serverSettings()).get(ServerSettings.ZONE);
+    return StartPermit.read(files.instance())
+        .map(StartPermit::zone)
+        .filter(zone -> !zone.equals(started))
+        .map(zone ->
+            "The Pod is in zone %s, but the node was started with zone %s. To correct that: upm restart unit/%s"
+                .formatted(zone, started, files.instance().identity().unit()));
+  }
+
+  private static Map<String, String> facts(NodeFiles files) {
+    var facts = new HashMap<String, String>();
+    VolumeState.read(files.instance()).ifPresent(volume -> facts.putAll(volume.facts()));
+    StartPermit.read(files.instance()).ifPresent(admission -> facts.putAll(admission.facts()));
+    facts.put(VERSION, files.instance().version().toString());
+    facts.put(CLUSTER_NAME, ElasticsearchEngine.clusterName(files.instance()));
+    facts.put(CERTIFICATES, String.join(",", new LocalServer(files).fingerprints()));
+    return facts;
+  }
+
+  private RestApi connect(LocalServer server) {
+    KeptApi last = kept;
+    if (last == null
+        || !last.identity().equals(server.identity())
+        || !last.fingerprints().equals(server.fingerprints())) {
+      last = new KeptApi(server.identity(), server.fingerprints(), server.connect());
+      kept = last;
+    }
+    return last.api();
+  }
+
+  @Override
+  public void close() {
+    audit.close();
+    maintenance.close();
+  }
+}

@@ -1,3 +1,0 @@
-/** What the agent does for one node. */
-@org.jspecify.annotations.NullMarked
-package io.upm.plugin.elasticsearch.node;

@@ -1,0 +1,3 @@
+/** Declared users. */
+@org.jspecify.annotations.NullMarked
+package io.upm.plugin.elasticsearch.provision;

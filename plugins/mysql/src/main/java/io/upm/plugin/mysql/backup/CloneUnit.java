@@ -1,0 +1,188 @@
+package io.upm.plugin.mysql.backup;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.volume.DataExchange;
+import io.upm.plugin.mysql.MysqlDataLayout;
+import io.upm.plugin.mysql.action.GtidParameter;
+import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.clone.CloneDonor;
+import io.upm.plugin.mysql.clone.CloneRules;
+import io.upm.plugin.mysql.engine.AccountScript;
+import io.upm.plugin.mysql.engine.DataDirectoryInitializer;
+import io.upm.plugin.mysql.engine.DataReplacement;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionContext.Progress;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionDescriptor.Engine;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.instance.Instance;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.Pattern;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Re-clones a unit from another running unit of its set. One private server fetches the donor's
+ * data over the network, and a second one recovers it. The clone then replaces the current data, as
+ * a restore does. It shares the set's history, so the set may have other units.
+ */
+public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
+  public static final String NAME = "clone";
+
+  private final InstantSource clock;
+
+  /**
+   * The action's parameters.
+   *
+   * @param donor the name of the unit to clone
+   * @param overwrite whether existing data may be replaced
+   * @param holds the transactions that the clone must have
+   * @param diverged whether the old data is disposable, so that it is kept only until the next such
+   *     clone
+   */
+  public record Parameters(
+      @JsonPropertyDescription("Name of the running unit in the same set to clone from.") @NotBlank
+          String donor,
+      @JsonPropertyDescription(DataExchange.OVERWRITE)
+          @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
+          @Nullable String overwrite,
+      @JsonPropertyDescription(
+              "Set to true if the unit's own transactions are disposable. Its old data is"
+                  + " then kept only until the next such clone.")
+          @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
+          @Nullable String diverged,
+      @JsonPropertyDescription(
+              "GTID set that the donor must have executed. If it hasn't, nothing is replaced.")
+          @Nullable String holds) {
+    private GtidSet requiredGtids() {
+      return GtidParameter.of("holds", holds).orElse(GtidSet.EMPTY);
+    }
+
+    private boolean isDiverged() {
+      return "true".equals(diverged);
+    }
+  }
+
+  public CloneUnit(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  /** Returns what the user can do if {@link #isCompatible} returns false. */
+  public static String versionAdvice() {
+    return CloneRules.VERSIONS;
+  }
+
+  /**
+   * Whether a server can be cloned from one of another version.
+   *
+   * @param donor the version that the donor reports
+   * @param recipient the version that the recipient reports
+   */
+  public static boolean isCompatible(String donor, String recipient) {
+    Optional<EngineVersion> from = EngineVersion.tryParse(donor);
+    Optional<EngineVersion> to = EngineVersion.tryParse(recipient);
+    return from.isEmpty() || to.isEmpty() || CloneRules.isCompatible(from.get(), to.get());
+  }
+
+  @Override
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>(NAME, Parameters.class, true, Engine.STOPPED, true);
+  }
+
+  @Override
+  public String description() {
+    return "Replaces the unit's data with a clone of another unit. upm rebuild calls it.";
+  }
+
+  @Override
+  public void precheck(Parameters parameters, ActionContext context) {
+    DataExchange exchange = MysqlDataLayout.of(context.instance()).exchange();
+    exchange.checkOverwrite(parameters.overwrite());
+    parameters.requiredGtids();
+    exchange.checkRoom(CloneDonor.find(parameters.donor(), context).bytes());
+  }
+
+  @Override
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    return MysqlDataLayout.of(context.instance())
+        .exchange()
+        .resume(NAME, parameters.overwrite())
+        .orElseGet(() -> replace(parameters, context));
+  }
+
+  private ActionResult replace(Parameters parameters, ActionContext context) {
+    GtidSet required = parameters.requiredGtids();
+    CloneDonor donor = CloneDonor.find(parameters.donor(), context);
+    long bytes = donor.bytes();
+    if (parameters.isDiverged()) {
+      FileWork.run(
+          "the previously diverged data can't be deleted",
+          () ->
+              Directories.deleteAll(context.instance().layout().data(), DataReplacement.DIVERGED));
+    }
+    return DataReplacement.run(
+        MysqlDataLayout.of(context.instance()),
+        parameters.isDiverged() ? DataReplacement.DIVERGED : DataExchange.REPLACED,
+        bytes,
+        clock,
+        (newData, staging) -> {
+          fetch(donor, bytes, newData, staging, context);
+          context.progress(new Progress(bytes, bytes, "opens the copy"));
+          GtidSet executed = prepareClone(newData, staging, context);
+          requireTransactions(donor, required, executed);
+          context.progress(new Progress(bytes, bytes, "replaces the data"));
+          return new ActionResult(
+              "the data of unit %s was cloned".formatted(donor.unit()),
+              Map.of(LogicalBackup.GTID_SET, executed.toString()));
+        });
+  }
+
+  private static void requireTransactions(CloneDonor donor, GtidSet required, GtidSet executed) {
+    GtidSet missing = required.minus(executed);
+    if (!missing.isEmpty()) {
+      throw PluginException.user(
+          MysqlFailure.shortened(
+              "unit %s lacks transactions that the clone must have, so nothing was replaced: %s"
+                  .formatted(donor.unit(), missing)));
+    }
+  }
+
+  private static void fetch(
+      CloneDonor donor, long bytes, Path newData, Path staging, ActionContext context)
+      throws IOException {
+    Instance instance = context.instance();
+    Path fresh = staging.resolve("fresh");
+    context.progress(new Progress(0, bytes, "creates a data directory"));
+    new DataDirectoryInitializer(context.processes(), MysqlDataLayout.of(instance))
+        .initialize(fresh, staging, new byte[0]);
+    try (PrivateServer server = PrivateServer.open(instance, context.processes(), fresh, staging)) {
+      context.progress(new Progress(0, bytes, "copies"));
+      server.execute(donor.statements(newData), "unit %s can't be cloned".formatted(donor.unit()));
+      server.stop("");
+    }
+    Directories.delete(fresh);
+  }
+
+  /** Removes the donor's replication channel from the clone, and sets the Secret's passwords. */
+  private static GtidSet prepareClone(Path newData, Path staging, ActionContext context) {
+    Instance instance = context.instance();
+    try (PrivateServer server =
+        PrivateServer.open(instance, context.processes(), newData, staging)) {
+      GtidSet executed = server.executed();
+      server.execute("RESET REPLICA ALL;\n", "the copy can't be opened");
+      server.finish(new AccountScript(instance, context.accounts()).forRestored());
+      return executed;
+    }
+  }
+}

@@ -1,3 +1,0 @@
-/** UPM's own SASL accounts. */
-@org.jspecify.annotations.NullMarked
-package io.upm.plugin.zookeeper.account;

@@ -1,0 +1,133 @@
+package io.upm.cli.command;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.FailoverRecord;
+import io.upm.api.FailoverRecordSpec;
+import io.upm.api.FailoverRecordSpec.Result;
+import io.upm.cli.support.ChangeSignal;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.WaitOptions;
+import io.upm.cli.text.TopologyText;
+import io.upm.view.DurationText;
+import io.upm.view.Fields;
+import io.upm.view.operation.Poller;
+import io.upm.view.operation.TopologyEdit;
+import io.upm.view.operation.TopologyFinder;
+import io.upm.view.operation.TopologyFinder.Found;
+import io.upm.view.operation.TopologyProgress;
+import java.io.PrintWriter;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The shared implementation of {@code upm switchover} and {@code upm promote}. */
+final class PrimaryChangeAction {
+  /** Builds the spec change for the command. */
+  interface EditFactory {
+    TopologyEdit edit(GenericKubernetesResource topology, String to);
+  }
+
+  @Spec(Spec.Target.MIXEE)
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Mixin private final Connection connection = new Connection();
+  @Mixin private final WaitOptions waiting = new WaitOptions();
+
+  @Parameters(paramLabel = "NAME", description = "Name of the UnitSet or topology.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String name;
+
+  @Option(
+      names = "--to",
+      paramLabel = "UNIT",
+      required = true,
+      description = "Unit that becomes the primary.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String to;
+
+  int run(EditFactory editFactory) throws InterruptedException {
+    try (KubernetesClient client = connection.open()) {
+      String namespace = connection.namespace(client);
+      var finder = new TopologyFinder(client, namespace);
+      Found topology = finder.findByName(name);
+      if (finder.progress(topology).isReadySource(to)) {
+        print("%s is already the primary".formatted(to));
+        return ExitCodes.OK;
+      }
+      requireNotPaused(topology);
+      long epoch = epoch(topology.object());
+      finder.apply(topology, editFactory.edit(topology.object(), to));
+      print("%s: making %s the primary".formatted(topology.displayName(), to));
+      if (!waiting.waits()) {
+        return ExitCodes.OK;
+      }
+      PrintWriter progress = spec.commandLine().getErr();
+      try (var changes = new ChangeSignal(client, namespace)) {
+        var result =
+            new Poller(changes::await, progress)
+                .pollUntilDone(
+                    waiting.timeout(),
+                    () -> checkProgress(finder, finder.refresh(topology), epoch));
+        return result.done() ? ExitCodes.OK : reportTimeout();
+      }
+    }
+  }
+
+  /** Checks progress, and fails if the operation has been abandoned since it was requested. */
+  private Poller.Result<TopologyProgress> checkProgress(
+      TopologyFinder finder, Found now, long startEpoch) {
+    Poller.Result<TopologyProgress> result = finder.progress(now).ofPrimaryChange(to);
+    if (result.done()) {
+      return result;
+    }
+    Optional<FailoverRecordSpec> abandoned =
+        finder.records(now).stream()
+            .map(FailoverRecord::getSpec)
+            .filter(record -> record.epoch() > startEpoch)
+            .filter(record -> record.result() == Result.ABANDONED)
+            .findFirst();
+    if (abandoned.isPresent()) {
+      throw new CliException(ExitCodes.FAILURE, abandoned.get().message());
+    }
+    return result;
+  }
+
+  private static long epoch(GenericKubernetesResource topology) {
+    Long epoch = Fields.number(Fields.at(topology, "status", "epoch"));
+    return epoch == null ? 0 : epoch;
+  }
+
+  static void requireNotPaused(Found topology) {
+    Optional<Condition> paused = TopologyText.paused(topology.object());
+    if (paused.isPresent()) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "%s is paused, so the request would have no effect (%s)"
+              .formatted(topology.displayName(), paused.get().getMessage()));
+    }
+  }
+
+  private void print(String line) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.println(line);
+    out.flush();
+  }
+
+  private int reportTimeout() {
+    PrintWriter err = spec.commandLine().getErr();
+    err.printf(
+        "upm: timed out after %s. The operation continues; to check it, run: upm"
+            + " topology %s%n",
+        DurationText.format(waiting.timeout()), name);
+    err.flush();
+    return ExitCodes.FAILURE;
+  }
+}

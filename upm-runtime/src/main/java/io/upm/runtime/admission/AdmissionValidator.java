@@ -1,0 +1,404 @@
+package io.upm.runtime.admission;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.upm.api.BackupScheduleSpec;
+import io.upm.api.BackupSpec;
+import io.upm.api.Database;
+import io.upm.api.DatabaseUser;
+import io.upm.api.GrpcCallSpec;
+import io.upm.api.Names;
+import io.upm.api.Plugin;
+import io.upm.api.Project;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.runtime.backup.BackupRules;
+import io.upm.runtime.backup.ScheduleRules;
+import io.upm.runtime.call.CallRules;
+import io.upm.runtime.engine.Engine;
+import io.upm.runtime.engine.EngineRegistry;
+import io.upm.runtime.engine.SetRef;
+import io.upm.runtime.kube.LegacyOperator;
+import io.upm.runtime.plugin.PluginRules;
+import io.upm.runtime.project.ProjectRules;
+import io.upm.runtime.provision.ProvisionRules;
+import io.upm.runtime.unit.UnitRules;
+import io.upm.runtime.unitset.JoiningSet;
+import io.upm.runtime.unitset.ProxyPlan;
+import io.upm.runtime.unitset.SetValidation;
+import io.upm.runtime.validation.IgnoredSettings;
+import io.upm.runtime.validation.IndependentUnits;
+import io.upm.runtime.validation.SetSubject;
+import io.upm.runtime.validation.SetSubject.Surroundings;
+import io.upm.spi.Problem;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Validates objects for the admission webhook. References to Secrets and ConfigMaps are left to the
+ * reconcilers, because those may be created later. An update that doesn't change the spec is never
+ * rejected, so that the metadata of an object that violates a newer rule can still be edited.
+ */
+public final class AdmissionValidator {
+  /** The UnitSet fields whose allowed values depend on the units' existing data. */
+  private static final List<String> DATA_DEPENDENT_FIELDS =
+      List.of("version", "storages", "parameters", "topology");
+
+  private final KubernetesSerialization serialization;
+  private final EngineRegistry engines;
+  private final BiFunction<String, Map<String, Object>, Optional<List<Problem>>> topologies;
+  private final Supplier<Set<String>> catchUp;
+  private final SetLookup sets;
+
+  /**
+   * The result of validating an object.
+   *
+   * @param problems why it is rejected; empty if it is accepted
+   * @param warnings warnings for the user about an accepted object
+   */
+  public record Verdict(List<Problem> problems, List<String> warnings) {}
+
+  /**
+   * Creates a validator with the rules of the installed plugins.
+   *
+   * @param topologies returns the problems of a topology's spec; empty if the kind is not a
+   *     topology
+   * @param catchUp waits until this replica has the same plugins as the others, and returns the
+   *     names of those that are still missing; it is called before anything is rejected
+   */
+  public AdmissionValidator(
+      KubernetesSerialization serialization,
+      EngineRegistry engines,
+      BiFunction<String, Map<String, Object>, Optional<List<Problem>>> topologies,
+      Supplier<Set<String>> catchUp) {
+    this(serialization, engines, topologies, catchUp, set -> Surroundings.UNKNOWN);
+  }
+
+  /**
+   * Creates a validator that can also look up stored UnitSets. It does so only when a rule needs
+   * them.
+   */
+  public AdmissionValidator(
+      KubernetesSerialization serialization,
+      EngineRegistry engines,
+      BiFunction<String, Map<String, Object>, Optional<List<Problem>>> topologies,
+      Supplier<Set<String>> catchUp,
+      SetLookup sets) {
+    this.sets = sets;
+    this.serialization = serialization;
+    this.engines = engines;
+    this.topologies = topologies;
+    this.catchUp = catchUp;
+  }
+
+  /**
+   * Validates the object of a request. An object is not rejected just because this replica has not
+   * yet loaded a plugin that another replica has already reported as active.
+   *
+   * @param request the {@code request} of an AdmissionReview
+   */
+  public Verdict validate(JsonNode request) {
+    if (problems(request).isEmpty()) {
+      return new Verdict(List.of(), warnings(request));
+    }
+    Set<String> pendingPlugins = catchUp.get();
+    List<Problem> problems = problems(request);
+    return problems.isEmpty() || !mayProvideEngine(pendingPlugins, engineType(request))
+        ? new Verdict(problems, List.of())
+        : new Verdict(
+            List.of(),
+            List.of(
+                ("this object will be validated once plugin %s is loaded: check its"
+                        + " conditions then")
+                    .formatted(String.join(", ", new TreeSet<>(pendingPlugins)))));
+  }
+
+  /** Returns the engine type that an object refers to; empty if it is unknown. */
+  private String engineType(JsonNode request) {
+    JsonNode spec = request.path("object").path("spec");
+    JsonNode backup = spec.path("backup").path("type");
+    JsonNode type = backup.isTextual() ? backup : spec.path("type");
+    return type.isTextual()
+        ? type.asText()
+        : referencedSet(request).map(set -> set.getSpec().type()).orElse("");
+  }
+
+  /** Returns the UnitSet that an object refers to. */
+  private Optional<UnitSet> referencedSet(JsonNode request) {
+    JsonNode object = request.path("object");
+    JsonNode name = object.path("spec").path("unitSet");
+    JsonNode namespace = object.path("metadata").path("namespace");
+    return name.isTextual()
+        ? sets.find(
+            new SetRef(
+                (namespace.isTextual() ? namespace : request.path("namespace")).asText(),
+                name.asText()))
+        : Optional.empty();
+  }
+
+  /**
+   * Whether one of these plugins may provide the engine. Any plugin may provide an engine that is
+   * not known yet.
+   */
+  private boolean mayProvideEngine(Set<String> plugins, String engine) {
+    return !engine.isEmpty()
+        && engines
+            .find(engine)
+            .map(known -> plugins.contains(known.plugin().id()))
+            .orElse(!plugins.isEmpty());
+  }
+
+  private List<String> warnings(JsonNode request) {
+    if (!needsValidation(request)) {
+      return List.of();
+    }
+    return switch (request.path("kind").path("kind").asText()) {
+      case "UnitSet" -> setWarnings(request);
+      case "Scale" -> scaleWarnings(request);
+      default -> List.of();
+    };
+  }
+
+  private List<String> setWarnings(JsonNode request) {
+    UnitSet set = serialization.convertValue(request.path("object"), UnitSet.class);
+    fillNameAndNamespace(set.getMetadata(), request);
+    var warnings = new ArrayList<>(IgnoredSettings.of(set));
+    if (!LegacyOperator.manages(set, List.of())
+        && validateSet(request, set, request.path("oldObject"))
+            instanceof SetValidation.Verdict.Valid fine) {
+      warnings.addAll(SetValidation.warnings(fine.plan()));
+      joining(set)
+          .flatMap(one -> one.warning(sets.find(one.bootstrapSet())))
+          .ifPresent(warnings::add);
+    }
+    independentUnits(set, set.getSpec().units()).forEach(warnings::add);
+    return warnings;
+  }
+
+  /** {@code kubectl scale} sends only the number of units, so the set is read. */
+  private List<String> scaleWarnings(JsonNode request) {
+    int units = request.path("object").path("spec").path("replicas").asInt();
+    return sets
+        .find(new SetRef(request.path("namespace").asText(), request.path("name").asText()))
+        .stream()
+        .flatMap(set -> independentUnits(set, units))
+        .toList();
+  }
+
+  private Stream<String> independentUnits(UnitSet set, int units) {
+    return engines
+        .find(set.getSpec().type())
+        .flatMap(engine -> IndependentUnits.warning(set, units, engine))
+        .stream();
+  }
+
+  private static boolean needsValidation(JsonNode request) {
+    JsonNode object = request.path("object");
+    JsonNode old = request.path("oldObject");
+    return object.path("spec").isObject()
+        && !object.path("metadata").hasNonNull("deletionTimestamp")
+        && !(old.isObject() && unchanged(object, old));
+  }
+
+  private List<Problem> problems(JsonNode request) {
+    JsonNode object = request.path("object");
+    JsonNode old = request.path("oldObject");
+    if (!needsValidation(request)) {
+      return List.of();
+    }
+    String kind = request.path("kind").path("kind").asText();
+    return switch (kind) {
+      case "UnitSet" -> checkUnitSet(request, object, old);
+      case "Unit" -> checkUnit(request, object);
+      case "Project" -> checkProject(request, object);
+      case "GrpcCall" -> checkCall(object, old);
+      case "Backup" -> checkBackup(object, old);
+      case "BackupSchedule" -> checkSchedule(object, old);
+      case "Database" -> checkProvisioned(request, Database.class, old, ProvisionRules::check);
+      case "DatabaseUser" ->
+          checkProvisioned(request, DatabaseUser.class, old, ProvisionRules::check);
+      case "Plugin" ->
+          newProblems(object, old, Plugin.class, one -> PluginRules.check(one).stream());
+      default -> topologies.apply(kind, map(object.path("spec"))).orElse(List.of());
+    };
+  }
+
+  private static boolean unchanged(JsonNode object, JsonNode old) {
+    return object.path("spec").equals(old.path("spec")) && nodeMap(object).equals(nodeMap(old));
+  }
+
+  private static JsonNode nodeMap(JsonNode object) {
+    return object.path("metadata").path("annotations").path(Names.ANNOTATION_NODE_MAP);
+  }
+
+  private List<Problem> checkUnitSet(JsonNode request, JsonNode object, JsonNode old) {
+    UnitSet set = serialization.convertValue(object, UnitSet.class);
+    if (LegacyOperator.manages(set, List.of())) {
+      return List.of();
+    }
+    return switch (validateSet(request, set, old)) {
+      case SetValidation.Verdict.Invalid wrong -> wrong.problems();
+      case SetValidation.Verdict.Valid fine ->
+          old.isObject()
+              ? JoiningSet.changeOfCluster(
+                      serialization.convertValue(old, UnitSet.class), set, fine.plan().engine())
+                  .stream()
+                  .toList()
+              : Stream.concat(
+                      SetValidation.problemsOfNewSet(fine.plan()).stream(),
+                      joining(set).flatMap(this::joinProblem).stream())
+                  .toList();
+    };
+  }
+
+  private Optional<JoiningSet> joining(UnitSet set) {
+    return engines.find(set.getSpec().type()).flatMap(engine -> JoiningSet.of(set, engine));
+  }
+
+  private Optional<Problem> joinProblem(JoiningSet set) {
+    return sets.find(set.bootstrapSet())
+        .flatMap(founder ->
+            engines.find(founder.getSpec().type()).flatMap(engine -> set.problem(founder, engine)));
+  }
+
+  private SetValidation.Verdict validateSet(JsonNode request, UnitSet set, JsonNode old) {
+    fillNameAndNamespace(set.getMetadata(), request);
+    Map<String, String> annotations = set.getMetadata().getAnnotations();
+    var ref = new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName());
+    JsonNode spec = request.path("object").path("spec");
+    boolean changes =
+        old.isObject()
+            && DATA_DEPENDENT_FIELDS.stream()
+                .anyMatch(one -> !spec.path(one).equals(old.path("spec").path(one)));
+    var subject =
+        new SetSubject(
+            set.getMetadata().getName(),
+            annotations == null ? Map.of() : annotations,
+            set.getSpec(),
+            engines.all().stream().map(engine -> engine.descriptor().engine()).sorted().toList(),
+            engines.findOrActive(set.getSpec().type(), set.getSpec().pluginVersion(), ref),
+            changes ? sets.existingState(ref) : Surroundings.UNKNOWN);
+    SetValidation.Verdict verdict = SetValidation.validate(set, subject, new TreeMap<>());
+    // An unchanged proxy whose plugin was removed must not block changes of the database.
+    if (verdict instanceof SetValidation.Verdict.Valid
+        && set.getSpec().proxy() != null
+        && Stream.of("proxy", "topology")
+            .anyMatch(one -> !spec.path(one).equals(old.path("spec").path(one)))
+        && ProxyPlan.plan(
+                set, engines, sets.find(new SetRef(ref.namespace(), ProxyPlan.nameFor(set))))
+            instanceof SetValidation.Verdict.Invalid wrong) {
+      return wrong;
+    }
+    return verdict;
+  }
+
+  private List<Problem> checkUnit(JsonNode request, JsonNode object) {
+    Unit unit = serialization.convertValue(object, Unit.class);
+    if (LegacyOperator.manages(unit)) {
+      return List.of();
+    }
+    fillNameAndNamespace(unit.getMetadata(), request);
+    return UnitRules.check(unit, engines);
+  }
+
+  /** An existing call can always be cancelled, even if its plugin has changed or is gone. */
+  private List<Problem> checkCall(JsonNode object, JsonNode old) {
+    GrpcCallSpec spec = serialization.convertValue(object.path("spec"), GrpcCallSpec.class);
+    return old.isObject()
+        ? CallRules.checkChange(
+            serialization.convertValue(old.path("spec"), GrpcCallSpec.class), spec)
+        : CallRules.check(spec, engines);
+  }
+
+  /** An existing backup can always be discarded, even if its plugin has changed or is gone. */
+  private List<Problem> checkBackup(JsonNode object, JsonNode old) {
+    BackupSpec spec = serialization.convertValue(object.path("spec"), BackupSpec.class);
+    return old.isObject()
+        ? BackupRules.checkChange(
+            serialization.convertValue(old.path("spec"), BackupSpec.class), spec, engines)
+        : BackupRules.check(spec, engines);
+  }
+
+  /** An existing schedule can always be suspended, even if its plugin has changed or is gone. */
+  private List<Problem> checkSchedule(JsonNode object, JsonNode old) {
+    BackupScheduleSpec spec =
+        serialization.convertValue(object.path("spec"), BackupScheduleSpec.class);
+    return object.path("spec").path("backup").equals(old.path("spec").path("backup"))
+        ? ScheduleRules.checkTimes(spec, Instant.now())
+        : ScheduleRules.check(spec, engines, Instant.now());
+  }
+
+  /** If the object's UnitSet doesn't exist yet, validation is left to the reconciler. */
+  private <T extends HasMetadata> List<Problem> checkProvisioned(
+      JsonNode request, Class<T> type, JsonNode old, BiFunction<T, Engine, List<Problem>> rules) {
+    return referencedSet(request)
+        .flatMap(set ->
+            engines.findOrActive(
+                set.getSpec().type(),
+                set.getSpec().pluginVersion(),
+                new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName())))
+        .map(engine ->
+            newProblems(
+                request.path("object"),
+                old,
+                type,
+                one -> {
+                  fillNameAndNamespace(one.getMetadata(), request);
+                  return rules.apply(one, engine).stream();
+                }))
+        .orElse(List.of());
+  }
+
+  /**
+   * Returns only the problems that the update introduces, so that an existing problem doesn't block
+   * changes to other fields.
+   */
+  private <T> List<Problem> newProblems(
+      JsonNode object, JsonNode old, Class<T> type, Function<T, Stream<Problem>> rules) {
+    Set<Problem> known =
+        old.isObject()
+            ? rules.apply(serialization.convertValue(old, type)).collect(Collectors.toSet())
+            : Set.of();
+    return rules
+        .apply(serialization.convertValue(object, type))
+        .filter(problem -> !known.contains(problem))
+        .toList();
+  }
+
+  private List<Problem> checkProject(JsonNode request, JsonNode object) {
+    Project project = serialization.convertValue(object, Project.class);
+    fillNameAndNamespace(project.getMetadata(), request);
+    return ProjectRules.check(project.getMetadata().getName(), project.getSpec());
+  }
+
+  /** A name that the API server derives from {@code generateName} is not in the object yet. */
+  private static void fillNameAndNamespace(ObjectMeta metadata, JsonNode request) {
+    if (metadata.getName() == null) {
+      String name = request.path("name").asText();
+      String generate = metadata.getGenerateName();
+      metadata.setName(name.isEmpty() ? (generate == null ? "" : generate) + "xxxxx" : name);
+    }
+    if (metadata.getNamespace() == null) {
+      metadata.setNamespace(request.path("namespace").asText());
+    }
+  }
+
+  private Map<String, Object> map(JsonNode spec) {
+    @SuppressWarnings("unchecked")
+    Map<String, Object> map = serialization.convertValue(spec, Map.class);
+    return map;
+  }
+}

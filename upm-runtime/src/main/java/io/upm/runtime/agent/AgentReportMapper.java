@@ -1,0 +1,143 @@
+package io.upm.runtime.agent;
+
+import io.upm.agent.protocol.v1.AccountsReport;
+import io.upm.agent.protocol.v1.ConfigReport;
+import io.upm.agent.protocol.v1.FullVolume;
+import io.upm.agent.protocol.v1.HealthReport;
+import io.upm.agent.protocol.v1.InstanceReport;
+import io.upm.agent.protocol.v1.ProcessState;
+import io.upm.api.FailureCause;
+import io.upm.spi.Password;
+import io.upm.spi.instance.Health;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Converts agents' protocol messages to the runtime's types. Pure. */
+final class AgentReportMapper {
+  private AgentReportMapper() {}
+
+  static AgentView.Report of(InstanceReport message) {
+    return new AgentView.Report(
+        message.getAgentVersion(),
+        message.getPlugin().getVersion(),
+        message.getPlugin().getDigest(),
+        message.getRevision(),
+        process(message.getProcess()),
+        message.getReason(),
+        message.getEngineStarts(),
+        health(message.getHealth()),
+        config(message.getConfig()),
+        accounts(message.getAccounts()),
+        message.hasTree()
+            ? Optional.of(
+                new AgentView.Tree(
+                    message.getTree().getRunning(), message.getTree().getRefusedList()))
+            : Optional.empty(),
+        message.getEnginePid() == 0
+            ? Optional.empty()
+            : Optional.of(
+                new AgentView.EngineRun(message.getEnginePid(), message.getEngineStartedMillis())),
+        message.getFullVolumesList().stream().map(AgentReportMapper::fullVolume).toList(),
+        failureCause(message));
+  }
+
+  private static Optional<FailureCause> failureCause(InstanceReport message) {
+    return switch (message.getFailureCause()) {
+      case ENGINE_KILLED -> Optional.of(FailureCause.ENGINE_KILLED);
+      case VOLUME_ACCESS_DENIED -> Optional.of(FailureCause.VOLUME_ACCESS_DENIED);
+      case FAILURE_CAUSE_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
+    };
+  }
+
+  /** Returns whether anything other than a gauge differs. */
+  static boolean differ(AgentView before, AgentView after) {
+    return !withoutGauges(before).equals(withoutGauges(after));
+  }
+
+  private static AgentView withoutGauges(AgentView view) {
+    return new AgentView(
+        view.connected(),
+        view.since(),
+        view.problem(),
+        view.report().map(AgentReportMapper::withoutGauges));
+  }
+
+  private static AgentView.Report withoutGauges(AgentView.Report report) {
+    Health health = report.health();
+    return new AgentView.Report(
+        report.agentVersion(),
+        report.plugin(),
+        report.pluginDigest(),
+        report.revision(),
+        report.process(),
+        report.reason(),
+        report.engineStarts(),
+        new Health(
+            health.alive(),
+            health.ready(),
+            health.role(),
+            health.reason(),
+            health.facts(),
+            Map.of()),
+        report.config(),
+        report.accounts(),
+        report.tree(),
+        report.run(),
+        report.fullVolumes(),
+        report.failureCause());
+  }
+
+  private static AgentView.FullVolume fullVolume(FullVolume message) {
+    return new AgentView.FullVolume(
+        message.getName(), message.getSizeBytes(), message.getBelowBytes());
+  }
+
+  private static AgentView.Config config(ConfigReport message) {
+    return new AgentView.Config(
+        message.getDigest(),
+        message.getPendingRestart(),
+        message.getRestartForList(),
+        message.getRefused(),
+        message.getRevision(),
+        message.getDriftList());
+  }
+
+  private static AgentView.Accounts accounts(AccountsReport message) {
+    return new AgentView.Accounts(
+        message.getRefused(),
+        message.getAwaits(),
+        message.getFormerUntilMillis() == 0
+            ? Optional.empty()
+            : Optional.of(Instant.ofEpochMilli(message.getFormerUntilMillis())),
+        message.getUnchangedList(),
+        message.getOutdatedPasswordsMap().entrySet().stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, one -> Password.of(one.getValue()))));
+  }
+
+  private static Health health(HealthReport message) {
+    return new Health(
+        message.getAlive(),
+        message.getReady(),
+        message.getRole(),
+        message.getReason(),
+        message.getFactsMap(),
+        message.getGaugesMap());
+  }
+
+  /** A state that only a newer agent knows counts as waiting. */
+  private static AgentView.Process process(ProcessState message) {
+    return switch (message) {
+      case INITIALIZING -> AgentView.Process.INITIALIZING;
+      case AWAITING_RESTORE -> AgentView.Process.AWAITING_RESTORE;
+      case STARTING -> AgentView.Process.STARTING;
+      case RUNNING -> AgentView.Process.RUNNING;
+      case STOPPING -> AgentView.Process.STOPPING;
+      case STOPPED -> AgentView.Process.STOPPED;
+      case CRASHED -> AgentView.Process.CRASHED;
+      case BLOCKED -> AgentView.Process.BLOCKED;
+      case WAITING, PROCESS_STATE_UNSPECIFIED, UNRECOGNIZED -> AgentView.Process.WAITING;
+    };
+  }
+}

@@ -1,0 +1,157 @@
+package io.upm.runtime.backup;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.upm.api.Backup;
+import io.upm.api.BackupStatus;
+import io.upm.api.ClaimRetentionSpec;
+import io.upm.api.ExtraVolumeSpec;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallSpec;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.RestoreFromSpec;
+import io.upm.api.StorageSpec;
+import io.upm.api.TrialStatus;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
+import io.upm.api.VerifySpec;
+import io.upm.runtime.engine.DataCheck;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Builds the objects for the test restore of a Backup. Pure. */
+final class TestRestoreObjects {
+  private static final int UID_DIGITS = 8;
+  private static final int MAX_PREFIX_LENGTH = 34;
+  private static final int MAX_ATTEMPTS = 2;
+
+  private TestRestoreObjects() {}
+
+  /**
+   * The name differs for a recreated Backup of the same name, and is valid as a prefix of Service
+   * names.
+   */
+  static String setName(Backup backup) {
+    String name = backup.getMetadata().getName().replace('.', '-');
+    String prefix = name.substring(0, Math.min(name.length(), MAX_PREFIX_LENGTH));
+    return "trial-%s-%s".formatted(prefix, backup.getMetadata().getUid().substring(0, UID_DIGITS));
+  }
+
+  static String unitName(Backup backup) {
+    return Names.unit(setName(backup), 0);
+  }
+
+  static String checkCallName(Backup backup) {
+    return BackupCalls.backupCallName(backup) + "-check";
+  }
+
+  /**
+   * Builds a UnitSet with one unit like those that were backed up. Only its agent connects to it.
+   */
+  static UnitSet set(Backup backup, UnitSetSpec original) {
+    var set = new UnitSet();
+    set.setMetadata(metadata(backup, setName(backup), Names.LABEL_TRIAL));
+    set.setSpec(spec(backup, original));
+    return set;
+  }
+
+  private static UnitSetSpec spec(Backup backup, UnitSetSpec original) {
+    BackupStatus status = Objects.requireNonNull(backup.getStatus());
+    VerifySpec verify = Objects.requireNonNull(backup.getSpec().verify());
+    return new UnitSetSpec(
+        original.type(),
+        Objects.requireNonNullElse(status.engineVersion(), original.version()),
+        original.edition(),
+        1,
+        original.sharedConfigName(),
+        verify.resources() == null ? original.resources() : verify.resources(),
+        original.env(),
+        original.storages().stream().map(storage -> sized(storage, verify)).toList(),
+        original.emptyDir(),
+        original.secret(),
+        original.certificateSecret(),
+        null,
+        null,
+        null,
+        original.nodeAffinityPreset(),
+        original.podAntiAffinityPreset(),
+        original.extraVolume().stream().filter(TestRestoreObjects::isSafeToShare).toList(),
+        original.certificateProfile(),
+        null,
+        List.of(),
+        original.plugin(),
+        original.topologySpreadConstraints(),
+        original.priorityClassName(),
+        original.imagePullSecrets(),
+        original.serviceAccountName(),
+        null,
+        original.parameters(),
+        null,
+        null,
+        new RestoreFromSpec(backup.getMetadata().getName(), null, null, null),
+        new ClaimRetentionSpec(ClaimRetentionSpec.Policy.DELETE, ClaimRetentionSpec.Policy.DELETE),
+        false);
+  }
+
+  private static StorageSpec sized(StorageSpec storage, VerifySpec verify) {
+    String size =
+        verify.storages().stream()
+            .filter(other -> other.name().equals(storage.name()))
+            .map(VerifySpec.StorageSize::size)
+            .findFirst()
+            .orElse(storage.size());
+    return new StorageSpec(storage.name(), storage.mountPath(), size, storage.storageClassName());
+  }
+
+  /** Returns whether a volume can be mounted a second time without affecting the data of others. */
+  private static boolean isSafeToShare(ExtraVolumeSpec extra) {
+    Volume volume = extra.volume();
+    return Stream.of(
+            Optional.ofNullable(volume.getConfigMap()),
+            Optional.ofNullable(volume.getSecret()),
+            Optional.ofNullable(volume.getProjected()),
+            Optional.ofNullable(volume.getDownwardAPI()),
+            Optional.ofNullable(volume.getEmptyDir()))
+        .anyMatch(Optional::isPresent);
+  }
+
+  /** Builds the call that checks the data. It receives the backup's result values. */
+  static GrpcCall checkCall(Backup backup, TrialStatus trial, DataCheck check, Instant now) {
+    ObjectNode parameters = JsonNodeFactory.instance.objectNode();
+    Objects.requireNonNull(backup.getStatus()).values().entrySet().stream()
+        .filter(one -> check.parameters().contains(one.getKey()))
+        .forEach(one -> parameters.put(one.getKey(), one.getValue()));
+    var call = new GrpcCall();
+    call.setMetadata(metadata(backup, checkCallName(backup), Names.LABEL_BACKUP));
+    call.setSpec(
+        new GrpcCallSpec(
+            unitName(backup),
+            backup.getSpec().type(),
+            check.action(),
+            parameters,
+            null,
+            null,
+            Math.toIntExact(
+                Math.max(1, DecideTestRestore.remainingSeconds(trial, backup.getSpec(), now))),
+            MAX_ATTEMPTS,
+            null));
+    return call;
+  }
+
+  private static ObjectMeta metadata(Backup backup, String name, String label) {
+    return new ObjectMetaBuilder()
+        .withName(name)
+        .withNamespace(backup.getMetadata().getNamespace())
+        .withLabels(Map.of(label, backup.getMetadata().getName()))
+        .withOwnerReferences(Owners.controller(backup))
+        .build();
+  }
+}

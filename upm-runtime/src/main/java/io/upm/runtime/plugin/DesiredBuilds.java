@@ -1,0 +1,115 @@
+package io.upm.runtime.plugin;
+
+import io.upm.api.Plugin;
+import io.upm.api.PluginPackageSpec;
+import io.upm.api.PluginPackageSpec.SignaturePolicy;
+import io.upm.api.PluginPackageStatus;
+import io.upm.api.PluginPackageStatus.VersionStatus;
+import io.upm.runtime.plugin.source.DesiredBuild;
+import io.upm.runtime.plugin.source.PluginSource;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives the builds to fetch from a Plugin's spec and status. Pure.
+ *
+ * @param minimumPolicy the runtime's signature policy; an object may be stricter
+ */
+record DesiredBuilds(SignaturePolicy minimumPolicy) {
+  private static final String SHA256 = "sha256:";
+
+  /**
+   * Returns the build that the spec selects.
+   *
+   * @throws IllegalArgumentException if its source is invalid; the message says what is allowed
+   */
+  DesiredBuild fromSpec(Plugin plugin) {
+    PluginPackageSpec spec = plugin.getSpec();
+    PluginSource source = PluginSource.of(spec.source(), spec.version());
+    Optional<String> specified = Optional.ofNullable(spec.digest()).map(DesiredBuilds::bare);
+    Optional<String> recorded =
+        entries(plugin).stream()
+            .filter(entry -> entry.version().equals(spec.version()))
+            .filter(entry -> source.text().equals(entry.source()))
+            .map(entry -> bare(entry.digest()))
+            .findFirst();
+    return new DesiredBuild(
+        id(plugin),
+        source,
+        spec.version(),
+        specified.or(() -> recorded),
+        specified.isEmpty(),
+        minimumPolicy.stricterOf(spec.signaturePolicy()),
+        Optional.ofNullable(spec.pullSecret()),
+        Math.max(1, plugin.getMetadata().getGeneration()));
+  }
+
+  /** Returns the build that the status names as active. */
+  Optional<DesiredBuild> active(Plugin plugin) {
+    PluginPackageStatus status = plugin.getStatus();
+    return status == null || status.digest() == null
+        ? Optional.empty()
+        : entries(plugin).stream()
+            .filter(entry -> entry.digest().equals(status.digest()))
+            .findFirst()
+            .map(entry -> fromStatus(plugin, entry));
+  }
+
+  /** Returns the other builds in the status. */
+  List<DesiredBuild> others(Plugin plugin) {
+    return entries(plugin).stream()
+        .filter(entry -> !isActive(plugin, entry))
+        .map(entry -> fromStatus(plugin, entry))
+        .toList();
+  }
+
+  /** Returns whether the active build matches the spec. */
+  boolean fulfilled(Plugin plugin) {
+    PluginPackageSpec spec = plugin.getSpec();
+    Optional<VersionStatus> entry =
+        entries(plugin).stream().filter(one -> isActive(plugin, one)).findFirst();
+    return entry
+        .filter(one -> one.version().equals(spec.version()))
+        .filter(one ->
+            spec.digest() != null
+                ? spec.digest().equals(one.digest())
+                : spec.source().replace(PluginSource.VERSION, spec.version()).equals(one.source()))
+        .isPresent();
+  }
+
+  static List<VersionStatus> entries(Plugin plugin) {
+    PluginPackageStatus status = plugin.getStatus();
+    return status == null ? List.of() : status.versions();
+  }
+
+  static boolean isActive(Plugin plugin, VersionStatus entry) {
+    PluginPackageStatus status = plugin.getStatus();
+    return status != null && entry.digest().equals(status.digest());
+  }
+
+  static String bare(String digest) {
+    return digest.startsWith(SHA256) ? digest.substring(SHA256.length()) : digest;
+  }
+
+  static String prefixed(String digest) {
+    return SHA256 + digest;
+  }
+
+  static String id(Plugin plugin) {
+    return plugin.getMetadata().getName();
+  }
+
+  private DesiredBuild fromStatus(Plugin plugin, VersionStatus entry) {
+    @Nullable String source = entry.source();
+    return new DesiredBuild(
+        id(plugin),
+        PluginSource.of(source == null ? plugin.getSpec().source() : source, entry.version()),
+        entry.version(),
+        Optional.of(bare(entry.digest())),
+        true,
+        minimumPolicy.stricterOf(plugin.getSpec().signaturePolicy()),
+        Optional.ofNullable(plugin.getSpec().pullSecret()),
+        0);
+  }
+}

@@ -1,0 +1,3 @@
+/** Verification of a plugin's signature and TCK report. */
+@org.jspecify.annotations.NullMarked
+package io.upm.runtime.plugin.trust;

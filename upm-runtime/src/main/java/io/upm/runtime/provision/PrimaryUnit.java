@@ -1,0 +1,52 @@
+package io.upm.runtime.provision;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The Unit that accepts a UnitSet's writes. Pure.
+ *
+ * @param unit its name, if it can run a call now
+ * @param awaited the awaited state; empty if there is a unit
+ */
+record PrimaryUnit(Optional<String> unit, String awaited) {
+
+  /** A Unit of the set. */
+  record Candidate(String name, boolean ready) {}
+
+  /**
+   * Finds the primary.
+   *
+   * @param units all Units of the set
+   * @param source the primary according to the topology, an empty string while there is none;
+   *     absent without a topology
+   */
+  static PrimaryUnit pick(String set, List<Candidate> units, Optional<String> source) {
+    if (units.isEmpty()) {
+      return awaits("UnitSet %s has a Unit".formatted(set));
+    }
+    if (source.isEmpty() && units.size() > 1) {
+      // Without a topology, each Unit may be an independent database, so none can be chosen.
+      return awaits("UnitSet %s has a topology, which determines its primary".formatted(set));
+    }
+    String primary = source.orElseGet(() -> units.getFirst().name());
+    if (primary.isEmpty()) {
+      return awaits("UnitSet %s has a primary".formatted(set));
+    }
+    return units.stream()
+        .filter(unit -> unit.name().equals(primary))
+        .findFirst()
+        .map(unit ->
+            unit.ready()
+                ? new PrimaryUnit(Optional.of(unit.name()), "")
+                : awaits("the primary, Unit %s, is ready".formatted(primary)))
+        .orElseGet(() ->
+            awaits(
+                "a Unit of UnitSet %s is the primary, which is currently %s"
+                    .formatted(set, primary)));
+  }
+
+  private static PrimaryUnit awaits(String predicate) {
+    return new PrimaryUnit(Optional.empty(), predicate);
+  }
+}

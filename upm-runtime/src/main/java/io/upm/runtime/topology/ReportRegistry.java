@@ -1,0 +1,222 @@
+package io.upm.runtime.topology;
+
+import io.upm.runtime.topology.catalog.ObjectKey;
+import io.upm.spi.topology.FollowedTopology;
+import io.upm.spi.topology.NodeReport;
+import io.upm.spi.topology.Reading;
+import io.upm.spi.topology.TopologyReport;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Holds the last report of each topology, for the topologies that follow it (such as proxies).
+ * Status can't be used instead: it has no routes, and may have been written by a runtime that
+ * stopped long ago.
+ */
+final class ReportRegistry {
+  private final Set<Subscription> subscriptions = ConcurrentHashMap.newKeySet();
+  private final InstantSource clock;
+
+  ReportRegistry(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  /**
+   * Registers a topology object.
+   *
+   * @param onChange called when a topology that this one follows has changed
+   */
+  Subscription register(ObjectKey key, Runnable onChange) {
+    var subscription = new Subscription(key, onChange);
+    subscriptions.add(subscription);
+    return subscription;
+  }
+
+  /** Returns the valid reports of a namespace, by topology object. */
+  Map<ObjectKey, List<FollowedTopology>> reportsIn(String namespace) {
+    return subscriptions.stream()
+        .filter(subscription -> subscription.key.namespace().equals(namespace))
+        .collect(
+            Collectors.groupingBy(
+                subscription -> subscription.key,
+                Collectors.flatMapping(
+                    subscription -> subscription.last.value().stream(), Collectors.toList())));
+  }
+
+  private Reading<FollowedTopology> read(ObjectKey key) {
+    List<Subscription> named =
+        subscriptions.stream().filter(subscription -> subscription.key.equals(key)).toList();
+    if (named.size() == 1) {
+      return named.getFirst().last;
+    }
+    String reason =
+        named.isEmpty() ? "there is no topology %s" : "topologies of several kinds are named %s";
+    return Reading.unknown(clock.instant(), reason.formatted(key.name()));
+  }
+
+  private void notifyFollowers(ObjectKey key) {
+    subscriptions.stream()
+        .filter(subscription -> subscription.followed.contains(key))
+        .forEach(subscription -> subscription.onChange.run());
+  }
+
+  private static boolean isSwitchover(Reading<FollowedTopology> reading) {
+    return reading
+        .value()
+        .filter(one -> one.phase() == FollowedTopology.Phase.SWITCHOVER)
+        .isPresent();
+  }
+
+  /** Returns the fields whose changes are notified. Lag and positions change all the time. */
+  private static Optional<List<?>> significantFields(Reading<FollowedTopology> reading) {
+    return reading
+        .value()
+        .map(one ->
+            List.of(
+                one.epoch(),
+                one.phase(),
+                one.unreachable(),
+                one.endpoints(),
+                one.report().ready(),
+                one.report().nodes().stream()
+                    .map(node -> List.of(node.name(), node.role(), node.ready(), node.route()))
+                    .toList()));
+  }
+
+  /** Copies a report without the plugin's objects, which would keep its class loader alive. */
+  private static NodeReport withoutPluginObjects(NodeReport node) {
+    var details = new HashMap<>(node.details());
+    details.replaceAll((name, value) ->
+        value.getClass().getPackageName().equals("java.lang") ? value : value.toString());
+    return new NodeReport(
+        node.name(),
+        node.role(),
+        node.ready(),
+        node.problem(),
+        node.lagSeconds(),
+        node.position(),
+        node.route(),
+        details);
+  }
+
+  /** The registration of one topology object, which lasts as long as its reconciler runs. */
+  final class Subscription implements AutoCloseable {
+    private final ObjectKey key;
+    private final Runnable onChange;
+    private volatile Set<ObjectKey> followed = Set.of();
+    private volatile Reading<FollowedTopology> last;
+
+    /** The followers that this topology's switchover waits for. Guarded by this subscription. */
+    private final Set<Subscription> awaitedFollowers = new HashSet<>();
+
+    /** The switchovers that this follower's current reconciliation has seen. */
+    private List<Subscription> switchovers = List.of();
+
+    private Subscription(ObjectKey key, Runnable onChange) {
+      this.key = key;
+      this.onChange = onChange;
+      this.last = Reading.unknown(clock.instant(), key.name() + " has not been observed yet");
+    }
+
+    /** Returns the reports by name. Subscribes before reading them, so that no change is missed. */
+    Map<String, Reading<FollowedTopology>> follow(List<String> names) {
+      Set<ObjectKey> keys =
+          names.stream()
+              .map(name -> new ObjectKey(key.namespace(), name))
+              .collect(Collectors.toUnmodifiableSet());
+      followed = keys;
+      switchovers =
+          keys.isEmpty()
+              ? List.of()
+              : subscriptions.stream()
+                  .filter(subscription ->
+                      keys.contains(subscription.key) && isSwitchover(subscription.last))
+                  .toList();
+      return keys.stream().collect(Collectors.toMap(ObjectKey::name, ReportRegistry.this::read));
+    }
+
+    /** Releases the switchovers that the reconciliation which just ended has seen. */
+    void reconciled() {
+      switchovers.forEach(subscription -> subscription.release(this));
+      switchovers = List.of();
+    }
+
+    private synchronized void release(Subscription follower) {
+      awaitedFollowers.remove(follower);
+      notifyAll();
+    }
+
+    /**
+     * Waits until the followers have reacted to a switchover. Each switchover waits only once.
+     *
+     * @return how long it waited
+     */
+    synchronized Duration awaitFollowers(Duration timeout) throws InterruptedException {
+      long startNanos = System.nanoTime();
+      long left = timeout.toNanos();
+      while (!awaitedFollowers.isEmpty() && left > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+        left = timeout.toNanos() - (System.nanoTime() - startNanos);
+      }
+      awaitedFollowers.clear();
+      return timeout.minusNanos(left);
+    }
+
+    void publish(FollowedTopology latest) {
+      TopologyReport report = latest.report();
+      List<NodeReport> nodes =
+          report.nodes().stream().map(ReportRegistry::withoutPluginObjects).toList();
+      var copy = new TopologyReport(nodes, report.ready(), report.message());
+      setReport(
+          Reading.of(
+              new FollowedTopology(
+                  latest.kind(),
+                  latest.endpoints(),
+                  copy,
+                  latest.epoch(),
+                  latest.phase(),
+                  latest.unreachable()),
+              clock.instant()));
+    }
+
+    /** Invalidates the last report, because roles may have changed since. */
+    void invalidate(String reason) {
+      setReport(
+          Reading.unknown(
+              clock.instant(), "%s can't be observed: %s".formatted(key.name(), reason)));
+    }
+
+    private synchronized void setReport(Reading<FollowedTopology> next) {
+      Reading<FollowedTopology> before = last;
+      if (!isSwitchover(next)) {
+        awaitedFollowers.clear();
+      } else if (!isSwitchover(before)) {
+        subscriptions.stream()
+            .filter(subscription -> subscription.followed.contains(key))
+            .forEach(awaitedFollowers::add);
+      }
+      last = next;
+      if (!significantFields(before).equals(significantFields(next))) {
+        notifyFollowers(key);
+      }
+    }
+
+    @Override
+    public void close() {
+      subscriptions.remove(this);
+      subscriptions.stream()
+          .filter(subscription -> followed.contains(subscription.key))
+          .forEach(subscription -> subscription.release(this));
+      notifyFollowers(key);
+    }
+  }
+}

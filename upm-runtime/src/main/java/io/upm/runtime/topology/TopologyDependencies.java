@@ -1,0 +1,20 @@
+package io.upm.runtime.topology;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.runtime.agent.Agents;
+import io.upm.runtime.kube.Events;
+import io.upm.runtime.lease.LeaderTerm;
+import java.time.InstantSource;
+
+/** The dependencies that all topology reconcilers share. */
+record TopologyDependencies(
+    KubernetesClient client,
+    ClusterCaches caches,
+    Agents agents,
+    AttendantReader attendants,
+    ServiceRouter router,
+    Events events,
+    TopologyMetrics meters,
+    ReportRegistry reports,
+    InstantSource clock,
+    LeaderTerm term) {}

@@ -1,0 +1,275 @@
+package io.upm.runtime.topology;
+
+import io.upm.host.codec.Conversion;
+import io.upm.host.plugin.LoadedPlugin;
+import io.upm.host.plugin.StuckCallException;
+import io.upm.runtime.agent.AgentView;
+import io.upm.runtime.agent.UnitKey;
+import io.upm.runtime.lease.LeaderTerm;
+import io.upm.runtime.topology.catalog.ManagedTopology;
+import io.upm.runtime.topology.catalog.ObjectKey;
+import io.upm.runtime.topology.catalog.ServiceOptions;
+import io.upm.spi.Password;
+import io.upm.spi.Problem;
+import io.upm.spi.instance.Health;
+import io.upm.spi.topology.Credential;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Endpoint;
+import io.upm.spi.topology.FollowedTopology;
+import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.Node;
+import io.upm.spi.topology.Reading;
+import io.upm.spi.topology.Step;
+import io.upm.spi.topology.TopologyReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Calls the plugin to observe a topology and to perform steps. Every call has a timeout. */
+final class TopologyObserver {
+  /** The plugin's pure methods do no I/O. */
+  private static final Duration PURE_CALL_TIMEOUT = Duration.ofSeconds(10);
+
+  private static final Duration OBSERVE_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration ACT_TIMEOUT = Duration.ofMinutes(3);
+
+  private final TopologyDependencies dependencies;
+  private final ExclusivePluginCalls pluginCalls;
+  private final CredentialHistory credentialHistory = new CredentialHistory();
+
+  private final UnresponsiveNodes unresponsive;
+  private final Function<List<String>, Map<String, Reading<FollowedTopology>>> reports;
+  private SessionCache sessions = new SessionCache();
+  private @Nullable LoadedPlugin sessionsPlugin;
+  private long lastObservedNanos = System.nanoTime();
+  private boolean followsImmediately;
+  private boolean follower;
+  private boolean retrySoon;
+
+  /**
+   * Creates an observer for one topology object.
+   *
+   * @param reports returns the last reports of the topologies with the given names
+   */
+  TopologyObserver(
+      TopologyDependencies dependencies,
+      ExclusivePluginCalls pluginCalls,
+      Function<List<String>, Map<String, Reading<FollowedTopology>>> reports) {
+    this.reports = reports;
+    this.dependencies = dependencies;
+    this.pluginCalls = pluginCalls;
+    this.unresponsive = new UnresponsiveNodes(dependencies.clock());
+  }
+
+  /**
+   * Parses and validates the spec, observes the nodes, and gets the plugin's decision and report.
+   *
+   * <p>A node that doesn't answer gets a long timeout, because it may only be slow. If another
+   * agent reports a change during that wait, for example that it has lost its connection to the
+   * node too, the plugin may choose a shorter timeout. The observation is therefore repeated once.
+   *
+   * @param agentUpdate whether an agent has reported a change since the observation started
+   * @throws InvalidSpecException if the spec is invalid
+   */
+  ReconcileResult observeAndDecide(
+      ManagedTopology topology, TopologyResource object, Memory memory, BooleanSupplier agentUpdate)
+      throws InterruptedException {
+    if (!topology.loaded().equals(sessionsPlugin)) {
+      closeSessions();
+      sessionsPlugin = topology.loaded();
+    }
+    Record spec = parseAndValidate(topology, object.spec());
+    ObservedNodes first = buildNodes(topology, object.key(), spec, memory).abortWhen(agentUpdate);
+    Object firstObservation = observe(topology, spec, first);
+    // Steps use these nodes too, and an agent's report must not cut their reads short.
+    first.abortWhen(() -> false);
+    ObservedNodes nodes =
+        first.wasAborted() ? buildNodes(topology, object.key(), spec, memory) : first;
+    Object observed = first.wasAborted() ? observe(topology, spec, nodes) : firstObservation;
+    unresponsive.update(nodes.unreachable());
+    lastObservedNanos = System.nanoTime();
+    Decision decision =
+        callPlugin(
+            topology, "decide", PURE_CALL_TIMEOUT, () -> topology.decide(spec, observed, memory));
+    TopologyReport report =
+        callPlugin(
+            topology, "report", PURE_CALL_TIMEOUT, () -> topology.report(spec, observed, memory));
+    ServiceOptions services =
+        callPlugin(topology, "service-type", PURE_CALL_TIMEOUT, () -> topology.services(spec));
+    boolean switchingOver =
+        object.pauseAnnotation().isEmpty()
+            && callPlugin(
+                topology,
+                "switching-over",
+                PURE_CALL_TIMEOUT,
+                () -> topology.isSwitchingOver(decision, memory));
+    follower = nodes.isFollower();
+    retrySoon = !slowProxies(nodes).isEmpty();
+    return new ReconcileResult(spec, nodes, report, decision, services, switchingOver);
+  }
+
+  /**
+   * Returns a follower's nodes that have just missed a read although they run. Their clients may be
+   * held.
+   */
+  private List<String> slowProxies(ObservedNodes nodes) {
+    return unresponsive.recent().stream()
+        .filter(name ->
+            nodes.isFollower()
+                && nodes.find(name).flatMap(Node::health).filter(Health::alive).isPresent())
+        .toList();
+  }
+
+  /** Closes the cached sessions before a long delay, and returns the delay to use. */
+  Duration prepareForDelay(Duration planned) {
+    Duration delay =
+        retrySoon && planned.compareTo(RequeuePolicy.OPERATION_INTERVAL) > 0
+            ? RequeuePolicy.OPERATION_INTERVAL
+            : planned;
+    retrySoon = false;
+    followsImmediately =
+        delay.isZero()
+            && System.nanoTime() - lastObservedNanos < RequeuePolicy.OPERATION_INTERVAL.toNanos();
+    // A follower keeps its sessions, because clients wait while it reacts to a failover.
+    if (delay.compareTo(follower ? RequeuePolicy.POLL_INTERVAL : RequeuePolicy.OPERATION_INTERVAL)
+        > 0) {
+      closeSessions();
+    }
+    return delay;
+  }
+
+  /** Closes the sessions that were cached for the next reconciliation. */
+  void closeSessions() {
+    sessions.close();
+    sessions = new SessionCache();
+    sessionsPlugin = null;
+  }
+
+  private Object observe(ManagedTopology topology, Record spec, ObservedNodes nodes)
+      throws InterruptedException {
+    var recentlyUnresponsive = new HashSet<>(unresponsive.recent());
+    recentlyUnresponsive.removeAll(slowProxies(nodes));
+    nodes.withUnresponsive(recentlyUnresponsive, followsImmediately);
+    return callPlugin(topology, "observe", OBSERVE_TIMEOUT, () -> topology.observe(spec, nodes));
+  }
+
+  void act(ManagedTopology topology, Step step, ReconcileResult finding)
+      throws InterruptedException {
+    try (LeaderTerm.Step _ = dependencies.term().beginStep()) {
+      callPlugin(
+          topology,
+          "act",
+          ACT_TIMEOUT,
+          () -> {
+            topology.act(
+                step, finding.spec(), finding.nodes().forStep(dependencies.term()::awaitActive));
+            return true;
+          });
+    }
+  }
+
+  private Record parseAndValidate(ManagedTopology topology, Map<String, Object> tree)
+      throws InterruptedException {
+    Conversion<Record> read =
+        callPlugin(topology, "read", PURE_CALL_TIMEOUT, () -> topology.read(tree));
+    Record spec = read.value().orElseThrow(() -> new InvalidSpecException(read.problems()));
+    List<Problem> problems =
+        callPlugin(topology, "validate", PURE_CALL_TIMEOUT, () -> topology.validate(spec));
+    if (!problems.isEmpty()) {
+      throw new InvalidSpecException(problems);
+    }
+    return spec;
+  }
+
+  private ObservedNodes buildNodes(
+      ManagedTopology topology, ObjectKey key, Record spec, Memory memory)
+      throws InterruptedException {
+    String namespace = key.namespace();
+    List<Endpoint> endpoints =
+        callPlugin(topology, "endpoints", PURE_CALL_TIMEOUT, () -> topology.endpoints(spec));
+    var credentials =
+        new CredentialReader(
+            dependencies.client(),
+            namespace,
+            callPlugin(
+                topology, "credentials", PURE_CALL_TIMEOUT, () -> topology.credentials(spec)),
+            credentialHistory);
+    var nodes = new ArrayList<Node>();
+    endpoints.forEach(endpoint -> nodes.add(buildNode(namespace, endpoint)));
+    for (String unit :
+        callPlugin(
+            topology, "attendants", PURE_CALL_TIMEOUT, () -> topology.attendants(spec, memory))) {
+      if (dependencies.caches().hasUnit(namespace, unit)
+          && nodes.stream().noneMatch(node -> node.name().equals(unit))) {
+        Optional<AgentView.Report> agentUpdate = agentReport(namespace, unit);
+        dependencies
+            .attendants()
+            .find(key, unit, agentUpdate.map(AgentView.Report::health))
+            .ifPresent(node -> nodes.add(node.withProcess(ObservedEngines.phase(agentUpdate))));
+      }
+    }
+    var engines =
+        new ObservedEngines(
+            dependencies.agents(),
+            namespace,
+            nodes.stream().filter(Node::managed).map(Node::endpoint).toList());
+    return new ObservedNodes(
+            nodes,
+            withOutdated(credentials, namespace, nodes),
+            topology.loaded(),
+            dependencies.clock(),
+            engines)
+        .withSessionCache(sessions)
+        .withDeclaredPasswords(new DeclaredPasswords(dependencies.client(), namespace))
+        .withFollowedReports(
+            reports.apply(
+                callPlugin(topology, "follows", PURE_CALL_TIMEOUT, () -> topology.follows(spec))));
+  }
+
+  private Function<String, Credential> withOutdated(
+      CredentialReader credentials, String namespace, List<Node> nodes) {
+    List<Map<String, Password>> outdated =
+        nodes.stream()
+            .filter(Node::managed)
+            .flatMap(node -> agentReport(namespace, node.name()).stream())
+            .map(report -> report.accounts().outdated())
+            .toList();
+    return credentials.andThen(credential -> CredentialHistory.withOutdated(credential, outdated));
+  }
+
+  /** Counts a timeout as a plugin fault. Faults inside the call are counted where they happen. */
+  private <T> T callPlugin(
+      ManagedTopology topology, String operation, Duration timeout, Supplier<T> work)
+      throws InterruptedException {
+    try {
+      return pluginCalls.call(topology.loaded(), operation, timeout, work);
+    } catch (StuckCallException e) {
+      topology.engine().recordFault(operation, e);
+      throw e;
+    }
+  }
+
+  private Node buildNode(String namespace, Endpoint endpoint) {
+    boolean managed = dependencies.caches().hasUnit(namespace, endpoint.name());
+    Optional<AgentView.Report> agentUpdate =
+        managed ? agentReport(namespace, endpoint.name()) : Optional.empty();
+    return new Node(endpoint, managed, agentUpdate.map(AgentView.Report::health))
+        .withProcess(ObservedEngines.phase(agentUpdate))
+        .withWithdrawn(managed && !dependencies.caches().hasRunningPod(namespace, endpoint.name()));
+  }
+
+  private Optional<AgentView.Report> agentReport(String namespace, String unit) {
+    return dependencies
+        .agents()
+        .view(new UnitKey(namespace, unit))
+        .filter(AgentView::connected)
+        .flatMap(AgentView::report);
+  }
+}

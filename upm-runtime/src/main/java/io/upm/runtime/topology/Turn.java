@@ -1,6 +1,0 @@
-package io.upm.runtime.topology;
-
-import io.upm.spi.topology.Memory;
-
-/** The input of one reconciliation: the topology object, its plugin and its persisted state. */
-record Turn(TopologyResource object, ManagedTopology topology, Memory memory) {}

@@ -1,0 +1,292 @@
+package io.upm.runtime.provision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.upm.api.DatabaseUser;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.GrpcCallStatus.Phase;
+import io.upm.api.Names;
+import io.upm.api.ProvisionStatus;
+import io.upm.api.ProvisionStatus.UnitProvision;
+import io.upm.api.UnitSet;
+import io.upm.runtime.engine.Provision;
+import io.upm.runtime.provision.ProvisionDecision.FinalizerChange;
+import io.upm.runtime.provision.ProvisionDecision.Step;
+import io.upm.runtime.provision.ProvisionView.Server;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** An engine each of whose units has users of its own. */
+class ProvisionPlanTest {
+  private static final Provision EACH =
+      new Provision("invite", "dismiss", "", true, Declarations.PROVISION.parameters());
+
+  private final DatabaseUser user = Declarations.user("deletionPolicy: Delete");
+  private final Map<String, Optional<String>> engines = new TreeMap<>();
+  private final Map<String, GrpcCall> calls = new TreeMap<>();
+  private String secret = "7";
+  private Instant now = Declarations.NOW;
+
+  ProvisionPlanTest() {
+    start("orders-0");
+    start("orders-1");
+  }
+
+  @Test
+  void eachUnitIsGivenItAtTheSameTimeAndThenNothingIsDone() {
+    assertThat(look().decision().ready()).isFalse();
+    look();
+    assertThat(calls.values())
+        .extracting(call -> call.getSpec().targetUnit())
+        .containsExactlyInAnyOrder("orders-0", "orders-1");
+
+    finish("orders-0", Map.of());
+    assertThat(look().decision().ready()).as("one lacks it").isFalse();
+    finish("orders-1", Map.of());
+    assertThat(look().decision().ready()).isTrue();
+
+    assertQuiet();
+    assertThat(user.getStatus().units()).extracting(UnitProvision::unit).hasSize(2);
+  }
+
+  @Test
+  void aUnitThatComesLaterIsGivenItOnceItsEngineRunsAndIsAwaitedByNobody() {
+    settle();
+    engines.put("orders-2", Optional.empty());
+    ProvisionPlan absent = look();
+    assertThat(absent.decision().ready()).isTrue();
+    assertThat(absent.decision().message()).endsWith("pending until the engine runs on orders-2");
+
+    start("orders-2");
+    look();
+    assertThat(look().decision().ready()).isFalse();
+
+    assertThat(open()).containsExactly("orders-2");
+    finish("orders-2", Map.of());
+    assertThat(look().decision().ready()).isTrue();
+    assertQuiet();
+  }
+
+  /** Its volume may be another one. */
+  @Test
+  void aUnitWhoseEngineWasStartedAnewIsLookedAtOnce() {
+    settle();
+    now = now.plusSeconds(60);
+    start("orders-1");
+
+    look();
+    assertThat(look().decision().ready()).as("it has it in all likelihood").isTrue();
+
+    assertThat(open()).containsExactly("orders-1");
+    finish("orders-1", Map.of());
+    assertQuiet();
+  }
+
+  @Test
+  void whatWasGivenToAnEngineThatWasStartedAnewMeanwhileIsLookedAtAgain() {
+    look();
+    look();
+    finish("orders-0", Map.of());
+    finish("orders-1", Map.of());
+    now = now.plusSeconds(60);
+    start("orders-1");
+
+    look();
+    look();
+    look();
+
+    assertThat(open()).containsExactly("orders-1");
+  }
+
+  @Test
+  void eachUnitTakesTheFormerPasswordForAsLong() {
+    settle();
+    secret = "8";
+    look();
+    look();
+    finish("orders-0", Map.of("formerPasswordKept", "true"));
+    now = now.plusSeconds(60);
+    finish("orders-1", Map.of("formerPasswordKept", "true"));
+    look();
+    assertThat(user.getStatus().formerPasswordUntil()).isEqualTo("2026-11-22T02:16:00Z");
+
+    now = Declarations.NOW.plus(DecideProvision.PASSWORD_OVERLAP);
+    look();
+    look();
+
+    assertThat(open()).containsExactly("orders-0");
+    assertThat(calls.values())
+        .extracting(call -> call.getSpec().parameterTree().path("discardFormer").asBoolean())
+        .contains(true);
+  }
+
+  /** An earlier build, which keeps no list of units, wrote the status meanwhile. */
+  @Test
+  void itIsDroppedEverywhereWhenNobodyKnowsWhoHasIt() {
+    settle();
+    ProvisionStatus known = user.getStatus();
+    user.setStatus(
+        new ProvisionStatus(
+            known.observedGeneration(),
+            known.name(),
+            known.call(),
+            known.applied(),
+            known.formerPasswordUntil(),
+            List.of(),
+            known.waitingFor(),
+            known.conditions()));
+    user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
+    user.getMetadata().setDeletionTimestamp(now.minus(DecideProvision.DROP_DELAY).toString());
+
+    look();
+    look();
+    look();
+
+    assertThat(open()).containsExactlyInAnyOrder("orders-0", "orders-1");
+  }
+
+  @Test
+  void itGoesWhenEachUnitHasDroppedItAlsoOneThatWasAway() {
+    settle();
+    engines.put("orders-1", Optional.empty());
+    user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
+    user.getMetadata().setDeletionTimestamp(now.minus(DecideProvision.DROP_DELAY).toString());
+    look();
+    look();
+    assertThat(open()).containsExactly("orders-0");
+    finish("orders-0", Map.of());
+
+    ProvisionPlan waiting = look();
+    assertThat(waiting.decision().finalizer()).isEqualTo(FinalizerChange.NONE);
+    assertThat(waiting.decision().message())
+        .isEqualTo("waiting until the engine of Unit orders-1 is running");
+    calls.clear();
+    look();
+    look();
+    assertThat(calls).as("the other is done with").isEmpty();
+
+    start("orders-1");
+    look();
+    look();
+    assertThat(open()).containsExactly("orders-1");
+    finish("orders-1", Map.of());
+    assertThat(look().decision().finalizer()).isEqualTo(FinalizerChange.REMOVE);
+  }
+
+  /** Its volume may have stayed, and has the user. */
+  @Test
+  void aUnitThatWasScaledInDropsItShouldItComeBack() {
+    settle();
+    engines.remove("orders-1");
+    look();
+    user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
+    user.getMetadata().setDeletionTimestamp(now.minus(DecideProvision.DROP_DELAY).toString());
+    look();
+    look();
+    finish("orders-0", Map.of());
+    var set = new UnitSet();
+    set.setMetadata(new ObjectMetaBuilder().withName("orders").withUid("set").build());
+
+    ProvisionPlan last = look();
+
+    assertThat(last.decision().finalizer()).isEqualTo(FinalizerChange.REMOVE);
+    assertThat(last.dropCallsForRemovedUnits(view(), set))
+        .singleElement()
+        .satisfies(call -> {
+          assertThat(call.getSpec().targetUnit()).isEqualTo("orders-1");
+          assertThat(call.getSpec().action()).isEqualTo("dismiss");
+          assertThat(call.getMetadata().getOwnerReferences())
+              .extracting("uid")
+              .containsExactly("set");
+        });
+  }
+
+  private void start(String unit) {
+    engines.put(unit, Optional.of(now.toString()));
+  }
+
+  private void settle() {
+    look();
+    look();
+    engines.keySet().forEach(unit -> finish(unit, Map.of()));
+    assertThat(look().decision().ready()).isTrue();
+    look();
+  }
+
+  private void assertQuiet() {
+    look();
+    for (int round = 0; round < 3; round++) {
+      var before = user.getStatus();
+      ProvisionPlan outcome = look();
+      assertThat(outcome.decisions()).allMatch(one -> one.decision().step() == Step.NONE);
+      assertThat(user.getStatus()).isEqualTo(before);
+      assertThat(calls).isEmpty();
+    }
+  }
+
+  private ProvisionPlan look() {
+    ProvisionView view = view();
+    ProvisionPlan outcome = ProvisionPlan.of(view);
+    outcome.obsoleteCalls(view).forEach(call -> calls.remove(call.getMetadata().getName()));
+    for (ProvisionPlan.UnitDecision share : outcome.decisions()) {
+      if (share.decision().step() == Step.CREATE_CALL) {
+        ProvisionCall order = share.decision().order().orElseThrow();
+        calls.putIfAbsent(order.name(), order.call(share.view()));
+      }
+    }
+    user.setStatus(ProvisionReport.status(view, outcome.decision(), outcome.units()));
+    return outcome;
+  }
+
+  private ProvisionView view() {
+    ProvisionView view =
+        Declarations.view(
+            user, Declarations.SOURCE, secret, now, calls.values().toArray(GrpcCall[]::new));
+    return new ProvisionView(
+        view.declared(),
+        List.of(),
+        true,
+        view.type(),
+        Optional.of(EACH),
+        view.primary(),
+        view.secretVersion(),
+        view.calls(),
+        engines.entrySet().stream().map(one -> new Server(one.getKey(), one.getValue())).toList(),
+        now);
+  }
+
+  private List<String> open() {
+    return calls.values().stream()
+        .filter(call -> call.getStatus() == null)
+        .map(call -> call.getSpec().targetUnit())
+        .toList();
+  }
+
+  private void finish(String unit, Map<String, String> values) {
+    calls.values().stream()
+        .filter(call -> call.getStatus() == null && unit.equals(call.getSpec().targetUnit()))
+        .forEach(call ->
+            call.setStatus(
+                new GrpcCallStatus(
+                    1L,
+                    Phase.SUCCEEDED,
+                    null,
+                    "it is said",
+                    now.toString(),
+                    now.toString(),
+                    1,
+                    "operation",
+                    "1.0.0",
+                    null,
+                    values,
+                    List.of(),
+                    null,
+                    List.of())));
+  }
+}

@@ -1,0 +1,74 @@
+package io.upm.runtime.topology;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.runtime.topology.catalog.ObjectKey;
+import io.upm.spi.topology.Endpoint;
+import io.upm.spi.topology.FollowedTopology;
+import io.upm.spi.topology.NodeReport;
+import io.upm.spi.topology.NodeReport.Route;
+import io.upm.spi.topology.Reading;
+import io.upm.spi.topology.TopologyReport;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+final class ReportRegistryTest {
+  private final ReportRegistry board = new ReportRegistry(InstantSource.fixed(Instant.EPOCH));
+  private final AtomicInteger woken = new AtomicInteger();
+  private final ReportRegistry.Subscription proxy =
+      board.register(new ObjectKey("db", "proxy"), woken::incrementAndGet);
+  private final ReportRegistry.Subscription shop =
+      board.register(new ObjectKey("db", "shop"), () -> {});
+
+  @Test
+  void aFollowerIsWokenForRoutesButNotForLag() {
+    assertThat(read("shop").why()).isEqualTo("shop has not been observed yet");
+    shop.publish(seen(Route.READONLY, 1));
+    shop.publish(seen(Route.READONLY, 2));
+    assertThat(woken).hasValue(1);
+    assertThat(read("shop").value()).contains(seen(Route.READONLY, 2));
+    shop.publish(seen(Route.READWRITE, 2));
+    assertThat(woken).hasValue(2);
+  }
+
+  @Test
+  void aReportEndsWithAFailedLookAndWithItsObject() {
+    shop.publish(seen(Route.READWRITE, 0));
+    assertThat(read("shop").known()).isTrue();
+    shop.invalidate("its Secret is missing");
+    assertThat(read("shop").why()).isEqualTo("shop can't be observed: its Secret is missing");
+    shop.close();
+    assertThat(read("shop").why()).isEqualTo("there is no topology shop");
+    assertThat(woken).hasValue(2);
+  }
+
+  @Test
+  void nothingIsReadFromAnotherNamespaceOrByANameThatIsNotUnique() {
+    board.register(new ObjectKey("other", "bank"), () -> {}).publish(seen(Route.READWRITE, 0));
+    board.register(new ObjectKey("db", "shop"), () -> {}).publish(seen(Route.READWRITE, 0));
+    assertThat(read("bank").why()).isEqualTo("there is no topology bank");
+    assertThat(read("shop").why()).isEqualTo("topologies of several kinds are named shop");
+  }
+
+  private Reading<FollowedTopology> read(String name) {
+    return Objects.requireNonNull(proxy.follow(List.of(name)).get(name));
+  }
+
+  private static FollowedTopology seen(Route route, long lag) {
+    var node =
+        new NodeReport(
+            "a", "Any", true, "", OptionalLong.of(lag), "", Optional.of(route), Map.of("n", 1));
+    return new FollowedTopology(
+        "Toy",
+        List.of(new Endpoint("a", "a.db", 1)),
+        new TopologyReport(List.of(node), true, "well"),
+        1);
+  }
+}

@@ -1,0 +1,150 @@
+package io.upm.runtime.unit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.upm.api.Conditions;
+import io.upm.runtime.agent.AgentView;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class PodStartupProblemTest {
+  private final UnitViews views = new UnitViews();
+
+  @BeforeEach
+  void isHeardNothingOf() {
+    views.runPod();
+    views.agent =
+        Optional.of(
+            new AgentView(
+                false,
+                UnitViews.NOW,
+                "it can't be reached (Connection refused)",
+                Optional.empty()));
+    views.now = UnitViews.NOW.plusSeconds(60);
+  }
+
+  @Test
+  void blamesTheImageAndNotTheNetwork() {
+    has("Pending", waiting("acme", "ImagePullBackOff", "Back-off pulling image \"acme:9\""));
+
+    assertThat(agent().getReason()).isEqualTo("PodNotRunning");
+    assertThat(agent().getMessage())
+        .isEqualTo("ImagePullBackOff: Back-off pulling image \"acme:9\"")
+        .isEqualTo(message("Ready"));
+  }
+
+  @Test
+  void namesTheImageWhereTheKubeletDoesNot() {
+    has("Pending", waiting("acme", "InvalidImageName", null));
+
+    assertThat(agent().getMessage()).isEqualTo("InvalidImageName (image acme:9)");
+  }
+
+  @Test
+  void saysHowAContainerEndsAgainAndAgain() {
+    ContainerStatus crashed =
+        new ContainerStatusBuilder(waiting("acme", "CrashLoopBackOff", "back-off 10s"))
+            .withNewLastState()
+            .withNewTerminated()
+            .withExitCode(137)
+            .withReason("OOMKilled")
+            .endTerminated()
+            .endLastState()
+            .build();
+    has("Running", crashed);
+
+    assertThat(agent().getMessage())
+        .isEqualTo("CrashLoopBackOff: back-off 10s; it terminated with exit code 137, OOMKilled");
+  }
+
+  @Test
+  void isNotLookedForInContainersThatTheAgentDoesNotNeed() {
+    has("Running", waiting("beside", "ImagePullBackOff", "Back-off pulling image \"beside:1\""));
+    assertThat(agent().getMessage()).contains("Connection refused", "2214");
+  }
+
+  @Test
+  void blamesNobodyWhileThePodStarts() {
+    has("Pending", waiting("acme", "ContainerCreating", null));
+
+    assertThat(agent().getReason()).isEqualTo("Connecting");
+    assertThat(agent().getMessage()).isEqualTo("the Pod is starting").isEqualTo(message("Ready"));
+  }
+
+  @Test
+  void namesTheStorageClassThatIsNotThere() {
+    views.pod =
+        views.pod.map(pod ->
+            new PodBuilder(pod)
+                .withNewStatus()
+                .withPhase("Pending")
+                .addNewCondition()
+                .withType("PodScheduled")
+                .withStatus("False")
+                .withMessage("pod has unbound immediate PersistentVolumeClaims. not found")
+                .endCondition()
+                .endStatus()
+                .build());
+    assertThat(agent().getMessage()).contains("unbound immediate");
+
+    views.place = classless("fast-ssd");
+    assertThat(agent().getMessage())
+        .isEqualTo(
+            "PVC solo-0-data requests StorageClass \"fast-ssd\", which doesn't exist;"
+                + " set an existing StorageClass in spec.volumeClaimTemplates");
+    views.place = classless("");
+    assertThat(message("Ready"))
+        .contains("has no StorageClass, and the cluster has no default one");
+  }
+
+  private static UnitView.UnitPlacement classless(String name) {
+    return new UnitView.UnitPlacement(
+        Optional.empty(),
+        List.of(),
+        Map.of(),
+        List.of(),
+        Map.of("solo-0-data", name),
+        Optional.empty());
+  }
+
+  private void has(String phase, ContainerStatus container) {
+    views.pod =
+        views.pod.map(pod ->
+            new PodBuilder(pod)
+                .editStatus()
+                .withPhase(phase)
+                .withConditions()
+                .withContainerStatuses(container)
+                .endStatus()
+                .build());
+  }
+
+  private static ContainerStatus waiting(String name, String reason, @Nullable String message) {
+    return new ContainerStatusBuilder()
+        .withName(name)
+        .withImage(name + ":9")
+        .withNewState()
+        .withNewWaiting()
+        .withReason(reason)
+        .withMessage(message)
+        .endWaiting()
+        .endState()
+        .build();
+  }
+
+  private Condition agent() {
+    return Conditions.find(views.status().conditions(), "AgentConnected").orElseThrow();
+  }
+
+  private String message(String type) {
+    return Conditions.find(views.status().conditions(), type).orElseThrow().getMessage();
+  }
+}

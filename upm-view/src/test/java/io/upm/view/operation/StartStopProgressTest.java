@@ -1,0 +1,48 @@
+package io.upm.view.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.upm.api.TestManifests;
+import io.upm.api.Unit;
+import io.upm.view.ViewException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class StartStopProgressTest {
+  private static final String LOST = "DataLost";
+
+  @Test
+  void givesUpWhatUnitsWaitForNow() {
+    assertThat(
+            StartStopProgress.unitsWithLostData(
+                whole(unit(0, LOST), unit(1, "Serving"), unit(2, LOST))))
+        .hasToString("{db-0=claim-0, db-2=claim-2}");
+  }
+
+  @Test
+  void acceptsNoLossThatIsStillToCome() {
+    assertThatThrownBy(() -> StartStopProgress.unitsWithLostData(whole(unit(0, "Serving"))))
+        .isInstanceOf(ViewException.class)
+        .hasMessage(
+            "UnitSet db has not lost any data, so --accept-data-loss doesn't apply. Run: upm start db");
+  }
+
+  private static Target whole(Unit... units) {
+    return new Target("demo", "db", Optional.empty(), true, List.of(units), List.of(), "");
+  }
+
+  private static Unit unit(int ordinal, String reason) {
+    return TestManifests.unit(
+        """
+        kind: Unit
+        metadata: {name: db-%1$d, namespace: demo, generation: 1}
+        spec: {template: {spec: {containers: [{name: acme}]}}}
+        status:
+          dataClaim: claim-%1$d
+          conditions: [{type: Ready, status: "False", reason: %2$s}]
+        """
+            .formatted(ordinal, reason));
+  }
+}
