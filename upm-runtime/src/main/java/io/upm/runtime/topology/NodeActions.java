@@ -65,7 +65,9 @@ final class NodeActions {
       var note =
           new Note(
               false,
-              TopologyConditions.camelCase(requested.purpose()),
+              // A number at the end only makes the purpose unique, and would give each Event its
+              // own reason.
+              TopologyConditions.camelCase(requested.purpose().replaceFirst("-\\d+$", "")),
               "%s: %s: GrpcCall %s"
                   .formatted(requested.node(), requested.reason(), call.getMetadata().getName()));
       dependencies.events().publish(context.object().raw(), List.of(note), now());

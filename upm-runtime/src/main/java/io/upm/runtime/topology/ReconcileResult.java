@@ -7,6 +7,7 @@ import io.upm.spi.topology.FollowedTopology;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.NodeReport;
+import io.upm.spi.topology.TopologyCondition;
 import io.upm.spi.topology.TopologyReport;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * @param decision the plugin's decision
  * @param services the Services that the topology asks for
  * @param switchingOver whether a planned switchover is interrupting writes
+ * @param conditions the conditions that the plugin adds
  */
 record ReconcileResult(
     Record spec,
@@ -31,10 +33,11 @@ record ReconcileResult(
     TopologyReport report,
     Decision decision,
     ServiceOptions services,
-    boolean switchingOver) {
+    boolean switchingOver,
+    List<TopologyCondition> conditions) {
 
   ReconcileResult withDecision(Decision other) {
-    return new ReconcileResult(spec, nodes, report, other, services, switchingOver);
+    return new ReconcileResult(spec, nodes, report, other, services, switchingOver, conditions);
   }
 
   FollowedTopology forFollowers(String kind, Memory memory) {

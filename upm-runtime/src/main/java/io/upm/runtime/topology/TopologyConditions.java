@@ -12,8 +12,10 @@ import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.NodeReport.Route;
 import io.upm.spi.topology.Step;
+import io.upm.spi.topology.TopologyCondition;
 import io.upm.spi.topology.TopologyReport;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -84,11 +86,29 @@ public final class TopologyConditions {
             : Optional.empty(),
         conditions(
             object,
-            List.of(
-                failure.map(TopologyConditions::notReady).orElseGet(() -> topologyReady(result)),
-                resourceReady(routingMessage),
-                degraded(failure)),
+            withPluginConditions(
+                List.of(
+                    failure
+                        .map(TopologyConditions::notReady)
+                        .orElseGet(() -> topologyReady(result)),
+                    resourceReady(routingMessage),
+                    degraded(failure)),
+                result.conditions()),
             result.decision()));
+  }
+
+  /** Appends a plugin's conditions, except for those whose type is the runtime's or repeated. */
+  static List<DesiredCondition> withPluginConditions(
+      List<DesiredCondition> own, List<TopologyCondition> added) {
+    var types = new HashSet<>(EVENT_TYPES);
+    types.add(PAUSED);
+    var all = new ArrayList<>(own);
+    for (TopologyCondition one : added) {
+      if (types.add(one.type())) {
+        all.add(DesiredCondition.when(one.status(), one.type(), one.reason(), one.message()));
+      }
+    }
+    return all;
   }
 
   /** Returns the Events for changed conditions. A new topology that isn't ready yet gets none. */

@@ -20,6 +20,7 @@ import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.Step;
+import io.upm.spi.topology.TopologyCondition;
 import io.upm.spi.topology.TopologyReport;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -112,7 +113,10 @@ final class TopologyObserver {
                 () -> topology.isSwitchingOver(decision, memory));
     follower = nodes.isFollower();
     retrySoon = !slowProxies(nodes).isEmpty();
-    return new ReconcileResult(spec, nodes, report, decision, services, switchingOver);
+    List<TopologyCondition> conditions =
+        callPlugin(
+            topology, "conditions", PURE_CALL_TIMEOUT, () -> topology.conditions(spec, observed));
+    return new ReconcileResult(spec, nodes, report, decision, services, switchingOver, conditions);
   }
 
   /**

@@ -307,15 +307,7 @@ public final class DecideUnitSet {
     plan.engine()
         .descriptor()
         .accounts()
-        .forEach(account ->
-            users.put(
-                account.purpose(),
-                plan.spec().env().stream()
-                    .filter(variable -> account.variable().equals(variable.getName()))
-                    .map(variable -> variable.getValue())
-                    .filter(value -> value != null && !value.isEmpty())
-                    .findFirst()
-                    .orElse(account.defaultUser())));
+        .forEach(account -> users.put(account.purpose(), ProxyPlan.userName(plan.spec(), account)));
     return users;
   }
 }

@@ -122,7 +122,7 @@ public final class ProxyPlan {
                 && owner.getName().equals(database.getMetadata().getName()));
   }
 
-  private static String userName(UnitSetSpec spec, Account account) {
+  static String userName(UnitSetSpec spec, Account account) {
     return spec.env().stream()
         .filter(variable -> account.variable().equals(variable.getName()))
         .map(EnvVar::getValue)

@@ -14,6 +14,7 @@ import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.SetView;
 import io.upm.spi.topology.Step;
+import io.upm.spi.topology.TopologyCondition;
 import io.upm.spi.topology.TopologyManager;
 import io.upm.spi.topology.TopologyReport;
 import java.util.List;
@@ -110,6 +111,10 @@ public final class ManagedTopology {
 
   public boolean isSwitchingOver(Decision next, Memory memory) {
     return call("isSwitchingOver", manager -> manager.isSwitchingOver(next, memory));
+  }
+
+  public List<TopologyCondition> conditions(Record spec, Object observed) {
+    return call("conditions", manager -> List.copyOf(manager.conditions(spec, observed)));
   }
 
   public Object observe(Record spec, Nodes nodes) {
