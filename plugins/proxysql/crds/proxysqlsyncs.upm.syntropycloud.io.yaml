@@ -40,7 +40,7 @@ spec:
                   properties:
                     key:
                       default: AES_SECRET_KEY
-                      description: Key in it.
+                      description: Key in the Secret.
                       minLength: 1
                       type: string
                     name:
@@ -61,7 +61,7 @@ spec:
                       properties:
                         key:
                           default: AES_SECRET_KEY
-                          description: Key in it.
+                          description: Key in the Secret.
                           minLength: 1
                           type: string
                         name:
@@ -86,7 +86,7 @@ spec:
                         minLength: 1
                         type: string
                       name:
-                        description: "Name, that of the Unit where there is one."
+                        description: "Name of the server. For a Unit, the Unit's name."
                         minLength: 1
                         type: string
                       port:

@@ -11,7 +11,7 @@ import io.upm.api.PluginPackageSpec.SignaturePolicy;
 import io.upm.api.PluginPackageStatus;
 import io.upm.runtime.engine.ToyZip;
 import io.upm.runtime.plugin.source.PluginTrust;
-import io.upm.runtime.plugin.trust.TckPolicy;
+import io.upm.runtime.plugin.source.TckPolicy;
 import io.upm.runtime.testing.TestRegistry;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -373,7 +373,12 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
               activation.candidate().archive(),
               loaded,
               overrides,
-              new PluginVersions(host, overrides, breakers, activation.selectable()),
+              new PluginVersions(
+                  host,
+                  overrides,
+                  breakers,
+                  activation.selectable(),
+                  builtIn.of(loaded.key().id()).stream().map(CandidateBuild::key).toList()),
               breakers.of(loaded.key()),
               canary));
     } else {

@@ -77,9 +77,10 @@ public final class PluginEngine implements Engine {
 
   @Override
   public Optional<Engine> inVersion(String pluginVersion) {
-    return pluginVersion.equals(plugin().version())
+    String version = siblings.resolve(pluginVersion);
+    return version.equals(plugin().version())
         ? Optional.of(this)
-        : siblings.find(descriptor().engine(), pluginVersion).map(engine -> engine);
+        : siblings.find(descriptor().engine(), version).map(engine -> engine);
   }
 
   @Override

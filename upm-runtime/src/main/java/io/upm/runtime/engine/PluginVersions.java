@@ -1,6 +1,7 @@
 package io.upm.runtime.engine;
 
 import io.upm.host.archive.PluginArchive;
+import io.upm.host.archive.PluginKey;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.PluginHost;
 import io.upm.host.plugin.PluginLoadException;
@@ -16,24 +17,31 @@ import org.slf4j.LoggerFactory;
 final class PluginVersions {
   private static final Logger LOG = LoggerFactory.getLogger(PluginVersions.class);
 
+  /** The version of every bundled plugin before UPM 0.2.0, whatever its build. */
+  private static final String UNVERSIONED = "0.1.0";
+
   private final PluginHost host;
   private final ImageOverrides images;
   private final CircuitBreakers breakers;
   private final List<PluginArchive> archives;
+  private final List<PluginKey> bundled;
   private final Map<String, Optional<PluginEngine>> requested = new ConcurrentHashMap<>();
 
   /**
    * @param archives the versions' archives, newest first
+   * @param bundled the builds in the runtime's image
    */
   PluginVersions(
       PluginHost host,
       ImageOverrides images,
       CircuitBreakers breakers,
-      List<PluginArchive> archives) {
+      List<PluginArchive> archives,
+      List<PluginKey> bundled) {
     this.host = host;
     this.images = images;
     this.breakers = breakers;
     this.archives = List.copyOf(archives);
+    this.bundled = List.copyOf(bundled);
   }
 
   List<PluginArchive> archives() {
@@ -43,6 +51,22 @@ final class PluginVersions {
   /** Returns the versions, newest first. */
   List<String> versions() {
     return archives.stream().map(archive -> archive.key().version()).distinct().toList();
+  }
+
+  /**
+   * Returns the version that serves a pin. A UnitSet that pins 0.1.0 has always followed the
+   * bundled plugin through UPM's upgrades, so it still does, unless a 0.1.0 is available.
+   */
+  String resolve(String pinned) {
+    if (!pinned.equals(UNVERSIONED) || versions().contains(pinned)) {
+      return pinned;
+    }
+    return archives.stream()
+        .map(PluginArchive::key)
+        .filter(bundled::contains)
+        .map(PluginKey::version)
+        .findFirst()
+        .orElse(pinned);
   }
 
   /** Returns the plugins that were loaded on demand. */

@@ -55,6 +55,19 @@ final class PluginDirectoryTest {
   }
 
   @Test
+  void aPinOnTheFirstReleaseFollowsTheBundledPluginUnlessThatVersionExists() throws Exception {
+    new ToyZip("toy", "0.2.0").write(zip("new.zip"));
+    try (var plugins = open()) {
+      assertThat(plugins.find("toy", "0.1.0").orElseThrow().plugin().version()).isEqualTo("0.2.0");
+      assertThat(plugins.find("toy", "0.1.1")).isEmpty();
+
+      new ToyZip("toy", "0.1.0").write(zip("old.zip"));
+      plugins.rescan();
+      assertThat(plugins.find("toy", "0.1.0").orElseThrow().plugin().version()).isEqualTo("0.1.0");
+    }
+  }
+
+  @Test
   void aBadZipIsToldAboutAndStopsNoOther() throws Exception {
     new ToyZip("toy", "1.0.0").write(zip("good.zip"));
     new ToyZip("toy", "1.1.0")

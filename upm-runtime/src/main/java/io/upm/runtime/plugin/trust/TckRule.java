@@ -6,6 +6,7 @@ import io.upm.host.archive.TckReport.Capability;
 import io.upm.runtime.plugin.source.DesiredBuild;
 import io.upm.runtime.plugin.source.PluginRejectedException;
 import io.upm.runtime.plugin.source.PluginRejectedException.Reason;
+import io.upm.runtime.plugin.source.TckPolicy;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -11,6 +11,7 @@ import io.upm.host.archive.TckReport.Capability;
 import io.upm.runtime.plugin.source.DesiredBuild;
 import io.upm.runtime.plugin.source.PluginRejectedException;
 import io.upm.runtime.plugin.source.PluginSource;
+import io.upm.runtime.plugin.source.TckPolicy;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;

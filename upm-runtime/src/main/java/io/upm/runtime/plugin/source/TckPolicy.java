@@ -1,4 +1,4 @@
-package io.upm.runtime.plugin.trust;
+package io.upm.runtime.plugin.source;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
