@@ -274,8 +274,9 @@ class ControllersIT extends WithControllers {
 
     await()
         .atMost(SOON)
-        .untilAsserted(
-            () -> assertThat(scene.condition(Unit.class, "solo-0", "Ready")).contains("serves"));
+        .untilAsserted(() ->
+            assertThat(scene.condition(Unit.class, "solo-0", "Ready"))
+                .containsAnyOf("the engine is serving", "the engine is ready"));
     assertThat(scene.names(PersistentVolumeClaim.class)).containsExactly("solo-0-data");
     scene
         .cluster()

@@ -36,7 +36,7 @@ enum Replicated {
       "PostgresReplication",
       "postgresql",
       "postgres",
-      "still hears it",
+      "is still streaming from it",
       "may have its last commits") {
     @Override
     String manifest(String name, int units) {

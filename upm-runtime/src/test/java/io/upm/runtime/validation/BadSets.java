@@ -22,6 +22,7 @@ public final class BadSets {
     public boolean isAboutSurroundings() {
       return isAboutUnits()
           || allowed.contains("doesn't exist")
+          || allowed.startsWith("create it")
           || allowed.contains("lacks")
           || allowed.startsWith("the key");
     }

@@ -80,7 +80,7 @@ final class RedisLoop extends DecisionLoop<RedisReplicationSpec> {
   void settleWithoutOne() {
     until(last ->
         last instanceof Decision.WaitFor wait
-            && wait.predicate().matches("(?s).*(is reachable|can be reached).*")
+            && wait.predicate().contains("is reachable")
             && !report().message().contains("no server"));
   }
 
