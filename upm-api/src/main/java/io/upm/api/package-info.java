@@ -2,5 +2,7 @@
  * The custom resources of the API group {@code upm.syntropycloud.io}, such as UnitSet and Unit. The
  * CRDs in {@code /crds} are generated from these types.
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.api;
+
+import org.jspecify.annotations.NullMarked;

@@ -5,5 +5,7 @@
  * <pre>ClusterReader (I/O) → Snapshot → StatusAssembly (pure) → StatusView → StatusText (pure)
  * </pre>
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.cli;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** The runtime's entry point, and the wiring of its components. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime;
+
+import org.jspecify.annotations.NullMarked;

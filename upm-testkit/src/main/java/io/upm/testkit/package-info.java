@@ -1,3 +1,5 @@
 /** The TCK: the contract that every plugin must meet, as tests that the plugin's own build runs. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.testkit;
+
+import org.jspecify.annotations.NullMarked;

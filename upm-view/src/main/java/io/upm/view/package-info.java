@@ -2,5 +2,7 @@
  * What clients of UPM read from the Kubernetes API, and the status that they show. Nothing in this
  * module runs plugin code.
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.view;
+
+import org.jspecify.annotations.NullMarked;

@@ -11,6 +11,7 @@ import io.upm.view.StatusView.UnitRow;
 import io.upm.view.StatusView.VolumeRow;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Views for tests. */
 public final class Views {
@@ -129,8 +130,7 @@ public final class Views {
         "UnitSet", "shop", "orders", ready, "engine", "8.0.33", "semi_sync", 3, readyUnits, false);
   }
 
-  private static UnitRow unit(
-      int ordinal, String role, @org.jspecify.annotations.Nullable Long lag) {
+  private static UnitRow unit(int ordinal, String role, @Nullable Long lag) {
     return new UnitRow(
         "orders-" + ordinal,
         role,

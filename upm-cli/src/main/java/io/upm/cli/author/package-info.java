@@ -1,3 +1,5 @@
 /** The commands that create, build, test, sign and publish plugins. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.cli.author;
+
+import org.jspecify.annotations.NullMarked;

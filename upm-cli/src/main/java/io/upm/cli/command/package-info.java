@@ -1,3 +1,5 @@
 /** The commands that show and operate databases. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.cli.command;
+
+import org.jspecify.annotations.NullMarked;

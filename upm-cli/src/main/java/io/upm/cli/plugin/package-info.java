@@ -1,3 +1,5 @@
 /** The commands that install, upgrade and remove plugins in a cluster. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.cli.plugin;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** The command that collects a support bundle. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.cli.report;
+
+import org.jspecify.annotations.NullMarked;

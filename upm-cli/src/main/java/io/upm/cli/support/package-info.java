@@ -1,3 +1,5 @@
 /** What all commands share: exit codes, the cluster connection and the options for waiting. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.cli.support;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Formats results as text for a terminal. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.cli.text;
+
+import org.jspecify.annotations.NullMarked;

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,7 +108,7 @@ class PluginTryObjectsTest {
     assertThat(CrashLog.excerpt(log)).contains("IOException: state is damaged");
   }
 
-  private PluginExample read(@org.jspecify.annotations.Nullable Path given) throws IOException {
+  private PluginExample read(@Nullable Path given) throws IOException {
     try (KubernetesClient client = new KubernetesClientBuilder().build()) {
       return PluginExample.read(client, "space", project, given);
     }

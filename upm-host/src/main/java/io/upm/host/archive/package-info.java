@@ -1,3 +1,5 @@
 /** Reading and validating a plugin's zip, with its signature and TCK report. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.host.archive;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Conversion between JSON trees and a plugin's records, with validation. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.host.codec;
+
+import org.jspecify.annotations.NullMarked;

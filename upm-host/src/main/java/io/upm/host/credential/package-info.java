@@ -1,3 +1,5 @@
 /** Decodes passwords from users' Secrets. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.host.credential;
+
+import org.jspecify.annotations.NullMarked;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.upm.host.archive.PluginKey;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The desired state of one instance. It is stored in the ConfigMap {@code <unit>-instance} and
@@ -47,7 +48,7 @@ public record InstanceDocument(
     Map<String, String> parameters,
     String secretPath,
     String cipherPath,
-    @org.jspecify.annotations.Nullable PluginKey plugin) {
+    @Nullable PluginKey plugin) {
 
   /** The serialized form of {@link io.upm.spi.instance.Instance.Identity}. */
   @JsonIgnoreProperties(ignoreUnknown = true)

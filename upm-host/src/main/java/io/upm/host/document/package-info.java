@@ -2,5 +2,7 @@
  * The instance document, in which the runtime describes the desired state of an instance to its
  * agent.
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.host.document;
+
+import org.jspecify.annotations.NullMarked;

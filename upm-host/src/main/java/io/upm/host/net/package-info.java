@@ -1,3 +1,5 @@
 /** Network settings for processes that outlive the Pods they connect to. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.host.net;
+
+import org.jspecify.annotations.NullMarked;

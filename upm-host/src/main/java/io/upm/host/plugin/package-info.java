@@ -1,3 +1,5 @@
 /** Loads, calls and unloads plugins. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.host.plugin;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Watches the kinds of optional add-ons: cert-manager and the Prometheus operator. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.addon;
+
+import org.jspecify.annotations.NullMarked;

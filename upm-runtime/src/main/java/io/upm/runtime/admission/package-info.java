@@ -2,5 +2,7 @@
  * The admission webhook, which applies the reconcilers' validation rules before an object is
  * stored.
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.admission;
+
+import org.jspecify.annotations.NullMarked;

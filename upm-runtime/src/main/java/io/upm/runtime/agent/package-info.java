@@ -1,3 +1,5 @@
 /** The runtime's gRPC client for the Units' agents. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.agent;
+
+import org.jspecify.annotations.NullMarked;

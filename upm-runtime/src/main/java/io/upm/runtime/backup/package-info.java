@@ -1,3 +1,5 @@
 /** Reconciles Backups and BackupSchedules, including retention and test restores. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.backup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Reconciles GrpcCalls, each of which runs one action through a Unit's agent. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.call;
+
+import org.jspecify.annotations.NullMarked;

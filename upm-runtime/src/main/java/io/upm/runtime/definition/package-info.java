@@ -1,3 +1,5 @@
 /** Compatibility checks for CRDs: finds what a new version no longer accepts. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.definition;
+
+import org.jspecify.annotations.NullMarked;

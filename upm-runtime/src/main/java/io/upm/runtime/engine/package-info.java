@@ -1,3 +1,5 @@
 /** The engines that plugins provide, as the rest of the runtime sees them. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.engine;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Kubernetes helpers for reconcilers: server-side apply, status, Events and compact caches. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.kube;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Leader election: which runtime process is the leader, and for how long it may act. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.lease;
+
+import org.jspecify.annotations.NullMarked;

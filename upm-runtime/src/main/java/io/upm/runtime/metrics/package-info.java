@@ -1,3 +1,5 @@
 /** The Prometheus metrics that all controllers report to. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.metrics;
+
+import org.jspecify.annotations.NullMarked;

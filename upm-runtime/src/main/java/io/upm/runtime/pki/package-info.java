@@ -1,3 +1,5 @@
 /** The CAs for agents and for cluster groups. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.pki;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /**
  * Predicts what a change would do, by running the controllers' decisions without acting on them.
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.plan;
+
+import org.jspecify.annotations.NullMarked;

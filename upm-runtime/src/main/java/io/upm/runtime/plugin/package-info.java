@@ -2,5 +2,7 @@
  * Reconciles Plugin objects: downloads a build, verifies its digest and signature, and activates
  * it.
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.plugin;
+
+import org.jspecify.annotations.NullMarked;

@@ -2,5 +2,7 @@
  * Reconciles Projects: a namespace, a ServiceAccount, an AES key and an optional CA. These outlive
  * the Project, because encrypted data can't be read without the key.
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.project;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Reconciles Databases and DatabaseUsers, by applying them to engines through GrpcCalls. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.provision;
+
+import org.jspecify.annotations.NullMarked;

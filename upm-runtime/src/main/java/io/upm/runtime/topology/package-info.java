@@ -1,3 +1,5 @@
 /** Reconciles the topology kinds that plugins declare: replication, failover and routing. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.topology;
+
+import org.jspecify.annotations.NullMarked;

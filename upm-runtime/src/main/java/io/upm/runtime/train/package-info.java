@@ -2,5 +2,7 @@
  * The training run that produces the AOT cache in the runtime's image. Images are built without a
  * cluster, so {@code TrainingServer} stands in for the API server.
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.train;
+
+import org.jspecify.annotations.NullMarked;

@@ -3,5 +3,7 @@
  *
  * <pre>observe (I/O) → decide (pure) → act (I/O, idempotent) → report (pure)</pre>
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.unitset;
+
+import org.jspecify.annotations.NullMarked;

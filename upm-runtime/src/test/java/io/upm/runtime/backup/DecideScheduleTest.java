@@ -20,6 +20,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class DecideScheduleTest {
@@ -167,7 +168,7 @@ class DecideScheduleTest {
     }
   }
 
-  private static @org.jspecify.annotations.Nullable Instant due(String more, Instant now) {
+  private static @Nullable Instant due(String more, Instant now) {
     return DecideSchedule.decide(view(schedule("0 2 * * *", CREATED, more), List.of(), now))
         .due()
         .orElse(null);

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -226,8 +227,7 @@ class DecideCallTest {
     return spec(0, null, false);
   }
 
-  private static GrpcCallSpec spec(
-      int retries, @org.jspecify.annotations.Nullable Integer deadline, boolean cancel) {
+  private static GrpcCallSpec spec(int retries, @Nullable Integer deadline, boolean cancel) {
     return new GrpcCallSpec("db-0", "acme", "polish", null, null, null, deadline, retries, cancel);
   }
 
@@ -257,9 +257,7 @@ class DecideCallTest {
   }
 
   private static GrpcCallStatus status(
-      GrpcCallStatus.Phase phase,
-      int attempt,
-      @org.jspecify.annotations.Nullable String completed) {
+      GrpcCallStatus.Phase phase, int attempt, @Nullable String completed) {
     return new GrpcCallStatus(
         1L,
         phase,

@@ -1,3 +1,5 @@
 /** An engine that exists nowhere, and objects of it. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.testing;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** The scenarios that every engine must pass in a Kubernetes cluster, and their adapter. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.testkit.scenario;
+
+import org.jspecify.annotations.NullMarked;

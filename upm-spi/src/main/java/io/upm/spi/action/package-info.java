@@ -1,3 +1,5 @@
 /** Actions that the agent runs in the database's Pod. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.spi.action;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Parameters and the pure rendering of configuration files. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.spi.config;
+
+import org.jspecify.annotations.NullMarked;

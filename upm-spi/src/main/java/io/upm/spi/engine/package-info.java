@@ -1,3 +1,5 @@
 /** The description of an engine: versions, ports, volumes, accounts and modes. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.spi.engine;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** One database instance, as seen by the agent in its Pod. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.spi.instance;
+
+import org.jspecify.annotations.NullMarked;

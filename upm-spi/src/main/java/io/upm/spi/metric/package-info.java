@@ -1,3 +1,5 @@
 /** The metrics of an engine. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.spi.metric;
+
+import org.jspecify.annotations.NullMarked;

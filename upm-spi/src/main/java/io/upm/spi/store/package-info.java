@@ -1,3 +1,5 @@
 /** Object stores for backups. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.spi.store;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Replication and cluster management: observe, decide, act, report. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.spi.topology;
+
+import org.jspecify.annotations.NullMarked;

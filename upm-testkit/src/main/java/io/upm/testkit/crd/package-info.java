@@ -1,3 +1,5 @@
 /** Generates the CRDs of the topologies that plugins declare. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.testkit.crd;
+
+import org.jspecify.annotations.NullMarked;

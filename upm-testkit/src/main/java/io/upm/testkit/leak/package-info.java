@@ -1,3 +1,5 @@
 /** What keeps an unloaded plugin in memory, found in a dump of the heap. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.testkit.leak;
+
+import org.jspecify.annotations.NullMarked;

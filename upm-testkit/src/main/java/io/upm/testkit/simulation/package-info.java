@@ -2,5 +2,7 @@
  * Deterministic simulation: runs the decisions of a {@link io.upm.spi.topology.TopologyManager}
  * against models of engines, in virtual time, with seeded faults.
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.testkit.simulation;
+
+import org.jspecify.annotations.NullMarked;

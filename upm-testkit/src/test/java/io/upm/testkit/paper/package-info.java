@@ -1,3 +1,5 @@
 /** A small engine that exists on paper, to try the test kit on. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.testkit.paper;
+
+import org.jspecify.annotations.NullMarked;

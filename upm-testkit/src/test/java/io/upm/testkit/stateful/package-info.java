@@ -1,3 +1,5 @@
 /** Plugins that do not keep the contract, each in one way. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.testkit.stateful;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Finds the problems in a status, and chooses the advice for each. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.view.advice;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /**
  * Operations on databases, such as restart and switchover, with the checks that refuse unsafe ones.
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.view.operation;
+
+import org.jspecify.annotations.NullMarked;

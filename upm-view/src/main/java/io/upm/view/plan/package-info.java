@@ -1,3 +1,5 @@
 /** The predicted effects of a change, as clients show them. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.view.plan;
+
+import org.jspecify.annotations.NullMarked;

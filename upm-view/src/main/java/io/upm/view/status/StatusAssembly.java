@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link StatusView} from a {@link Snapshot}. It does no I/O. */
 public final class StatusAssembly {
@@ -221,7 +222,7 @@ public final class StatusAssembly {
     return set.getStatus() == null ? List.of() : set.getStatus().conditions();
   }
 
-  private static @org.jspecify.annotations.Nullable Long observedGeneration(UnitSet set) {
+  private static @Nullable Long observedGeneration(UnitSet set) {
     return set.getStatus() == null ? null : set.getStatus().observedGeneration();
   }
 

@@ -1,3 +1,5 @@
 /** Reads a database from the API server, and assembles its status. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.view.status;
+
+import org.jspecify.annotations.NullMarked;

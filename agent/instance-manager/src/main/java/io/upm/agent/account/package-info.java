@@ -1,3 +1,5 @@
 /** Tracks the passwords of the engine's accounts, and rotates them when the Secret changes. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.account;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Runs a plugin's actions in the database's Pod, one at a time, and reports their progress. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.action;
+
+import org.jspecify.annotations.NullMarked;

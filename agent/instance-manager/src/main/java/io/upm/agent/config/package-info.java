@@ -1,3 +1,5 @@
 /** Renders configuration files, validates them with the engine, and activates them. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.config;
+
+import org.jspecify.annotations.NullMarked;

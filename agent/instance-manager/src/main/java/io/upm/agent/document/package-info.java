@@ -1,3 +1,5 @@
 /** Receives and stores the instance document. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.document;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Controls the engine's process, which is not a child of the agent. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.engine;
+
+import org.jspecify.annotations.NullMarked;

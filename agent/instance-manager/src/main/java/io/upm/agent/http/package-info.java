@@ -1,3 +1,5 @@
 /** Serves probes and metrics over plain HTTP. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.http;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Writes the logs of the agent and the engine to the container's standard output. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.log;
+
+import org.jspecify.annotations.NullMarked;

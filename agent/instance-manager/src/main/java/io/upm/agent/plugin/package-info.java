@@ -1,3 +1,5 @@
 /** Stores plugins on the data volume and holds the active one. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.plugin;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Runs short-lived programs in the engine's container. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.process;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Holds the status that the agent reports about its instance. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.report;
+
+import org.jspecify.annotations.NullMarked;

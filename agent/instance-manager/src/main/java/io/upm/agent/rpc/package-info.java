@@ -1,3 +1,5 @@
 /** The agent's gRPC services, over mutual TLS. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.rpc;
+
+import org.jspecify.annotations.NullMarked;

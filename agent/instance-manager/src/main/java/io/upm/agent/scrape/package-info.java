@@ -1,3 +1,5 @@
 /** Collects metrics on demand. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.scrape;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** The agent's persistent state on the data volume. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.state;
+
+import org.jspecify.annotations.NullMarked;

@@ -2,5 +2,7 @@
  * Accesses object stores through the mover program, so that the data never passes through the
  * agent.
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.store;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Supervises the engine: configures, initializes, starts, probes and stops it. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.supervise;
+
+import org.jspecify.annotations.NullMarked;

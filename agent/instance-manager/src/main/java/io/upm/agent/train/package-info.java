@@ -1,3 +1,5 @@
 /** The training run during the image build, which fills the AOT cache with the agent's classes. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.train;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** The agent's installation, and its upgrade without a restart of the engine. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.tree;
+
+import org.jspecify.annotations.NullMarked;

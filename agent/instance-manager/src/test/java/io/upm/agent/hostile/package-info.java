@@ -1,3 +1,5 @@
 /** One who holds the runtime's certificate and keeps to nothing else. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.agent.hostile;
+
+import org.jspecify.annotations.NullMarked;

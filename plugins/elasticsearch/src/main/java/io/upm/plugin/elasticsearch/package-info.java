@@ -1,3 +1,5 @@
 /** The plugins for Elasticsearch, OpenSearch and Kibana. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.elasticsearch;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Kafka in KRaft mode. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kafka;
+
+import org.jspecify.annotations.NullMarked;

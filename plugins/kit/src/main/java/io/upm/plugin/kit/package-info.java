@@ -1,5 +1,7 @@
 /**
  * Utilities that plugins share: certificates, parameter tables and files. The hosts don't use them.
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kit;
+
+import org.jspecify.annotations.NullMarked;

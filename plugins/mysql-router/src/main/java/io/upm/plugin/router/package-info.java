@@ -1,3 +1,5 @@
 /** MySQL Router for UPM: fixed routes to the Services that follow a topology's roles. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.router;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** The MySQL plugin: its entry point, the engine's description and its file layout. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql;
+
+import org.jspecify.annotations.NullMarked;

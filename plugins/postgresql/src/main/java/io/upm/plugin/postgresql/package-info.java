@@ -1,3 +1,5 @@
 /** The plugin for PostgreSQL. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.postgresql;
+
+import org.jspecify.annotations.NullMarked;

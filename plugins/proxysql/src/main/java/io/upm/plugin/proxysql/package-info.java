@@ -1,3 +1,5 @@
 /** ProxySQL in front of replicated MySQL. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.proxysql;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** The Redis and Redis Sentinel plugins. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.redis;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** The plugin for ZooKeeper. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.zookeeper;
+
+import org.jspecify.annotations.NullMarked;

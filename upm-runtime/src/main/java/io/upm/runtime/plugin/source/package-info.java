@@ -1,3 +1,5 @@
 /** Downloading plugins from files, HTTPS servers and OCI registries, and caching them. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.plugin.source;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Verification of a plugin's signature and TCK report. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.plugin.trust;
+
+import org.jspecify.annotations.NullMarked;

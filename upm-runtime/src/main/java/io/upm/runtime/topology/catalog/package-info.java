@@ -1,3 +1,5 @@
 /** The topology kinds that plugins declare, and their CRDs. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.topology.catalog;
+
+import org.jspecify.annotations.NullMarked;

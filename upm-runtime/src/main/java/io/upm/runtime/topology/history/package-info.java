@@ -1,3 +1,5 @@
 /** The FailoverRecords of failovers and switchovers. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.topology.history;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** The Services, EndpointSlices and Pod labels that route clients to the observed roles. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.topology.routing;
+
+import org.jspecify.annotations.NullMarked;

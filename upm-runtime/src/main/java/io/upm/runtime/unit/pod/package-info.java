@@ -1,3 +1,5 @@
 /** Building a Unit's Pod. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.runtime.unit.pod;
+
+import org.jspecify.annotations.NullMarked;

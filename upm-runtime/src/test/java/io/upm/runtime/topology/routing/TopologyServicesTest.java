@@ -14,6 +14,7 @@ import io.upm.spi.engine.Port;
 import io.upm.spi.topology.NodeReport.Route;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class TopologyServicesTest {
@@ -107,7 +108,7 @@ final class TopologyServicesTest {
 
   @Test
   void patchesOfPodsHoldForOnePodOnly() {
-    var labels = new java.util.TreeMap<String, @org.jspecify.annotations.Nullable String>();
+    var labels = new java.util.TreeMap<String, @Nullable String>();
     labels.put("a", null);
     labels.put("b", "c");
     assertThat(PodPatch.labels("u", labels))

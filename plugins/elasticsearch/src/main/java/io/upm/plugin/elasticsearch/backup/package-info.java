@@ -1,3 +1,5 @@
 /** Backups and restores, which are snapshots in S3 repositories. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.elasticsearch.backup;
+
+import org.jspecify.annotations.NullMarked;

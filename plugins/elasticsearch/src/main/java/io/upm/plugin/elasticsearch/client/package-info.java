@@ -1,3 +1,5 @@
 /** Requests to the REST API, from the agent and from the runtime. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.elasticsearch.client;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** The topology kind ElasticsearchCluster. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.elasticsearch.cluster;
+
+import org.jspecify.annotations.NullMarked;

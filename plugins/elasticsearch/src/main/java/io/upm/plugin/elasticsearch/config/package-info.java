@@ -1,3 +1,5 @@
 /** Parameters, and the settings that a node starts with. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.elasticsearch.config;
+
+import org.jspecify.annotations.NullMarked;

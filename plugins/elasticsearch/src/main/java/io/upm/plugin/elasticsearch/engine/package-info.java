@@ -1,3 +1,5 @@
 /** What the agent does for one node. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.elasticsearch.engine;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Advice and metrics. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.elasticsearch.health;
+
+import org.jspecify.annotations.NullMarked;

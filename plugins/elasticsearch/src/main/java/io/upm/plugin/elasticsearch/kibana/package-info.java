@@ -1,3 +1,5 @@
 /** Kibana as a UnitSet. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.elasticsearch.kibana;
+
+import org.jspecify.annotations.NullMarked;

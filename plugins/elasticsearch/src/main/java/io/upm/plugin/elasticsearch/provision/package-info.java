@@ -1,3 +1,5 @@
 /** Declared users. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.elasticsearch.provision;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Certificates, the keystore, users and roles. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.elasticsearch.security;
+
+import org.jspecify.annotations.NullMarked;

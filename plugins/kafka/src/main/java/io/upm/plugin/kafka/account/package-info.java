@@ -1,3 +1,5 @@
 /** UPM's own accounts, and the rotation of their passwords. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kafka.account;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Actions that the agent runs on its Kafka node: cluster membership, topics and users. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kafka.action;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** A small Kafka client for the node listeners, and the state that it reads. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kafka.client;
+
+import org.jspecify.annotations.NullMarked;

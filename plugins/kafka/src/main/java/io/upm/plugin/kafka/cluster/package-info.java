@@ -1,5 +1,7 @@
 /**
  * Manages a {@code KafkaCluster}: the controller quorum, partition reassignment, and safe restarts.
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kafka.cluster;
+
+import org.jspecify.annotations.NullMarked;

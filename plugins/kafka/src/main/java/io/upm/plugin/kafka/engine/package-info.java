@@ -1,3 +1,5 @@
 /** Runs a Kafka node under the agent: volumes, start, probe, passwords and dynamic parameters. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kafka.engine;
+
+import org.jspecify.annotations.NullMarked;

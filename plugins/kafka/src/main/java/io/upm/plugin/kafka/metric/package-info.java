@@ -1,3 +1,5 @@
 /** Metrics of the server and of consumer groups. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kafka.metric;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Declared topics and users. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kafka.provision;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Parameters and checks that the actions of most engines share. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kit.action;
+
+import org.jspecify.annotations.NullMarked;

@@ -10,5 +10,7 @@
  *       io.upm.plugin.kit.backup.VerifyBackup} are complete actions: list them in your plugin.
  * </ul>
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kit.backup;
+
+import org.jspecify.annotations.NullMarked;

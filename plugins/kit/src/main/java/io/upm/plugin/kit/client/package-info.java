@@ -1,3 +1,5 @@
 /** Connections to an engine's servers: logins, persistent connections and plain JDBC. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kit.client;
+
+import org.jspecify.annotations.NullMarked;

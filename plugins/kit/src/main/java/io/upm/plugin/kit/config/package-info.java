@@ -1,3 +1,5 @@
 /** Templates, validation and comparison of configuration files. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kit.config;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Defines an engine's metrics in a table. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kit.metric;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** What the topology managers of all proxies share. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kit.proxy;
+
+import org.jspecify.annotations.NullMarked;

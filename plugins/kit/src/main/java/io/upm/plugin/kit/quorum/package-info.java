@@ -1,3 +1,5 @@
 /** Membership changes for engines whose members elect a leader. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kit.quorum;
+
+import org.jspecify.annotations.NullMarked;

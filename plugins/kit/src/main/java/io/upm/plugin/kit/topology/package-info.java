@@ -13,5 +13,7 @@
  * for the runtime only. Code that an agent loads must not use it, because it calls SPI methods that
  * old agents lack.
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kit.topology;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,7 @@
 /**
  * Operations on a unit's data volume that are safe against a crash, a cancellation or a full disk.
  */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.kit.volume;
+
+import org.jspecify.annotations.NullMarked;

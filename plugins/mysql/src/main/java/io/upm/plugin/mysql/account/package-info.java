@@ -1,3 +1,5 @@
 /** Password rotation for the system accounts of a running server. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql.account;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Actions that the agent runs on its local server. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql.action;
+
+import org.jspecify.annotations.NullMarked;

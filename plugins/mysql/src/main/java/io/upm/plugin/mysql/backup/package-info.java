@@ -1,3 +1,5 @@
 /** Backups to object stores, restores, point-in-time recovery and cloning. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql.backup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Parses binary log files without a running server. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql.binlog;
+
+import org.jspecify.annotations.NullMarked;

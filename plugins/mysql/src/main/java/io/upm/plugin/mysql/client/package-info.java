@@ -1,3 +1,5 @@
 /** Sessions with a MySQL server, and the values that it reports. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql.client;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Seeding a server from a donor with MySQL's clone plugin. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql.clone;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Parameters, sizing and {@code my.cnf}. Nothing here has side effects. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql.config;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** The agent's side of one instance: initializing, starting, stopping and probing it. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql.engine;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Keeps scheduled events running when another server becomes the source. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql.event;
+
+import org.jspecify.annotations.NullMarked;

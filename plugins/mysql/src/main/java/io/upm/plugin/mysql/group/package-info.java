@@ -1,3 +1,5 @@
 /** The topology manager for {@code MysqlGroupReplication}, a group that elects its own primary. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql.group;
+
+import org.jspecify.annotations.NullMarked;

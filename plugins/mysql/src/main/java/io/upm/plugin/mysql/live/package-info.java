@@ -1,3 +1,5 @@
 /** Applies the option file to a running server, and detects drift from it. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql.live;
+
+import org.jspecify.annotations.NullMarked;

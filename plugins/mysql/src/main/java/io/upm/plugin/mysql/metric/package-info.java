@@ -1,3 +1,5 @@
 /** The metrics of a MySQL server. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql.metric;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Creates and drops the declared databases and users of applications. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql.provision;
+
+import org.jspecify.annotations.NullMarked;

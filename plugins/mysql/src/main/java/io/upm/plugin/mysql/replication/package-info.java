@@ -1,3 +1,5 @@
 /** The topology manager for {@code MysqlReplication}, which observes, decides, acts and reports. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql.replication;
+
+import org.jspecify.annotations.NullMarked;

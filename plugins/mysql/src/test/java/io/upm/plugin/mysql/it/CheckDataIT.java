@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -116,8 +117,7 @@ class CheckDataIT {
     }
   }
 
-  private static ActionResult run(
-      MysqlUnit unit, @org.jspecify.annotations.Nullable String gtids, List<String> told) {
+  private static ActionResult run(MysqlUnit unit, @Nullable String gtids, List<String> told) {
     ActionContext context =
         new MysqlUnitContext(unit) {
           @Override

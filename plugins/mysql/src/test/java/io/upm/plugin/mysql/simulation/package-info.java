@@ -1,2 +1,4 @@
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql.simulation;
+
+import org.jspecify.annotations.NullMarked;

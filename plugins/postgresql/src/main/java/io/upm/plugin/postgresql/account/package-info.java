@@ -1,3 +1,5 @@
 /** UPM's own roles, and the rotation of their passwords. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.postgresql.account;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** WAL archiving to an object store, and what can be restored from the archive. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.postgresql.archive;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Base backups and dumps, and their restores. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.postgresql.backup;
+
+import org.jspecify.annotations.NullMarked;

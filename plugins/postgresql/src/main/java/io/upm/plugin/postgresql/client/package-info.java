@@ -1,3 +1,5 @@
 /** Connections to a server, and PostgreSQL's own programs. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.postgresql.client;
+
+import org.jspecify.annotations.NullMarked;

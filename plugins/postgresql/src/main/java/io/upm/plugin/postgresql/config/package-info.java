@@ -1,3 +1,5 @@
 /** Parameters, sizing, and the files that the server reads. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.postgresql.config;
+
+import org.jspecify.annotations.NullMarked;

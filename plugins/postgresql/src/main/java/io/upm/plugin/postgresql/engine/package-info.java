@@ -1,3 +1,5 @@
 /** The server's lifecycle in the agent: initialize, start, stop and probe. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.postgresql.engine;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Changes to a running server: parameters, passwords and the certificate. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.postgresql.live;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Metrics, and the health warnings that are derived from them. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.postgresql.metric;
+
+import org.jspecify.annotations.NullMarked;

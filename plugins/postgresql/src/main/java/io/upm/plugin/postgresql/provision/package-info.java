@@ -1,3 +1,5 @@
 /** Declared databases and users. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.postgresql.provision;
+
+import org.jspecify.annotations.NullMarked;

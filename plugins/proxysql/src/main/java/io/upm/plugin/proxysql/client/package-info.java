@@ -1,3 +1,5 @@
 /** ProxySQL's admin interface, for the agent and the runtime. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.proxysql.client;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Runs ProxySQL in a unit's Pod. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.proxysql.engine;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** UPM's own ACL users, and the rotation of their passwords. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.redis.account;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Actions that the agent runs on its Redis server. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.redis.action;
+
+import org.jspecify.annotations.NullMarked;

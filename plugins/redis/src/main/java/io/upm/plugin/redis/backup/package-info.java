@@ -1,3 +1,5 @@
 /** Backs up RDB snapshots to an object store, and restores them. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.redis.backup;
+
+import org.jspecify.annotations.NullMarked;

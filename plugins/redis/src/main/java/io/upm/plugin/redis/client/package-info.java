@@ -1,3 +1,5 @@
 /** A small Redis client. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.redis.client;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Manages a Redis Cluster, its shards and their hash slots. DESIGN.md describes the algorithms. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.redis.cluster;
+
+import org.jspecify.annotations.NullMarked;

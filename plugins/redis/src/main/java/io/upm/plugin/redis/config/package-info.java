@@ -1,3 +1,5 @@
 /** Validates parameters and renders {@code redis.conf}. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.redis.config;
+
+import org.jspecify.annotations.NullMarked;

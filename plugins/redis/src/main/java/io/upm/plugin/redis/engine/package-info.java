@@ -1,3 +1,5 @@
 /** Runs a Redis server or a Sentinel under the agent. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.redis.engine;
+
+import org.jspecify.annotations.NullMarked;

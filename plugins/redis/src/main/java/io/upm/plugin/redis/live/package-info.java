@@ -1,3 +1,5 @@
 /** Changes the settings of a running server. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.redis.live;
+
+import org.jspecify.annotations.NullMarked;

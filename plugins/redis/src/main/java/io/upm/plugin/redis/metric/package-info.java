@@ -1,3 +1,5 @@
 /** Collects metrics from Redis servers and Sentinels. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.redis.metric;
+
+import org.jspecify.annotations.NullMarked;

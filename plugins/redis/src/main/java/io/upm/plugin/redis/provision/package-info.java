@@ -1,3 +1,5 @@
 /** Applies declared users. Redis doesn't replicate users, so each server has its own. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.redis.provision;
+
+import org.jspecify.annotations.NullMarked;

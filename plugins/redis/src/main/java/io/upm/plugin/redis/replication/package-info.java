@@ -1,3 +1,5 @@
 /** Manages a Redis source and its replicas. DESIGN.md describes the algorithms. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.redis.replication;
+
+import org.jspecify.annotations.NullMarked;

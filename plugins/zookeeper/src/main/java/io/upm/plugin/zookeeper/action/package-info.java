@@ -1,3 +1,5 @@
 /** Actions that the agent runs on its ZooKeeper server, other than backups. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.zookeeper.action;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Backs up to an object store, and restores from it. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.zookeeper.backup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** A small ZooKeeper client. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.zookeeper.client;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Manages a ZooKeeper ensemble: bootstrap, and adding, promoting and removing members. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.zookeeper.cluster;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Parameters, and the files that are rendered from them. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.zookeeper.config;
+
+import org.jspecify.annotations.NullMarked;

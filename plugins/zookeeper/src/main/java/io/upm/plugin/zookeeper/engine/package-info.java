@@ -1,3 +1,5 @@
 /** Runs a ZooKeeper server under the agent: volume, start, probe, passwords and certificate. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.zookeeper.engine;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Collects metrics from ZooKeeper servers. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.zookeeper.metric;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,3 +1,5 @@
 /** Binary log backups and point-in-time restore. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.mysql.backup.pitr;
+
+import org.jspecify.annotations.NullMarked;

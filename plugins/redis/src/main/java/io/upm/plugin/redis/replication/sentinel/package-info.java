@@ -1,3 +1,5 @@
 /** The Sentinels that monitor a replicated set: their state, and the steps that configure them. */
-@org.jspecify.annotations.NullMarked
+@NullMarked
 package io.upm.plugin.redis.replication.sentinel;
+
+import org.jspecify.annotations.NullMarked;

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -106,7 +107,7 @@ class ManagedSentinelsTest {
         memory);
   }
 
-  private <T> Reading<T> reading(@org.jspecify.annotations.Nullable T value) {
+  private <T> Reading<T> reading(@Nullable T value) {
     return value == null ? Reading.unknown(now, "no answer in time") : Reading.of(value, now);
   }
 
