@@ -81,7 +81,7 @@ public final class LegacyOperator {
                 false,
                 "LeftAlone",
                 "unit-operator manages this database, so UPM changes nothing about it: see"
-                    + " docs/migrate.md for how to move its data"))
+                    + " docs/setup/migrate.md for how to move its data"))
         : Optional.empty();
   }
 
