@@ -191,7 +191,7 @@ public record StatusView(
     }
 
     private static String aboutNode(String topology, String node) {
-      return topology + ", node " + node;
+      return topology + ", server " + node;
     }
 
     /** Whether it is about this object, or about one of the object's nodes. */

@@ -32,10 +32,37 @@ public final class Snapshots {
   }
 
   public static Snapshot crashed() {
-    return of(
-        "set.yaml",
-        List.of("unit-0.yaml", "unit-1-crashed.yaml"),
-        List.of("topology-waiting.yaml"));
+    Snapshot crashed =
+        of(
+            "set-unready.yaml",
+            List.of("unit-0.yaml", "unit-1-crashed.yaml"),
+            List.of("topology-waiting.yaml"));
+    return new Snapshot(
+        crashed.set(),
+        crashed.units(),
+        crashed.pods(),
+        crashed.topologies(),
+        crashed.services(),
+        // The crashed unit was the only replica.
+        crashed.slices().stream()
+            .filter(slice -> !slice.getMetadata().getName().startsWith("orders-readonly"))
+            .toList(),
+        crashed.warnings(),
+        crashed.related());
+  }
+
+  /** A MySQL set in trouble, from one file with all of its objects. */
+  public static Snapshot incident(String name) {
+    String file = "incidents/" + name + ".yaml";
+    return new Snapshot(
+        Optional.of(readKind(file, "UnitSet", UnitSet.class).getFirst()),
+        readKind(file, "Unit", Unit.class),
+        List.of(),
+        readKind(file, "MysqlReplication", GenericKubernetesResource.class),
+        readKind(file, "Service", Service.class),
+        readKind(file, "EndpointSlice", EndpointSlice.class),
+        Map.of(),
+        RelatedObjects.NONE);
   }
 
   /** The healthy one, with a user that waits and calls in all phases. */
@@ -120,6 +147,13 @@ public final class Snapshots {
 
   private static <T> List<T> readAll(String file, Class<T> type) {
     return Stream.of(text(file).split("---\n"))
+        .map(document -> Serialization.unmarshal(document, type))
+        .toList();
+  }
+
+  private static <T> List<T> readKind(String file, String kind, Class<T> type) {
+    return Stream.of(text(file).split("---\n"))
+        .filter(document -> document.contains("\nkind: " + kind + "\n"))
         .map(document -> Serialization.unmarshal(document, type))
         .toList();
   }

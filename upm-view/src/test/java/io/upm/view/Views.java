@@ -75,8 +75,8 @@ public final class Views {
             new TopologyRow("Replication", "orders", false, "orders-0", "orders-2 is unreachable")),
         List.of(
             service("orders-readwrite", "10.80.12.7:3306", "orders-0"),
-            service("orders-readonly", "10.80.33.101:3306")),
-        List.of(new DeclaredRow("DatabaseUser", "app", "app", false)),
+            service("orders-readonly", "10.80.33.101:3306", "orders-1")),
+        List.of(new DeclaredRow("DatabaseUser", "app", "app", true)),
         List.of(),
         List.of(),
         List.of(
@@ -95,16 +95,8 @@ public final class Views {
                 "orders-2 is reachable",
                 "",
                 NOW.minusSeconds(30),
-                NOW.plusSeconds(270),
-                "Start orders-2, or remove it from the set."),
-            new Concern(
-                "Replication orders, node orders-2",
-                "",
-                "",
-                "the connection was refused",
                 null,
-                null,
-                "Check that orders-2 is running and reachable at orders-2.orders-headless-svc:3306.")),
+                "bring the server back, or remove it from the spec")),
         List.of(),
         /* proxy= */ null);
   }
@@ -159,7 +151,7 @@ public final class Views {
         "",
         "",
         "",
-        1,
+        0,
         null,
         List.of(new VolumeRow("data", "10Gi", "Pending")));
   }

@@ -95,7 +95,7 @@ class ZookeeperScenariosIT extends NodeScenarios {
 
   @Override
   public void recoverFromSurvivor(ScenarioSet set, String survivor) {
-    if (set.status().replaceAll("\\s+", " ").contains("run the action recover on " + survivor)) {
+    if (set.status().replaceAll("\\s+", " ").contains("the action \"recover\" for " + survivor)) {
       set.startCall(
           "recover",
           survivor,

@@ -65,9 +65,12 @@ public final class CrashLog {
         .filter(unit -> ProblemFinder.Subject.of(unit).displayName().equals(concern.about()))
         .findFirst()
         .flatMap(this::readExcerpt)
-        .map(logLines ->
-            concern.withMessage("%s. Engine log: %s".formatted(concern.message(), logLines)))
+        .map(logLines -> appendExcerpt(concern, logLines))
         .orElse(concern);
+  }
+
+  static Concern appendExcerpt(Concern concern, String logLines) {
+    return concern.withMessage("%s. Engine log: %s".formatted(concern.message(), logLines));
   }
 
   /**

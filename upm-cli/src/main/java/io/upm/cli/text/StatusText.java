@@ -131,8 +131,8 @@ public final class StatusText {
             Column.of("LAG"),
             Column.of("NODE"),
             Column.of("ADDRESS"),
-            Column.of("RESTARTS"),
-            Column.of("STARTS"),
+            Column.of("POD RESTARTS"),
+            Column.of("ENGINE STARTS"),
             Column.of("AGENT"),
             Column.of("PLUGIN"),
             Column.of("VOLUMES"),
@@ -200,7 +200,7 @@ public final class StatusText {
       return List.of();
     }
     if (options.wide()) {
-      var table = new Table(Column.of("DECLARED"), Column.of("NAME IN ENGINE"), Column.of("READY"));
+      var table = new Table(Column.of("OBJECT"), Column.of("NAME IN ENGINE"), Column.of("READY"));
       for (DeclaredRow row : view.declared()) {
         table.row(row.kind() + " " + row.name(), row.inEngine(), row.ready() ? "yes" : "no");
       }

@@ -36,7 +36,7 @@ class ListTextTest {
 
   private static List<ListRow> rows() {
     return Stream.of(
-            "set.yaml",
+            "set-unready.yaml",
             "unit-0.yaml",
             "unit-1-crashed.yaml",
             "topology-waiting.yaml",

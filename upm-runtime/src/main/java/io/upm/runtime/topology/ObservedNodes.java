@@ -39,7 +39,7 @@ final class ObservedNodes implements Nodes {
   /** The result of a call: a value from the plugin, or a failure. */
   private record Outcome<T>(@Nullable T value, @Nullable Exception failure) {}
 
-  private static final Duration UNRESPONSIVE_TIMEOUT = Duration.ofMillis(100);
+  private static final Duration EXTRA_WAIT_FOR_UNRESPONSIVE = Duration.ofMillis(100);
 
   /** A healthy node answers within this time. A busy one may take longer. */
   private static final Duration NORMAL_LATENCY = Duration.ofMillis(300);
@@ -188,7 +188,7 @@ final class ObservedNodes implements Nodes {
     Duration extraTime =
         followsImmediately || nodesWithoutPod().containsAll(unresponsive)
             ? SHORT_TIMEOUT
-            : UNRESPONSIVE_TIMEOUT;
+            : EXTRA_WAIT_FOR_UNRESPONSIVE;
     for (boolean last : List.of(false, true)) {
       long until = last ? Math.min(deadline, System.nanoTime() + extraTime.toNanos()) : deadline;
       tasks.forEach((name, task) -> {
@@ -266,7 +266,7 @@ final class ObservedNodes implements Nodes {
     return declared.apply(users);
   }
 
-  /** Whether this topology follows another one. */
+  /** Whether this topology follows another one, as a proxy's follows its database's. */
   boolean isFollower() {
     return !reports.isEmpty();
   }

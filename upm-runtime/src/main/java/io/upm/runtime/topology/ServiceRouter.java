@@ -67,7 +67,7 @@ final class ServiceRouter {
    * @param endpoints the nodes in the spec
    * @param managed the nodes that have a Unit
    * @param others the names of the other topology objects of this kind in the namespace
-   * @param transitional whether the next reconciliation follows immediately
+   * @param moreStepsFollow whether the next reconciliation follows immediately
    */
   record Request(
       TopologyServices builder,
@@ -76,7 +76,7 @@ final class ServiceRouter {
       Routes routes,
       ServiceOptions services,
       Collection<String> others,
-      boolean transitional) {
+      boolean moreStepsFollow) {
     HasMetadata owner() {
       return builder.owner();
     }
@@ -91,7 +91,7 @@ final class ServiceRouter {
 
     /** Whether there is no primary, and the next steps are about to establish one. */
     boolean isAwaitingPrimary() {
-      return transitional && !routes.hasPrimary();
+      return moreStepsFollow && !routes.hasPrimary();
     }
 
     private RoutePlan.Labels labels() {

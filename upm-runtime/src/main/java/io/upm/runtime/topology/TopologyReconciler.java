@@ -39,8 +39,8 @@ import org.slf4j.LoggerFactory;
  *   <li>Each reconciliation performs at most one step, and the next one follows immediately.
  *   <li>Memory is persisted in status before any step that depends on it, because a step is only
  *       decided by a reconciliation that read the memory from status.
- *   <li>A runtime that can't write status performs no step. A very recent write counts as proof, so
- *       consecutive steps share one write.
+ *   <li>A runtime that can't write status performs no step. A write that has just succeeded shows
+ *       that it still can, so consecutive steps share one write.
  *   <li>Every failure of the plugin is caught here, and results in a condition and a backoff.
  * </ol>
  */
@@ -264,7 +264,7 @@ final class TopologyReconciler implements AutoCloseable {
           List.of());
       return delayWhenIdle(result, Optional.empty());
     }
-    // Both a step and a call can stop the primary.
+    // Let proxies pause their clients first, because both a step and a call can stop the primary.
     if (subscription.awaitFollowers(FollowedTopology.FOLLOWER_TIMEOUT).compareTo(STALE_AFTER) > 0) {
       return requeue.afterProgress();
     }

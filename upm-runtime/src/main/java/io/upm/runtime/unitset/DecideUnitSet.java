@@ -144,7 +144,7 @@ public final class DecideUnitSet {
             .filter(unit -> UnitLabels.ordinal(unit) < count)
             .map(unit -> candidate(plan, unit, restarts))
             .toList();
-    boolean serving = candidates.stream().anyMatch(RollingOrder.Candidate::serving);
+    boolean serving = candidates.stream().anyMatch(RollingOrder.Candidate::ready);
     if (view.isTopologyUnknown() && serving) {
       List<String> outdated =
           candidates.stream()

@@ -23,13 +23,13 @@ import java.util.stream.Stream;
  *   <li>Replicas come next, highest ordinal first. The primary is last and alone, and only when all
  *       others are ready and have caught up. If another unit can take over, a switchover happens
  *       first, and the old primary is then updated as a replica.
- *   <li>A unit that its topology needs is skipped. With a topology that reports such needs, ready
- *       units are updated one at a time and unready ones all at once, because one may not recover
- *       without another.
+ *   <li>A unit for which its topology reports a restart blocker is skipped. If the plugin reports
+ *       blockers at all, ready units are updated one at a time and unready ones all at once,
+ *       because one may not recover without another.
  *   <li>Units below {@code partition} aren't updated.
  *   <li>If no unit is ready, there is nothing to protect, and all are updated at once.
- *   <li>A version for which the primary's data was prepared is rolled out by {@link
- *       #replicasFirst}.
+ *   <li>A major upgrade, such as PostgreSQL's, for which the primary's data was prepared, is rolled
+ *       out by {@link #replicasFirst}.
  * </ol>
  */
 final class RollingOrder {
@@ -39,11 +39,11 @@ final class RollingOrder {
    * What the order needs to know about a unit.
    *
    * @param outdated whether it has an older template
-   * @param serving whether it is serving clients now
+   * @param ready whether it is ready now
    * @param settled whether it has become ready with its current template, and has rejoined its
    *     topology
    */
-  record Candidate(String name, int ordinal, boolean outdated, boolean serving, boolean settled) {}
+  record Candidate(String name, int ordinal, boolean outdated, boolean ready, boolean settled) {}
 
   /**
    * The next step of a rollout.
@@ -75,13 +75,15 @@ final class RollingOrder {
   /**
    * Returns the next step of the rollout.
    *
-   * @param needed each unit's {@link io.upm.spi.topology.NodeReport#NEEDED} detail, by name
+   * @param restartBlockers each unit's {@link io.upm.spi.topology.NodeReport#NEEDED} detail, by
+   *     name: why it can't be restarted now, or an empty string if it can. The map is empty if the
+   *     plugin doesn't report that detail
    */
   static Rollout nextBatch(
       List<Candidate> units,
       UpdateStrategySpec strategy,
       Primary primary,
-      Map<String, String> needed) {
+      Map<String, String> restartBlockers) {
     List<Candidate> outdated =
         units.stream()
             .filter(Candidate::outdated)
@@ -91,14 +93,16 @@ final class RollingOrder {
     if (strategy.onDelete()) {
       return new Rollout(outdatedOrdinals(outdated), List.of(), "");
     }
-    Predicate<Candidate> isNeeded = unit -> !needed.getOrDefault(unit.name(), "").isEmpty();
-    List<Candidate> eligible = outdated.stream().filter(isNeeded.negate()).toList();
-    int maxUnavailable = needed.isEmpty() ? strategy.maxUnavailable() : 1;
+    Predicate<Candidate> isBlocked =
+        unit -> !restartBlockers.getOrDefault(unit.name(), "").isEmpty();
+    List<Candidate> eligible = outdated.stream().filter(isBlocked.negate()).toList();
+    boolean reportsBlockers = !restartBlockers.isEmpty();
+    int maxUnavailable = reportsBlockers ? 1 : strategy.maxUnavailable();
     Batch batch = selectBatch(units, eligible, outdated.size() == 1, maxUnavailable, primary);
-    if (!needed.isEmpty()) {
+    if (reportsBlockers) {
       batch
           .updateNow()
-          .addAll(outdatedOrdinals(eligible.stream().filter(unit -> !unit.serving()).toList()));
+          .addAll(outdatedOrdinals(eligible.stream().filter(unit -> !unit.ready()).toList()));
     }
     List<String> remaining =
         outdated.stream()
@@ -117,11 +121,12 @@ final class RollingOrder {
     }
     Stream<String> holdReasons =
         outdated.stream()
-            .filter(isNeeded)
+            .filter(isBlocked)
             .map(unit ->
                 "a safe moment to restart%s: %s"
                     .formatted(
-                        remaining.size() == 1 ? "" : " " + unit.name(), needed.get(unit.name())));
+                        remaining.size() == 1 ? "" : " " + unit.name(),
+                        restartBlockers.get(unit.name())));
     String awaited =
         Stream.concat(Stream.of(awaitedUnitNames(units, batch.updateNow())), holdReasons)
             .filter(text -> !text.isEmpty())
@@ -147,13 +152,13 @@ final class RollingOrder {
       int maxUnavailable,
       Primary primary) {
     long unsettled = units.stream().filter(unit -> !unit.outdated() && !unit.settled()).count();
-    long unavailable = units.stream().filter(unit -> !unit.serving()).count();
+    long unavailable = units.stream().filter(unit -> !unit.ready()).count();
     if (unavailable == units.size() && unsettled == 0) {
       return new Batch(new TreeSet<>(outdatedOrdinals(eligible)), Optional.empty());
     }
     var updateNow = new TreeSet<Integer>();
     for (Candidate unit : eligible) {
-      boolean isPrimary = unit.serving() && unit.name().equals(primary.name());
+      boolean isPrimary = unit.ready() && unit.name().equals(primary.name());
       if (unsettled + updateNow.size() >= maxUnavailable
           || (isPrimary && !(onlyOneLeft && canRestartPrimary(unit, units, primary)))) {
         break;
@@ -161,7 +166,7 @@ final class RollingOrder {
       if (isPrimary && !primary.successor().isEmpty()) {
         return new Batch(updateNow, Optional.of(unit.name()));
       }
-      if (!unit.serving()) {
+      if (!unit.ready()) {
         updateNow.add(unit.ordinal());
       } else if (unavailable < maxUnavailable) {
         updateNow.add(unit.ordinal());
@@ -190,7 +195,7 @@ final class RollingOrder {
       String names = awaited.stream().map(Candidate::name).collect(Collectors.joining(", "));
       return Optional.of(new Rollout(outdatedOrdinals(awaited), List.of(primary), names));
     }
-    return units.stream().anyMatch(unit -> !unit.outdated() && unit.serving())
+    return units.stream().anyMatch(unit -> !unit.outdated() && unit.ready())
         ? Optional.empty()
         : Optional.of(new Rollout(outdatedOrdinals(units), List.of(), ""));
   }
@@ -203,15 +208,15 @@ final class RollingOrder {
   }
 
   private static boolean canRestartPrimary(
-      Candidate isPrimary, List<Candidate> units, Primary primary) {
+      Candidate primaryUnit, List<Candidate> units, Primary primary) {
     return primary.blocker().isEmpty()
         && units.stream()
-            .filter(unit -> !unit.equals(isPrimary))
-            .allMatch(unit -> unit.serving() && (unit.outdated() || unit.settled()));
+            .filter(unit -> !unit.equals(primaryUnit))
+            .allMatch(unit -> unit.ready() && (unit.outdated() || unit.settled()));
   }
 
   private static Comparator<Candidate> restartOrder(String primary) {
-    return Comparator.comparing(Candidate::serving)
+    return Comparator.comparing(Candidate::ready)
         .thenComparing(unit -> unit.name().equals(primary))
         .thenComparing(Candidate::ordinal, Comparator.reverseOrder());
   }
@@ -220,7 +225,7 @@ final class RollingOrder {
     var awaited = new ArrayList<Candidate>();
     for (Candidate unit : units) {
       if (updateNow.contains(unit.ordinal())
-          || !unit.serving()
+          || !unit.ready()
           || (!unit.outdated() && !unit.settled())) {
         awaited.add(unit);
       }

@@ -9,7 +9,7 @@ import java.util.Objects;
  *
  * @param user the name of the account
  * @param password the password in the Secret
- * @param former the Secret's previous passwords that the host remembers, newest first. Nodes may
+ * @param former the Secret's previous passwords that the runtime remembers, newest first. Nodes may
  *     not have the current one yet. Try them only where the current one is rejected.
  */
 public record Credential(String user, Password password, List<Password> former) {

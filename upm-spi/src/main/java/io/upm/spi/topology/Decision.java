@@ -31,10 +31,11 @@ public sealed interface Decision {
 
   /**
    * Runs one of the plugin's own actions in a node's agent, then observes again. Use it for long
-   * operations, such as re-cloning a replica. The host runs the action once for each combination of
-   * epoch, node and purpose, stops the engine if the action needs that, and reports its progress.
-   * In the meantime it keeps asking for decisions. A failed call is not retried until the user
-   * requests it, and a completed one is not repeated. To run the action again, use another purpose.
+   * operations, such as re-cloning a replica. The runtime runs the action once for each combination
+   * of epoch, node and purpose, stops the engine if the action needs that, and reports its
+   * progress. In the meantime it keeps asking for decisions. A failed call is not retried until the
+   * user requests it, and a completed one is not repeated. To run the action again, use another
+   * purpose.
    *
    * @param node the name of a node with a Unit; other nodes are the user's responsibility
    * @param action the name of the action
@@ -63,7 +64,9 @@ public sealed interface Decision {
   /**
    * Waits for a condition.
    *
-   * @param predicate the awaited state, as a clause that is printed after "until"
+   * @param predicate the awaited state, as a clause that is printed after "until". A second
+   *     sentence may give the current state, and should say so ("Currently ..."). Values that
+   *     change while it waits go after a semicolon
    * @param until the deadline, at which something else is decided; {@link Instant#MAX} for none
    * @param unblock what the user can do, as an imperative
    */
@@ -76,7 +79,7 @@ public sealed interface Decision {
 
     /**
      * Creates a wait without a deadline, which only the user or a change of the nodes ends. The
-     * status shows no deadline, and the host keeps reconciling.
+     * status shows no deadline, and the runtime keeps reconciling.
      */
     public static WaitFor forUser(String predicate, String unblock) {
       return new WaitFor(predicate, Instant.MAX, unblock);

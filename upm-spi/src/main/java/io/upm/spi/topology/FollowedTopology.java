@@ -32,7 +32,7 @@ public record FollowedTopology(
     /** It isn't. A primary that is only unreachable from the runtime may still serve clients. */
     STEADY,
     /**
-     * A planned switchover is under way. The host delays its first step until each follower has
+     * A planned switchover is under way. The runtime delays its first step until each follower has
      * reconciled once in this phase, or until {@link #FOLLOWER_TIMEOUT} has passed.
      */
     SWITCHOVER,

@@ -13,7 +13,8 @@ import java.util.Objects;
  * @param target the name of the node that it is about
  * @param epoch the epoch at which it runs
  * @param began when it was written
- * @param deadline when it is aborted and writes are restored
+ * @param deadline when it times out. The plugin then usually aborts it, unless it is past its point
+ *     of no return
  * @param notes what was learned during the operation, such as the GTID set of the stopped source;
  *     no secrets. For an intent that raises the epoch, they are recorded for users, with its steps
  *     and their reasons

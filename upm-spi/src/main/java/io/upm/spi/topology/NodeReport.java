@@ -30,9 +30,9 @@ public record NodeReport(
 
   /**
    * The detail that says why a node must not be disrupted now, and what the user can do. It is an
-   * empty string if the node can be disrupted. The host doesn't restart a needed node, and delays
-   * its eviction. If nodes have this detail, the host restarts one at a time, because each answer
-   * assumes that all other nodes stay up.
+   * empty string if the node can be disrupted. The runtime doesn't restart a needed node, and
+   * delays its eviction. If nodes have this detail, the runtime restarts one at a time, because
+   * each answer assumes that all other nodes stay up.
    */
   public static final String NEEDED = "needed";
 

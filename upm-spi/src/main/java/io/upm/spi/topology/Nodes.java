@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The nodes of one topology object, and the means to reach them. The host owns the threads. Calls
- * run in parallel, each with a timeout, after which its thread is interrupted and the node is
+ * The nodes of one topology object, and the means to reach them. The runtime owns the threads.
+ * Calls run in parallel, each with a timeout, after which its thread is interrupted and the node is
  * unknown.
  */
 public interface Nodes {
@@ -65,7 +65,7 @@ public interface Nodes {
 
   /**
    * Caches a session with a node for the observations and steps that follow immediately, so that
-   * they don't have to log in while clients wait. The host closes it when the reconciliation
+   * they don't have to log in while clients wait. The runtime closes it when the reconciliation
    * pauses.
    *
    * @return false if it isn't cached, in which case the caller must close it
@@ -100,6 +100,6 @@ public interface Nodes {
     return Map.of();
   }
 
-  /** Returns the host's time, for observations. */
+  /** Returns the runtime's time, for observations. */
   Instant now();
 }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Manages replication or a cluster for one kind of custom resource. For each object, the host calls
- * in sequence:
+ * Manages replication or a cluster for one kind of custom resource. For each object, the runtime
+ * calls in sequence:
  *
  * <pre>observe (I/O, bounded) → decide (pure) → act (I/O, one step) … → report (pure)</pre>
  *
@@ -93,7 +93,7 @@ public interface TopologyManager<S extends Record, O> {
   }
 
   /**
-   * Returns conditions to add to the object's status. The host's own types, such as {@code
+   * Returns conditions to add to the object's status. The runtime's own types, such as {@code
    * TopologyReady}, can't be replaced. Pure.
    */
   default List<TopologyCondition> conditions(S spec, O observed) {

@@ -3,7 +3,7 @@ package io.upm.spi.topology;
 import java.util.List;
 
 /**
- * A spec record that itself provides what the host needs from every spec. Its {@link
+ * A spec record that itself provides what the runtime needs from every spec. Its {@link
  * TopologyManager} then doesn't have to implement the three methods of the same names. All are
  * pure.
  */

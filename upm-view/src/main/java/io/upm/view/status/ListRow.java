@@ -173,7 +173,9 @@ public record ListRow(
       return "";
     }
     if (Fields.at(object, "status", "waitingFor") instanceof Map<?, ?> waiting) {
-      return "waiting: " + Fields.text(waiting.get("predicate"));
+      // A Unit's predicate describes its current state. All others describe the awaited state.
+      return (object.getKind().equals("Unit") ? "waiting: " : "waiting until ")
+          + Fields.text(waiting.get("predicate"));
     }
     return conditions.stream()
         .filter(one -> one.getType().equals(READY))

@@ -51,7 +51,7 @@ record ClusterBootstrap(ElasticsearchSituation situation) {
 
   /** A joined set whose volumes have all been replaced has nothing left of its previous cluster. */
   private Optional<Decision> followNewCluster() {
-    Optional<String> joined = situation.joinedDetail(ElasticsearchSituation.CLUSTER);
+    Optional<String> joined = situation.detailOfMasterSet(ElasticsearchSituation.CLUSTER);
     return joined
         .filter(_ ->
             situation.units().stream()

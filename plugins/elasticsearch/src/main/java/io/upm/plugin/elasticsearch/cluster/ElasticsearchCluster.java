@@ -99,7 +99,7 @@ public final class ElasticsearchCluster
   }
 
   /** Asks a node of the cluster that most units are in, and of those one with the latest state. */
-  private static Reading<RoutingView> readLayout(
+  private static Reading<ClusterState> readLayout(
       ElasticsearchClusterSpec spec,
       Nodes nodes,
       Map<String, Reading<LocalClusterState>> readings) {
@@ -180,7 +180,9 @@ public final class ElasticsearchCluster
     return specFor(set, current, Memory.EMPTY);
   }
 
-  /** The host removes no unit that the spec names, so a unit stays in it until it is released. */
+  /**
+   * The runtime removes no unit that the spec names, so a unit stays in it until it is released.
+   */
   @Override
   public Optional<ElasticsearchClusterSpec> specFor(
       SetView set, Optional<ElasticsearchClusterSpec> current, Memory memory) {

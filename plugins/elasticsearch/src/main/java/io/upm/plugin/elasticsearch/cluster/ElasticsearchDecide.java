@@ -12,24 +12,26 @@ import java.util.stream.Stream;
 record ElasticsearchDecide(ElasticsearchSituation situation) {
   Optional<Decision> next() {
     var quorum = new LostQuorum(situation);
-    return forgetReturned()
+    return cancelRemovalOfReaddedUnits()
         .or(quorum::recover)
         .or(new ClusterBootstrap(situation)::next)
         .or(new MasterOutage(situation)::next)
-        .or(this::chooseSource)
+        .or(this::selectAdminNode)
         .or(() ->
             situation
-                .layout()
-                .flatMap(layout ->
-                    quorum.rememberVoters(layout).or(new NodeDrain(situation, layout)::next)))
+                .clusterState()
+                .flatMap(clusterState ->
+                    quorum
+                        .rememberVoters(clusterState)
+                        .or(new NodeDrain(situation, clusterState)::next)))
         .or(this::foreignData)
         .or(() ->
-            situation.layout().isPresent()
+            situation.clusterState().isPresent()
                 ? Optional.empty()
                 : quorum.propose().or(this::awaitMaster));
   }
 
-  private Optional<Decision> forgetReturned() {
+  private Optional<Decision> cancelRemovalOfReaddedUnits() {
     Set<String> released = ElasticsearchSituation.RELEASED.in(situation.memory());
     return released.removeIf(situation.staying()::contains)
         ? Optional.of(
@@ -40,12 +42,13 @@ record ElasticsearchDecide(ElasticsearchSituation situation) {
   }
 
   /**
-   * The host restarts the source last, and applies declared users there. So it is the master, if
-   * that is one of these units.
+   * Selects the node on which declared users are applied, and stores it as the memory's source. The
+   * runtime restarts that node last, so it is the elected master if that is one of these units.
    */
-  private Optional<Decision> chooseSource() {
+  private Optional<Decision> selectAdminNode() {
     Optional<String> current = situation.memory().source();
-    Optional<String> master = situation.layout().map(layout -> layout.voting().master());
+    Optional<String> master =
+        situation.clusterState().map(clusterState -> clusterState.voting().master());
     return Stream.of(master.stream(), current.stream(), situation.staying().stream())
         .flatMap(names -> names)
         .filter(unit ->
@@ -64,11 +67,11 @@ record ElasticsearchDecide(ElasticsearchSituation situation) {
 
   private Optional<Decision> foreignData() {
     Optional<String> own = situation.memory().fact(ElasticsearchSituation.CLUSTER);
-    Optional<String> joined = situation.joinedDetail(ElasticsearchSituation.CLUSTER);
+    Optional<String> joined = situation.detailOfMasterSet(ElasticsearchSituation.CLUSTER);
     if (own.isPresent() && joined.isPresent() && !own.equals(joined)) {
       return Optional.of(
           Decision.WaitFor.forUser(
-              "UnitSet %s runs cluster %s, which these volumes belong to; it runs %s"
+              "UnitSet %s runs cluster %s, which these volumes belong to; currently it runs %s"
                   .formatted(situation.spec().joins().orElse(""), own.get(), joined.get()),
               "Keep these volumes. Give that UnitSet its previous volumes, or restore a backup into new UnitSets. Only empty volumes can join the new cluster"));
     }
@@ -77,7 +80,7 @@ record ElasticsearchDecide(ElasticsearchSituation situation) {
         .findFirst()
         .map(unit ->
             Decision.WaitFor.forUser(
-                "%s has a volume of cluster %s; its volume belongs to %s"
+                "%s gets a volume of cluster %s. Its current volume belongs to cluster %s"
                     .formatted(unit, own.orElseThrow(), situation.clusterOf(unit).orElseThrow()),
                 "Give the unit its own volume back, or an empty one"));
   }
@@ -97,7 +100,7 @@ record ElasticsearchDecide(ElasticsearchSituation situation) {
   private Optional<Decision> awaitMaster() {
     return Optional.of(
         Decision.WaitFor.forUser(
-            "the cluster's state can be read. " + situation.observed().layout().why(),
+            "the cluster's state can be read. " + situation.observed().clusterState().why(),
             situation
                 .spec()
                 .joins()

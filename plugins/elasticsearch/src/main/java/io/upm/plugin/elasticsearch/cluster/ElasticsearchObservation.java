@@ -14,6 +14,6 @@ import java.util.Map;
 public record ElasticsearchObservation(
     Map<String, Health> agents,
     Map<String, Reading<LocalClusterState>> states,
-    Reading<RoutingView> layout,
+    Reading<ClusterState> clusterState,
     Map<String, Object> joined,
     Instant now) {}

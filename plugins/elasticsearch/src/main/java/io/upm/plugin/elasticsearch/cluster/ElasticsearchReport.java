@@ -34,13 +34,13 @@ record ElasticsearchReport(ElasticsearchSituation situation) {
                     .findFirst())
             .or(() ->
                 situation
-                    .layout()
-                    .filter(layout -> layout.health().equals("red"))
+                    .clusterState()
+                    .filter(clusterState -> clusterState.health().equals("red"))
                     .map(this::summary));
     return new TopologyReport(
         nodes,
         problem.isEmpty(),
-        problem.orElseGet(() -> summary(situation.layout().orElseThrow())));
+        problem.orElseGet(() -> summary(situation.clusterState().orElseThrow())));
   }
 
   private Optional<String> describe(Decision decision) {
@@ -53,14 +53,14 @@ record ElasticsearchReport(ElasticsearchSituation situation) {
     };
   }
 
-  private String summary(RoutingView layout) {
+  private String summary(ClusterState clusterState) {
     return "Health is %s with %s %s, and the master is %s"
             .formatted(
-                layout.health(),
-                layout.nodes().size(),
-                layout.nodes().size() == 1 ? "node" : "nodes",
-                layout.voting().master())
-        + layout.unassigned().or(layout::activity).map("; "::concat).orElse("")
+                clusterState.health(),
+                clusterState.nodes().size(),
+                clusterState.nodes().size() == 1 ? "node" : "nodes",
+                clusterState.voting().master())
+        + clusterState.unassigned().or(clusterState::activity).map("; "::concat).orElse("")
         + (situation.spec().drain()
             ? ". This UnitSet has no shard and no vote, so it can be deleted"
             : "");
@@ -70,12 +70,14 @@ record ElasticsearchReport(ElasticsearchSituation situation) {
     Optional<String> problem = problem(unit);
     // A server keeps running while its agent is upgraded.
     boolean serves =
-        situation.hasData(unit)
+        situation.belongsToRecordedCluster(unit)
             && situation.agent(unit).map(Health::ready).orElse(true)
             && situation.staying().contains(unit);
     var details = new HashMap<String, Object>();
-    details.put(NodeReport.NEEDED, new RestartGuard(situation).whyNeeded(unit).orElse(""));
-    situation.layout().ifPresent(layout -> details.put(SHARDS, layout.shardsOn(unit).size()));
+    details.put(NodeReport.NEEDED, new RestartGuard(situation).restartBlocker(unit).orElse(""));
+    situation
+        .clusterState()
+        .ifPresent(clusterState -> details.put(SHARDS, clusterState.shardsOn(unit).size()));
     for (String fact :
         List.of(ElasticsearchSituation.CLUSTER, ElasticsearchSituation.RECOVERED_FROM)) {
       situation.memory().fact(fact).ifPresent(uuid -> details.put(fact, uuid));
@@ -93,9 +95,9 @@ record ElasticsearchReport(ElasticsearchSituation situation) {
 
   private String role(String unit) {
     return situation
-        .layout()
-        .filter(layout -> layout.nodes().contains(unit))
-        .map(RoutingView::voting)
+        .clusterState()
+        .filter(clusterState -> clusterState.nodes().contains(unit))
+        .map(ClusterState::voting)
         .map(voting ->
             voting.master().equals(unit)
                 ? "Master"

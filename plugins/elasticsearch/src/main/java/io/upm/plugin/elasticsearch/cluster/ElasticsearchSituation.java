@@ -63,26 +63,29 @@ record ElasticsearchSituation(
         .filter(uuid -> !uuid.isEmpty());
   }
 
-  boolean hasData(String unit) {
+  boolean belongsToRecordedCluster(String unit) {
     return clusterOf(unit).isPresent() && clusterOf(unit).equals(memory.fact(CLUSTER));
   }
 
   boolean isForeign(String unit) {
-    return memory.fact(CLUSTER).isPresent() && clusterOf(unit).isPresent() && !hasData(unit);
+    return memory.fact(CLUSTER).isPresent()
+        && clusterOf(unit).isPresent()
+        && !belongsToRecordedCluster(unit);
   }
 
   boolean isReady(String unit) {
-    return agent(unit).filter(Health::ready).isPresent() && hasData(unit);
+    return agent(unit).filter(Health::ready).isPresent() && belongsToRecordedCluster(unit);
   }
 
-  Optional<RoutingView> layout() {
+  /** Empty if no master could be read, or if the state isn't that of the recorded cluster. */
+  Optional<ClusterState> clusterState() {
     return observed
-        .layout()
+        .clusterState()
         .value()
-        .filter(layout -> memory.fact(CLUSTER).equals(Optional.of(layout.uuid())));
+        .filter(clusterState -> memory.fact(CLUSTER).equals(Optional.of(clusterState.uuid())));
   }
 
-  Optional<String> joinedDetail(String name) {
+  Optional<String> detailOfMasterSet(String name) {
     return Optional.ofNullable(observed.joined().get(name)).map(Object::toString);
   }
 

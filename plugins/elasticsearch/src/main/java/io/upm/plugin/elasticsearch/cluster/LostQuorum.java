@@ -35,12 +35,12 @@ record LostQuorum(ElasticsearchSituation situation) {
   }
 
   /** Nodes without a master don't show the voting configuration, so it is remembered beforehand. */
-  Optional<Decision> rememberVoters(RoutingView layout) {
+  Optional<Decision> rememberVoters(ClusterState clusterState) {
     var voters = new TreeSet<String>();
-    for (String voter : layout.voting().voters()) {
+    for (String voter : clusterState.voting().voters()) {
       Optional<String> volume =
           situation.volume(voter).filter(state -> !state.isEmpty()).map(VolumeState::id);
-      if (!layout.nodes().contains(voter)
+      if (!clusterState.nodes().contains(voter)
           || (volume.isEmpty() && situation.units().contains(voter))) {
         return Optional.empty();
       }
@@ -52,7 +52,7 @@ record LostQuorum(ElasticsearchSituation situation) {
             new Decision.Remember(
                 VOTERS.into(situation.memory(), voters),
                 "The voters are %s."
-                    .formatted(String.join(", ", new TreeSet<>(layout.voting().voters())))));
+                    .formatted(String.join(", ", new TreeSet<>(clusterState.voting().voters())))));
   }
 
   /** Continues an accepted recovery, of this set or of the one that it joins. */
@@ -60,7 +60,7 @@ record LostQuorum(ElasticsearchSituation situation) {
     Memory memory = situation.memory();
     Optional<String> current = memory.fact(ElasticsearchSituation.CLUSTER);
     if (current.isPresent()
-        && current.equals(situation.joinedDetail(ElasticsearchSituation.RECOVERED_FROM))) {
+        && current.equals(situation.detailOfMasterSet(ElasticsearchSituation.RECOVERED_FROM))) {
       return Optional.of(
           new Decision.Remember(
               abandon(current.get()), "The cluster was recovered with a new UUID."));
@@ -71,7 +71,7 @@ record LostQuorum(ElasticsearchSituation situation) {
           boolean formed =
               current.isPresent()
                   || situation
-                      .joinedDetail(ElasticsearchSituation.CLUSTER)
+                      .detailOfMasterSet(ElasticsearchSituation.CLUSTER)
                       .filter(uuid -> !uuid.equals(lost))
                       .isPresent();
           return situation.units().stream()
@@ -114,7 +114,7 @@ record LostQuorum(ElasticsearchSituation situation) {
       return Optional.empty();
     }
     return situation.units().stream()
-        .filter(situation::hasData)
+        .filter(situation::belongsToRecordedCluster)
         .max(Comparator.comparingLong(unit -> situation.volume(unit).orElseThrow().stateVersion()))
         .map(survivor -> askForConsent(survivor, lost));
   }
@@ -133,7 +133,7 @@ record LostQuorum(ElasticsearchSituation situation) {
           "spec.acceptDataLoss recovers the cluster from %s.".formatted(survivor));
     }
     return Decision.WaitFor.forUser(
-        "a majority of the voters has its data: the volumes of %s are empty"
+        "a majority of the voters has its data again. Currently the volumes of %s are empty"
             .formatted(String.join(" and ", lost)),
         ("Restore those volumes if you can. Otherwise %s can start a new cluster. That loses the shards that were only on those volumes,"
                 + " and may lose recent changes. To accept that: %s")

@@ -42,9 +42,9 @@ record MasterOutage(ElasticsearchSituation situation) {
         .flatMap(_ -> remember(memory.without(FACT), "The outage of the masters is over."));
   }
 
-  /** A voter may be what the election lacks, so its restart is never held. */
-  Optional<String> whyNeeded(String unit) {
-    if (!situation.hasData(unit)
+  /** Restarting a voter may restore the quorum, so its restart is never held. */
+  Optional<String> restartBlocker(String unit) {
+    if (!situation.belongsToRecordedCluster(unit)
         || situation.agent(unit).filter(Health::alive).isEmpty()
         || new LostQuorum(situation).wasVoter(unit)) {
       return Optional.empty();
@@ -58,9 +58,9 @@ record MasterOutage(ElasticsearchSituation situation) {
   }
 
   boolean isUnderWay() {
-    Optional<String> cluster = situation.joinedDetail(ElasticsearchSituation.CLUSTER);
-    return situation.layout().isEmpty()
-        && situation.joinedDetail(ElasticsearchReport.SHARDS).isEmpty()
+    Optional<String> cluster = situation.detailOfMasterSet(ElasticsearchSituation.CLUSTER);
+    return situation.clusterState().isEmpty()
+        && situation.detailOfMasterSet(ElasticsearchReport.SHARDS).isEmpty()
         && cluster.isPresent()
         && cluster.equals(situation.memory().fact(ElasticsearchSituation.CLUSTER));
   }
@@ -68,9 +68,10 @@ record MasterOutage(ElasticsearchSituation situation) {
   private boolean haveAllRejoined() {
     return situation.staying().stream().allMatch(situation::isReady)
         && situation
-            .layout()
-            .filter(layout ->
-                layout.nodes().containsAll(situation.staying()) && layout.health().equals("green"))
+            .clusterState()
+            .filter(clusterState ->
+                clusterState.nodes().containsAll(situation.staying())
+                    && clusterState.health().equals("green"))
             .isPresent();
   }
 

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * <p>Both kinds of exclusion are computed from the spec each time, so a reverted scale-in undoes
  * them. A released unit stays in the allocation filter, because its Pod runs a little longer.
  */
-record NodeDrain(ElasticsearchSituation situation, RoutingView layout) {
+record NodeDrain(ElasticsearchSituation situation, ClusterState clusterState) {
   Optional<Decision> next() {
     return updateFilter()
         .or(this::clearVotingExclusions)
@@ -33,7 +33,7 @@ record NodeDrain(ElasticsearchSituation situation, RoutingView layout) {
 
   private Optional<Decision> updateFilter() {
     Set<String> names = unwanted();
-    return names.equals(layout.excluded())
+    return names.equals(clusterState.excluded())
         ? Optional.empty()
         : perform(
             ElasticsearchSteps.EXCLUDE_SHARDS,
@@ -45,12 +45,13 @@ record NodeDrain(ElasticsearchSituation situation, RoutingView layout) {
 
   /** The API clears only the whole list. A set that still needs its entries adds them again. */
   private Optional<Decision> clearVotingExclusions() {
-    Set<String> exclusions = layout.voting().exclusions();
+    Set<String> exclusions = clusterState.voting().exclusions();
     Set<String> unwanted = unwanted();
     boolean returned =
         situation.staying().stream()
             .anyMatch(unit -> exclusions.contains(unit) && !unwanted.contains(unit));
-    boolean gone = !exclusions.isEmpty() && exclusions.stream().noneMatch(layout.nodes()::contains);
+    boolean gone =
+        !exclusions.isEmpty() && exclusions.stream().noneMatch(clusterState.nodes()::contains);
     return returned || gone
         ? perform(
             ElasticsearchSteps.CLEAR_VOTING_EXCLUSIONS,
@@ -63,15 +64,15 @@ record NodeDrain(ElasticsearchSituation situation, RoutingView layout) {
     String undo = situation.spec().drain() ? "set spec.drain back to false" : "set spec.units back";
     List<String> draining = situation.spec().draining();
     List<String> holding =
-        draining.stream().filter(unit -> !layout.shardsOn(unit).isEmpty()).toList();
+        draining.stream().filter(unit -> !clusterState.shardsOn(unit).isEmpty()).toList();
     if (!holding.isEmpty()) {
       String progress =
           "the shards have moved off %s (%s left)"
               .formatted(
                   String.join(", ", holding),
-                  holding.stream().mapToInt(unit -> layout.shardsOn(unit).size()).sum());
+                  holding.stream().mapToInt(unit -> clusterState.shardsOn(unit).size()).sum());
       return Optional.of(
-          layout
+          clusterState
               .unmoved()
               .<Decision>map(reason ->
                   Decision.WaitFor.forUser(
@@ -82,9 +83,9 @@ record NodeDrain(ElasticsearchSituation situation, RoutingView layout) {
     return draining.stream()
         .filter(this::mayHaveData)
         .flatMap(unit ->
-            layout.shards().stream()
-                .filter(
-                    copy -> copy.isMissing() && (copy.primary() || !layout.nodes().contains(unit)))
+            clusterState.shards().stream()
+                .filter(copy ->
+                    copy.isMissing() && (copy.primary() || !clusterState.nodes().contains(unit)))
                 .<Decision>map(copy ->
                     Decision.WaitFor.forUser(
                         "%s is assigned again, because the volume of %s may have a copy"
@@ -100,12 +101,12 @@ record NodeDrain(ElasticsearchSituation situation, RoutingView layout) {
 
   /** A cluster keeps three voters even if one is gone, and knows an absent one only by its id. */
   private Optional<Decision> excludeAbsentVoters() {
-    var absent = new TreeSet<>(layout.voting().voters());
-    absent.removeAll(layout.nodes());
+    var absent = new TreeSet<>(clusterState.voting().voters());
+    absent.removeAll(clusterState.nodes());
     boolean leavesWhileAbsent =
         unwanted().stream()
-            .anyMatch(
-                unit -> !layout.nodes().contains(unit) && new LostQuorum(situation).wasVoter(unit));
+            .anyMatch(unit ->
+                !clusterState.nodes().contains(unit) && new LostQuorum(situation).wasVoter(unit));
     return leavesWhileAbsent && !absent.isEmpty()
         ? perform(
             ElasticsearchSteps.EXCLUDE_ABSENT_VOTERS,
@@ -115,7 +116,7 @@ record NodeDrain(ElasticsearchSituation situation, RoutingView layout) {
   }
 
   private Optional<Decision> excludeVoters() {
-    VotingState voting = layout.voting();
+    VotingState voting = clusterState.voting();
     Set<String> leaving = unwanted();
     leaving.removeIf(unit -> !voting.eligible().contains(unit) && !voting.voters().contains(unit));
     if (leaving.isEmpty()) {
@@ -158,8 +159,12 @@ record NodeDrain(ElasticsearchSituation situation, RoutingView layout) {
         new Decision.Perform(
             new Step(
                 kind,
-                layout.via(),
-                Map.of("cluster", layout.uuid(), "nodes", String.join(",", new TreeSet<>(nodes))),
+                clusterState.via(),
+                Map.of(
+                    "cluster",
+                    clusterState.uuid(),
+                    "nodes",
+                    String.join(",", new TreeSet<>(nodes))),
                 reason)));
   }
 }

@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads a {@link RoutingView} through one node. */
+/** Reads a {@link ClusterState} through one node. */
 record RoutingViewReader(RestApi api, ElasticsearchClusterSpec spec) {
   private static final String ROUTING =
       "/_cluster/state/master_node,nodes,routing_table,blocks,customs?master_timeout=2s"
@@ -33,7 +33,7 @@ record RoutingViewReader(RestApi api, ElasticsearchClusterSpec spec) {
   private static final String NOT_RECOVERED_BLOCK = "1";
 
   /** The filter is read first: a unit that has no shard after that can't get one. */
-  RoutingView read(String via) {
+  ClusterState read(String via) {
     Set<String> excluded =
         Set.copyOf(
             NamesFact.split(
@@ -50,7 +50,7 @@ record RoutingViewReader(RestApi api, ElasticsearchClusterSpec spec) {
     List<ShardCopy> shards = shards(state, nameOf);
     JsonValue health = api.get("/_cluster/health?master_timeout=2s");
     Optional<String> activity = activity(state, health);
-    return new RoutingView(
+    return new ClusterState(
         state.text("cluster_uuid"),
         via,
         health.text("status"),

@@ -49,7 +49,7 @@ public final class ElasticsearchConfig implements ConfigRenderer {
     return FlatFile.read(configuration.resolve(PARAMETERS_FILE));
   }
 
-  /** The host passes YAML's booleans as ON and OFF, and the server reads only true and false. */
+  /** UPM passes YAML's booleans as ON and OFF, and the server reads only true and false. */
   public static String serverValue(String name, String value) {
     String text = value.strip();
     if (name.startsWith("logger.")) {

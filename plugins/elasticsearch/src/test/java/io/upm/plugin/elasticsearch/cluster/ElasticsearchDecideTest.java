@@ -109,7 +109,7 @@ class ElasticsearchDecideTest {
   void unitOfAnotherClusterGetsNoClients() {
     SimulatedNodeSet model = formed(3);
     model.volumes.put("es-1", new VolumeState("foreign", "other", "9.5.3", 1));
-    assertThat(model.settle().toString()).contains("its volume belongs to other");
+    assertThat(model.settle().toString()).contains("Its current volume belongs to cluster other");
     assertThat(model.report().nodes().get(1).route()).isEmpty();
   }
 

@@ -55,11 +55,12 @@ class JoinedSetTest {
   @Test
   void isRestartedOnlyIfTheFaultIsItsOwn() {
     assertThat(
-            new RestartGuard(whileMastersReport(Map.of("clusterUuid", "uuid"))).whyNeeded("hot-0"))
+            new RestartGuard(whileMastersReport(Map.of("clusterUuid", "uuid")))
+                .restartBlocker("hot-0"))
         .contains("UnitSet masters has no elected master");
     assertThat(
             new RestartGuard(whileMastersReport(Map.of("clusterUuid", "uuid", "shards", 0)))
-                .whyNeeded("hot-0"))
+                .restartBlocker("hot-0"))
         .isEmpty();
   }
 
@@ -72,7 +73,7 @@ class JoinedSetTest {
 
     assertThat(List.of(outage, grace))
         .allSatisfy(memory ->
-            assertThat(new RestartGuard(at(elected, memory, Instant.EPOCH)).whyNeeded("hot-0"))
+            assertThat(new RestartGuard(at(elected, memory, Instant.EPOCH)).restartBlocker("hot-0"))
                 .isPresent());
     assertThat(new MasterOutage(at(elected, grace, Instant.EPOCH)).next()).isEmpty();
     assertThat(remembered(at(elected, grace, late))).isEqualTo(elected.memory());
@@ -88,7 +89,7 @@ class JoinedSetTest {
     return new ElasticsearchSituation(
         situation.spec(),
         new ElasticsearchObservation(
-            seen.agents(), seen.states(), seen.layout(), seen.joined(), now),
+            seen.agents(), seen.states(), seen.clusterState(), seen.joined(), now),
         memory);
   }
 

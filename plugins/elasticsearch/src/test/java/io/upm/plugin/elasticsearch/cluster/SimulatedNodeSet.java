@@ -268,7 +268,7 @@ final class SimulatedNodeSet {
         Instant.EPOCH);
   }
 
-  private RoutingView routing(List<String> nodes, String master) {
+  private ClusterState routing(List<String> nodes, String master) {
     List<String> active = copies.stream().filter(nodes::contains).toList();
     List<ShardCopy> shards =
         IntStream.range(0, 2)
@@ -292,7 +292,7 @@ final class SimulatedNodeSet {
                     .findFirst()
                     .orElse(id))
             .collect(Collectors.toSet());
-    return new RoutingView(
+    return new ClusterState(
         uuid,
         master,
         List.of("red", "yellow", "green").get(active.size()),

@@ -9,9 +9,9 @@ import java.util.Optional;
 /**
  * The user's consent to continue without the data of some lost volumes. Has no side effects.
  *
- * <p>A recovery is named after the tokens of those volumes, so a name that stays in the spec never
- * covers a later loss. The tokens are persisted, so the consent holds until the last of these Units
- * has joined.
+ * <p>The value for {@code spec.acceptDataLoss} is a hash of the ids (tokens) of those volumes, so a
+ * value that stays in the spec never covers a later loss. The tokens are persisted, so the consent
+ * holds until the last of these Units has joined.
  *
  * @param kind the kind of data that is lost; consent to one kind doesn't cover another
  * @param emptied the Units whose volumes are empty
@@ -27,7 +27,7 @@ record DataLossConsent(KafkaSituation situation, String kind, List<KafkaMember> 
     var accepted = new NamesFact("accepted." + kind);
     List<String> tokens =
         emptied.stream()
-            .flatMap(member -> situation.note(member).stream())
+            .flatMap(member -> situation.volumeState(member).stream())
             .map(KafkaVolumeState::token)
             .sorted()
             .toList();

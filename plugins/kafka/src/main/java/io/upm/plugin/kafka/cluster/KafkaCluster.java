@@ -128,7 +128,7 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
   @Override
   public void act(Step step, KafkaClusterSpec spec, Nodes nodes) {
     var brokers =
-        new LeaderElection.Brokers() {
+        new UncleanLeaderElection.Brokers() {
           @Override
           public <T> T on(String unit, Function<KafkaConnection, T> work) {
             return nodes.on(
@@ -138,7 +138,7 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
           }
         };
     if (step.kind().equals(KafkaSteps.ELECT)) {
-      new LeaderElection(step, brokers).run();
+      new UncleanLeaderElection(step, brokers).run();
       return;
     }
     brokers.on(

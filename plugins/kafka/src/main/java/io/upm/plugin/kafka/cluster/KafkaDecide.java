@@ -31,7 +31,7 @@ record KafkaDecide(KafkaSituation situation) {
     var admission = new NodeAdmission(situation);
     return admission
         .resolveClusterId()
-        .or(this::unreleaseReadded)
+        .or(this::cancelRemovalOfReaddedUnit)
         .or(this::selectAdminNode)
         .or(() -> {
           List<Decision> due =
@@ -47,7 +47,7 @@ record KafkaDecide(KafkaSituation situation) {
                           .stream(),
                       situation.spec().leaving().stream()
                           .filter(situation::isDrained)
-                          .flatMap(member -> release(member).stream()),
+                          .flatMap(member -> markRemovable(member).stream()),
                       awaitActiveController().stream())
                   .flatMap(decisions -> decisions)
                   .toList();
@@ -64,7 +64,7 @@ record KafkaDecide(KafkaSituation situation) {
   }
 
   /** A Unit that is added again may get partitions again, so its release is revoked. */
-  private Optional<Decision> unreleaseReadded() {
+  private Optional<Decision> cancelRemovalOfReaddedUnit() {
     Set<String> released = KafkaSituation.RELEASED.in(situation.memory());
     return situation.spec().members().stream()
         .map(KafkaMember::name)
@@ -77,8 +77,8 @@ record KafkaDecide(KafkaSituation situation) {
   }
 
   /**
-   * Selects the node on which declared topics and users are applied. The first Unit is the last
-   * that a scale-in removes.
+   * Selects the node on which declared topics and users are applied, and stores it as the memory's
+   * source. The first Unit is the last that a scale-in removes.
    */
   private Optional<Decision> selectAdminNode() {
     return situation.spec().members().stream()
@@ -115,12 +115,12 @@ record KafkaDecide(KafkaSituation situation) {
                     announcesOldAddress(member)
                         ? "; it announces an old address, so clients outside Kubernetes may not reach it"
                         : ""),
-            reason);
+            "wait, or fix the cause: " + reason);
   }
 
   private boolean announcesOldAddress(KafkaMember member) {
     return situation
-        .note(member)
+        .volumeState(member)
         .filter(note -> !note.placement().equals(NodePlacement.RETIRED))
         .map(note -> NodePlacement.parse(note.placement()))
         .filter(old -> member.outside().isPresent() && !old.hasAddressOf(member.placement()))
@@ -131,7 +131,7 @@ record KafkaDecide(KafkaSituation situation) {
    * Releases a Unit only after it has stopped, so that no new topic can have its only replica
    * there.
    */
-  private Optional<Decision> release(KafkaMember member) {
+  private Optional<Decision> markRemovable(KafkaMember member) {
     Set<String> released = KafkaSituation.RELEASED.in(situation.memory());
     if (!released.add(member.name()) || situation.needsRestartForPlacement(member)) {
       return Optional.empty();
@@ -213,10 +213,10 @@ record KafkaDecide(KafkaSituation situation) {
     return Optional.of(
         situation.observation().now().isBefore(until)
             ? new Decision.WaitFor(
-                "the hold time for the new version has passed. Then metadata.version is"
+                "the rollback window of the new version has passed. Then metadata.version is"
                     + " raised, and a downgrade is no longer possible",
                 until,
-                "set spec.upgradeHoldSeconds to change the hold time")
+                "set spec.upgradeHoldSeconds to change the rollback window")
             : new Decision.Perform(
                 new Step(
                     KafkaSteps.UPGRADE,

@@ -54,13 +54,13 @@ record KafkaSituation(KafkaClusterSpec spec, KafkaObservation observation, Memor
     return agent(member).map(health -> health.facts().get(name));
   }
 
-  Optional<KafkaVolumeState> note(KafkaMember member) {
+  Optional<KafkaVolumeState> volumeState(KafkaMember member) {
     return fact(member, KafkaVolumeState.FACT).map(KafkaVolumeState::parse);
   }
 
   /** Whether the node is known to have an empty volume. */
   boolean hasEmptyVolume(KafkaMember member) {
-    return note(member).filter(KafkaVolumeState::blank).isPresent();
+    return volumeState(member).filter(KafkaVolumeState::blank).isPresent();
   }
 
   /** The partitions that a Unit with an empty volume still has on its other volumes. */
@@ -79,7 +79,7 @@ record KafkaSituation(KafkaClusterSpec spec, KafkaObservation observation, Memor
   /** The cluster ids that a Unit's agent and server report. */
   Stream<String> reportedClusterIds(KafkaMember member) {
     return Stream.concat(
-            note(member).map(KafkaVolumeState::clusterId).stream(),
+            volumeState(member).map(KafkaVolumeState::clusterId).stream(),
             answer(member).map(KafkaNodeState::clusterId).stream())
         .filter(id -> !id.isEmpty());
   }
@@ -88,7 +88,7 @@ record KafkaSituation(KafkaClusterSpec spec, KafkaObservation observation, Memor
   boolean hasForeignData(KafkaMember member) {
     return (!clusterId().isEmpty()
             && reportedClusterIds(member).anyMatch(id -> !id.equals(clusterId())))
-        || note(member)
+        || volumeState(member)
             .filter(note -> !note.directoryId().isEmpty() && !note.roles().equals(spec.roles()))
             .isPresent();
   }
@@ -179,7 +179,7 @@ record KafkaSituation(KafkaClusterSpec spec, KafkaObservation observation, Memor
 
   /** Whether it must restart to apply a new placement. */
   boolean needsRestartForPlacement(KafkaMember member) {
-    return note(member)
+    return volumeState(member)
         .filter(note ->
             !note.blank()
                 && desiredPlacement(member)
@@ -257,6 +257,7 @@ record KafkaSituation(KafkaClusterSpec spec, KafkaObservation observation, Memor
    * specific to the action.
    */
   Map<String, String> callParameters(KafkaMember member, String name, String value) {
-    return Map.of("token", note(member).orElseThrow().token(), "cluster", clusterId(), name, value);
+    return Map.of(
+        "token", volumeState(member).orElseThrow().token(), "cluster", clusterId(), name, value);
   }
 }

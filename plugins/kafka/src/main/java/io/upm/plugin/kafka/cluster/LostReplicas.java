@@ -75,7 +75,8 @@ final class LostReplicas {
     }
     List<KafkaMember> emptied = List.copyOf(heldBack.keySet());
     String awaited =
-        "%s has a leader, before %s starts with an empty volume: other replicas would be truncated"
+        ("%s has a leader. Until then %s is kept stopped: it has an empty volume, so the other"
+                + " replicas would be truncated")
             .formatted(names(leaderless), KafkaSituation.abbreviateNames(emptied));
     List<KafkaMember> missing =
         leaderless.stream().flatMap(this::stoppedReplicaBrokers).distinct().toList();
@@ -145,7 +146,7 @@ final class LostReplicas {
         batch.stream()
             .collect(
                 Collectors.toMap(
-                    LeaderElection::key,
+                    UncleanLeaderElection::key,
                     one ->
                         candidates(one).stream()
                             .map(KafkaMember::name)

@@ -35,7 +35,7 @@ record NodeAdmission(KafkaSituation situation) {
           "give the units of the unwanted cluster empty volumes");
     }
     List<String> unreported =
-        names(situation.spec().members(), member -> situation.note(member).isEmpty());
+        names(situation.spec().members(), member -> situation.volumeState(member).isEmpty());
     if (!unreported.isEmpty() && situation.spec().all().stream().noneMatch(this::hasMetadata)) {
       return awaitUser(
           "there is an answer from %s, which may have data"
@@ -44,7 +44,7 @@ record NodeAdmission(KafkaSituation situation) {
     }
     String id =
         found.isEmpty()
-            ? situation.note(situation.spec().members().getFirst()).orElseThrow().token()
+            ? situation.volumeState(situation.spec().members().getFirst()).orElseThrow().token()
             : found.getFirst();
     Memory next =
         situation
@@ -54,7 +54,8 @@ record NodeAdmission(KafkaSituation situation) {
                 PartitionReassignment.BALANCED,
                 PartitionReassignment.brokerIds(
                     situation.spec(),
-                    member -> situation.note(member).filter(KafkaVolumeState::blank).isEmpty()));
+                    member ->
+                        situation.volumeState(member).filter(KafkaVolumeState::blank).isEmpty()));
     return Optional.of(
         new Decision.Remember(
             next,
@@ -88,7 +89,7 @@ record NodeAdmission(KafkaSituation situation) {
     }
     boolean onlyClusterDiffers =
         foreign.stream()
-            .flatMap(one -> situation.note(one).stream())
+            .flatMap(one -> situation.volumeState(one).stream())
             .allMatch(note -> note.roles().equals(situation.spec().roles()));
     return keep
         + (onlyClusterDiffers
@@ -166,7 +167,7 @@ record NodeAdmission(KafkaSituation situation) {
 
   private boolean isBootstrapNode(KafkaMember member) {
     return situation
-        .note(member)
+        .volumeState(member)
         .filter(note -> note.token().equals(situation.clusterId()))
         .isPresent();
   }
@@ -190,7 +191,7 @@ record NodeAdmission(KafkaSituation situation) {
 
   private boolean hasMetadata(KafkaMember member) {
     return situation.answer(member).isPresent()
-        || situation.note(member).filter(note -> !note.directoryId().isEmpty()).isPresent();
+        || situation.volumeState(member).filter(note -> !note.directoryId().isEmpty()).isPresent();
   }
 
   private static List<String> names(List<KafkaMember> members, Predicate<KafkaMember> filter) {

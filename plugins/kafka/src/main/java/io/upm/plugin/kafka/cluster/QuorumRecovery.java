@@ -15,12 +15,12 @@ import java.util.Optional;
  * Rebuilds the controller quorum after a majority of the voters has lost its metadata. Pure.
  *
  * <p>Kafka knows a voter by its node id and directory id. An empty controller that gets its
- * previous directory id votes again, and never stands for election itself. Only as many get it as a
- * majority lacks. So the leader needs the vote of every survivor, and has the most complete log of
- * them all. Nothing is deleted.
+ * previous directory id votes again, and never stands for election itself. UPM restores only as
+ * many voters as the survivors need for a majority. So the leader needs the vote of every survivor,
+ * and has the most complete log of them all. Nothing is deleted.
  *
  * <p>The restored controller starts in a later epoch. In their own epoch the survivors may still
- * name it as the leader, and Kafka exits when it is told so and isn't.
+ * name it as the leader, and Kafka exits when it is named as the leader without being it.
  */
 record QuorumRecovery(KafkaSituation situation) {
   private static final String METADATA = "metadata";
@@ -98,7 +98,7 @@ record QuorumRecovery(KafkaSituation situation) {
   private boolean mayHaveNewerLog(KafkaMember member) {
     return log(member).isEmpty()
         && situation
-            .note(member)
+            .volumeState(member)
             .filter(note ->
                 note.directoryId().isEmpty() || note.placement().equals(NodePlacement.RETIRED))
             .isEmpty();
@@ -109,7 +109,7 @@ record QuorumRecovery(KafkaSituation situation) {
   }
 
   private Optional<String> directory(KafkaMember member) {
-    return situation.note(member).map(KafkaVolumeState::directoryId);
+    return situation.volumeState(member).map(KafkaVolumeState::directoryId);
   }
 
   private int id(KafkaMember member) {

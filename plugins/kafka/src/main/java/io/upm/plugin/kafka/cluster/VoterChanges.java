@@ -50,7 +50,7 @@ record VoterChanges(KafkaSituation situation) {
   private Seat.Presence presence(QuorumState.QuorumReplica reader) {
     Optional<KafkaMember> member = member(reader.id());
     if (member
-        .flatMap(situation::note)
+        .flatMap(situation::volumeState)
         .filter(note -> !note.directoryId().equals(reader.directory()))
         .isPresent()) {
       return Seat.Presence.EMPTIED;
@@ -70,7 +70,7 @@ record VoterChanges(KafkaSituation situation) {
             "id",
             String.valueOf(situation.spec().id(member)),
             "directory",
-            situation.note(member).map(KafkaVolumeState::directoryId).orElse(""),
+            situation.volumeState(member).map(KafkaVolumeState::directoryId).orElse(""),
             "host",
             member.host());
     return step(

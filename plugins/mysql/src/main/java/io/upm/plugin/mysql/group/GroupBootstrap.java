@@ -121,7 +121,7 @@ final class GroupBootstrap {
     return situation.known().stream()
         .flatMap(server -> GroupJoining.configurationBlocker(server).stream())
         .findFirst()
-        .map(blocker -> blocker.await("every server can join"));
+        .map(blocker -> blocker.toWait("every server can join"));
   }
 
   /** Handles members that remain without a majority, when all other servers are reachable. */

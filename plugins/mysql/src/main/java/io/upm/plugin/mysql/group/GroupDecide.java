@@ -172,7 +172,7 @@ final class GroupDecide {
     return serversOutsideGroup(group).stream()
         .flatMap(server -> new GroupJoining(situation, group, server).blocker().stream())
         .findFirst()
-        .map(blocker -> blocker.await("every server can join"));
+        .map(blocker -> blocker.toWait("every server can join"));
   }
 
   private Optional<Decision> awaitOnline(ActiveGroup group) {

@@ -24,7 +24,7 @@ public record Blocker(String problem, String unblock) {
   }
 
   /** Returns a wait for the goal that this problem blocks. */
-  public Decision await(String goal) {
+  public Decision toWait(String goal) {
     return WaitFor.forUser(goal + ". Currently " + problem, unblock);
   }
 }

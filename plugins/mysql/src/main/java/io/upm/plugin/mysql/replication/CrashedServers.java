@@ -89,7 +89,7 @@ final class CrashedServers {
         && situation.others(source).stream()
             .filter(ReachableServer::belongs)
             .allMatch(other ->
-                other.isSubsetOf(source)
+                other.isFullyExecutedOn(source)
                     && (other.state().received().isEmpty() || !isTrusted(situation, other)));
   }
 
@@ -146,7 +146,8 @@ final class CrashedServers {
     boolean provenByQuorum =
         situation.semiSync()
             && SemiSyncQuorum.requiredAcks(situation.memory()).orElse(0) > 0
-            && SemiSyncQuorum.missingForProof(situation, situation.others(source)).isEmpty();
+            && SemiSyncQuorum.replicasMissingFromQuorum(situation, situation.others(source))
+                .isEmpty();
     return provenByQuorum
         || (situation.unknown().isEmpty()
             && FailoverCandidates.hasReceivedAllOf(successor, source));
@@ -169,7 +170,8 @@ final class CrashedServers {
           .formatted(best.get().name());
     }
     ReachableServer fallback =
-        best.or(() -> situation.first(server -> server.belongs() && !server.isSubsetOf(source)))
+        best.or(() ->
+                situation.first(server -> server.belongs() && !server.isFullyExecutedOn(source)))
             .orElse(source);
     return "%s; or accept that writes may be lost: upm promote --to %s --accept-data-loss"
         .formatted(

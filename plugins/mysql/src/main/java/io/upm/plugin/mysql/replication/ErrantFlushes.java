@@ -97,7 +97,7 @@ final class ErrantFlushes {
    */
   static Optional<Decision> injectEmptyTransactions(
       MysqlSituation situation, ReachableServer source) {
-    GtidSet missing = situation.observation().signs().errantFlushes().minus(source.executed());
+    GtidSet missing = situation.observation().evidence().errantFlushes().minus(source.executed());
     return missing.isEmpty() || source.state().semiSync().lacksReplicas()
         ? Optional.empty()
         : Optional.of(

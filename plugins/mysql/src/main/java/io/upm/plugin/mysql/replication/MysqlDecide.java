@@ -93,7 +93,7 @@ final class MysqlDecide {
   }
 
   private Decision onSourceReachable(ReachableServer source) {
-    return protectSource(source)
+    return ensureSingleWritableSource(source)
         .or(() -> repairReplicas(source))
         .or(() -> makePlannedChanges(source))
         .or(() -> reportWaits(source))
@@ -104,7 +104,7 @@ final class MysqlDecide {
    * Establishes exactly one writable source with trusted data. This comes first because every later
    * rule relies on it, and because clients can't write until it holds.
    */
-  private Optional<Decision> protectSource(ReachableServer source) {
+  private Optional<Decision> ensureSingleWritableSource(ReachableServer source) {
     return Questions.first(
         () -> checkSourceIdentity(source),
         () -> MysqlFailover.expirePromotion(situation, source),
@@ -129,14 +129,15 @@ final class MysqlDecide {
         this::stopIsolatedReplicas,
         () -> SeedingReplicas.of(situation, Optional.of(source)).persist(situation.memory()),
         () -> configureReplicas(source),
-        () -> KilledSources.next(situation, source),
+        () -> HeldSources.next(situation, source),
         () -> MysqlFirstSource.recordHasData(situation, source),
         () -> ErrantFlushes.injectEmptyTransactions(situation, source));
   }
 
   /**
    * Starts a requested switchover, and then does the routine upkeep. These changes need working
-   * replicas, so they come third. A re-clone is last, because it stays the decision while it runs.
+   * replicas, so they come third. A re-clone is last, because it is returned on every pass until it
+   * ends, and would hide later rules.
    */
   private Optional<Decision> makePlannedChanges(ReachableServer source) {
     return Questions.first(
@@ -186,7 +187,7 @@ final class MysqlDecide {
     }
     boolean holdsEverything =
         situation.unknown().isEmpty()
-            && situation.others(source).stream().allMatch(other -> other.isSubsetOf(source));
+            && situation.others(source).stream().allMatch(other -> other.isFullyExecutedOn(source));
     boolean lostAll =
         source.state().received().isEmpty()
             && situation.memory().facts().containsKey(MysqlSituation.HAS_DATA);
@@ -206,17 +207,19 @@ final class MysqlDecide {
   /** A source that lost its data never serves clients until the user has decided what to do. */
   private Decision awaitSourceData(ReachableServer source) {
     Optional<ReachableServer> other =
-        situation.others(source).stream().filter(one -> !one.isSubsetOf(source)).findFirst();
+        situation.others(source).stream().filter(one -> !one.isFullyExecutedOn(source)).findFirst();
     if (other.isEmpty() && situation.unknown().isEmpty()) {
       return situation.waitFor(
-          "%s has data. Its data directory is new, and no other server has any"
+          ("%s has its data again. Currently its data directory is new, and no other server"
+                  + " has any data")
               .formatted(source.name()),
           "restore a backup into it; or, to start again without data: upm promote --to %s"
                   .formatted(source.name())
               + " --accept-data-loss");
     }
     return situation.waitFor(
-        "%s has the data that it had as the source. Its data directory was replaced"
+        ("%s has the data that it had as the source. Currently it has a new server_uuid, so"
+                + " its data directory was lost or replaced")
             .formatted(source.name()),
         other
             .map(one -> adviceOnReplacedData(source, one))
@@ -243,14 +246,15 @@ final class MysqlDecide {
   private Optional<Decision> fenceOtherWriters(ReachableServer source) {
     List<ReachableServer> writers =
         situation.others(source).stream()
-            .filter(other -> !other.state().isReadOnly() && !situation.isBlockedOldSource(other))
+            .filter(other ->
+                !other.state().isReadOnly() && !situation.isOldSourceWithHangingCommits(other))
             .toList();
     Optional<ReachableServer> safeToFence =
         writers.stream()
             .filter(writer ->
                 !source.state().isReadOnly()
                     || writer.member().isolated()
-                    || writer.isSubsetOf(source))
+                    || writer.isFullyExecutedOn(source))
             .findFirst();
     return safeToFence
         .or(() -> writers.size() > 1 ? Optional.of(leastAdvanced(writers)) : Optional.empty())
@@ -260,7 +264,8 @@ final class MysqlDecide {
   /** Returns a writer whose data another writer also has, or else the last one in the spec. */
   private static ReachableServer leastAdvanced(List<ReachableServer> writers) {
     return writers.stream()
-        .filter(one -> writers.stream().anyMatch(other -> other != one && one.isSubsetOf(other)))
+        .filter(
+            one -> writers.stream().anyMatch(other -> other != one && one.isFullyExecutedOn(other)))
         .reduce((former, latter) -> latter)
         .orElseGet(writers::getLast);
   }
@@ -276,11 +281,12 @@ final class MysqlDecide {
     Optional<Decision> writable =
         former.stream()
             .filter(server -> !server.state().isReadOnly())
-            .filter(server -> !situation.isBlockedOldSource(server) || source.state().isWritable())
+            .filter(server ->
+                !situation.isOldSourceWithHangingCommits(server) || source.state().isWritable())
             .findFirst()
             .map(server ->
                 new Perform(
-                    situation.isBlockedOldSource(server)
+                    situation.isOldSourceWithHangingCommits(server)
                         ? MysqlSteps.kill(
                             server,
                             "%s took over from %s, whose pending commits no replica will acknowledge"
@@ -288,7 +294,7 @@ final class MysqlDecide {
                         : fence(server, source.name())));
     return writable.or(() ->
         former.stream()
-            .filter(server -> server.state().isReadOnly() && server.isSubsetOf(source))
+            .filter(server -> server.state().isReadOnly() && server.isFullyExecutedOn(source))
             .findFirst()
             .map(server -> clearDemotion(server, source)));
   }
@@ -318,7 +324,8 @@ final class MysqlDecide {
         // A demoted source that returns from a partition is still writable, but was not promoted.
         .filter(preferred -> !situation.demoted().contains(preferred.name()))
         .filter(preferred ->
-            situation.others(preferred).stream().allMatch(other -> other.isSubsetOf(preferred)))
+            situation.others(preferred).stream()
+                .allMatch(other -> other.isFullyExecutedOn(preferred)))
         .map(preferred -> MysqlFirstSource.adopt(situation, preferred));
   }
 
@@ -384,7 +391,7 @@ final class MysqlDecide {
                 ? "%d replicas send acknowledgements, so that semi-sync can be enabled"
                     .formatted(state.requiredAcks())
                 : "%s has the semi-synchronous plugins".formatted(source.name()),
-            "check the replicas' problems in status. Until then the effective mode is %s"
+            "fix the problem that each replica reports. Until then the effective mode is %s"
                 .formatted(MysqlEngine.ASYNC)));
   }
 
@@ -393,7 +400,7 @@ final class MysqlDecide {
         .map(replica -> ReplicaHealth.of(situation, source, replica))
         .flatMap(replication -> replication.blocker().or(replication::delayBlocker).stream())
         .findFirst()
-        .map(blocker -> blocker.await("every replica can replicate"));
+        .map(blocker -> blocker.toWait("every replica can replicate"));
   }
 
   private Optional<Decision> switchoverRequest(ReachableServer source) {
@@ -410,7 +417,7 @@ final class MysqlDecide {
         .map(replica ->
             situation.waitFor(
                 "%s replicates from %s".formatted(replica.name(), source.name()),
-                "see the problem of %s in status. UPM retries every minute"
+                "fix the problem that %s reports. UPM retries every minute"
                     .formatted(replica.name())));
   }
 

@@ -27,15 +27,15 @@ import java.util.Set;
  * <ol>
  *   <li>A failover starts when neither UPM nor any reachable replica is connected to the source, or
  *       when UPM isn't and the source's Pod is deleted. The reachable replicas must form a quorum.
- *       If the source's process has ended and its agent is alive, it gets {@link
- *       MysqlReplicationSpec.Failover#gracePeriod} to restart, unless it can truncate its binary
- *       log later ({@link KilledSources}).
+ *       If the source's process has ended and it can truncate its binary log later ({@link
+ *       HeldSources}), it is replaced at once. Any other ended source whose agent is alive gets
+ *       {@link MysqlReplicationSpec.Failover#gracePeriod} to restart.
  *   <li>The replicas stop their receiver threads. Once enough have stopped, the old source can't
  *       get a commit acknowledged, wherever it is and whoever reaches it, and every acknowledged
- *       commit is on one of them ({@link SemiSyncQuorum}). This is the only fencing, and it is
- *       sufficient.
+ *       commit is on one of them ({@link SemiSyncQuorum}). This alone makes the promotion safe,
+ *       even if the old source is still writable.
  *   <li>The replica that received everything applies it, and is recorded as the source at a new
- *       epoch. That is the point of no return. The usual rules for a source do the rest.
+ *       epoch. That is the point of no return. {@link SourceActivation} then makes it writable.
  * </ol>
  *
  * <p>The failover is abandoned if the source answers before that point, unless it is one of the
@@ -45,7 +45,8 @@ final class MysqlFailover {
   static final String KIND = "failover";
 
   /**
-   * How long to wait for a quorum of replicas. It doesn't apply once they have stopped receiving.
+   * How long to wait for a quorum of replicas. The failover is abandoned after this time only if
+   * replicas are missing from the quorum.
    */
   static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -53,7 +54,7 @@ final class MysqlFailover {
   private static final Duration RECHECK_INTERVAL = Duration.ofMillis(500);
 
   /** An intent note whose presence means that the source's process had ended and was restarting. */
-  private static final String RESTARTS = "restarts";
+  private static final String SOURCE_RESTARTING = "restarts";
 
   /** The intent note with the name of the failed source. */
   static final String FROM = "from";
@@ -136,10 +137,14 @@ final class MysqlFailover {
   }
 
   private Optional<Promotion> requestedPromotion() {
-    long now = situation.memory().epoch();
+    long currentEpoch = situation.memory().epoch();
     // A failover raises the epoch. A request from just before it stays valid while it runs.
-    long before = situation.memory().intent().map(intent -> intent.epoch() - 1).orElse(now);
-    return situation.spec().promotion().filter(one -> one.epoch() == before || one.epoch() == now);
+    long epochBeforeFailover =
+        situation.memory().intent().map(intent -> intent.epoch() - 1).orElse(currentEpoch);
+    return situation
+        .spec()
+        .promotion()
+        .filter(one -> one.epoch() == epochBeforeFailover || one.epoch() == currentEpoch);
   }
 
   private boolean lossAccepted() {
@@ -152,33 +157,33 @@ final class MysqlFailover {
       return Optional.empty();
     }
     return blockedByPolicy()
-        .map(this::restartKilledSourceOr)
+        .map(this::releaseHeldSourceOrElse)
         .or(this::blockedByConnectedReplica)
         .or(() ->
             blockedByMissingReplicas()
-                .map(decision -> restartKilledSourceOr(decision, missingForProof())));
+                .map(decision -> releaseHeldSourceOrElse(decision, replicasMissingFromQuorum())));
   }
 
-  /** Lets a killed source start again when no replica takes over. */
-  private Decision restartKilledSourceOr(Decision decision) {
-    return KilledSources.allowStartOr(situation, source.name(), decision);
+  /** Lets the source start if its agent holds the start, or else returns the decision. */
+  private Decision releaseHeldSourceOrElse(Decision decision) {
+    return HeldSources.releaseOrElse(situation, source.name(), decision);
   }
 
-  /** Doesn't restart the source yet if the missing replicas are only slow to answer. */
-  private Decision restartKilledSourceOr(Decision decision, Set<String> missing) {
-    MysqlObservation.Signs signs = situation.observation().signs();
+  /** Doesn't release a held source yet if the missing replicas are only slow to answer. */
+  private Decision releaseHeldSourceOrElse(Decision decision, Set<String> missing) {
+    MysqlObservation.Evidence evidence = situation.observation().evidence();
     boolean slow =
         missing.stream()
             .allMatch(name ->
                 situation.known(name).isEmpty()
-                    && signs.agentConnected().contains(name)
-                    && !signs.processEnded().contains(name));
-    return slow && situation.observation().killed().containsKey(source.name())
+                    && evidence.agentConnected().contains(name)
+                    && !evidence.processEnded().contains(name));
+    return slow && situation.observation().heldAtStart().containsKey(source.name())
         ? new Decision.WaitFor(
             "%s answers and can take over".formatted(String.join(", ", missing)),
             situation.at().plus(RECHECK_INTERVAL),
             "no action is needed")
-        : restartKilledSourceOr(decision);
+        : releaseHeldSourceOrElse(decision);
   }
 
   private Optional<Decision> blockedByPolicy() {
@@ -216,8 +221,8 @@ final class MysqlFailover {
         .findFirst()
         .map(server ->
             new Decision.WaitFor(
-                ("the source %s is reachable. Failover is blocked because %s is still"
-                        + " connected to it")
+                ("the source %s is reachable again. UPM can't reach it now, but failover is"
+                        + " blocked because %s is still connected to it")
                     .formatted(source.name(), server.name()),
                 situation.at().plus(RECHECK_INTERVAL),
                 "check the network between the runtime and the source, which probably still"
@@ -231,7 +236,7 @@ final class MysqlFailover {
   }
 
   private Optional<Decision> blockedByMissingReplicas() {
-    Set<String> missing = missingForProof();
+    Set<String> missing = replicasMissingFromQuorum();
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -243,19 +248,20 @@ final class MysqlFailover {
   private Decision awaitSource(String reason) {
     return awaitSource(
         reason,
-        "accept the loss of the commits that only it has: upm promote --to %1$s"
+        "accept the loss of the commits that %1$s lacks: upm promote --to %1$s"
             + " --accept-data-loss");
   }
 
   private Decision awaitSource(String reason, String alternative) {
     return situation.waitFor(
-        "the source %s is reachable. Failover is blocked because %s"
+        ("the source %s is reachable again. It is unreachable now, and failover is blocked"
+                + " because %s")
             .formatted(source.name(), reason),
         new FailoverCandidates(situation, others).unblockAdvice(alternative));
   }
 
-  private Set<String> missingForProof() {
-    return SemiSyncQuorum.missingForProof(situation, others);
+  private Set<String> replicasMissingFromQuorum() {
+    return SemiSyncQuorum.replicasMissingFromQuorum(situation, others);
   }
 
   private static boolean isReceiving(ReachableServer server) {
@@ -268,7 +274,7 @@ final class MysqlFailover {
   private Decision resumeReplicationAndAbandon(String reason) {
     return others.stream()
         .filter(ReachableServer::belongs)
-        // A replica outside the quorum, such as a fenced one, would acknowledge commits unnoticed.
+        // A replica outside the quorum, such as an isolated one, would acknowledge commits unseen.
         .filter(server ->
             SemiSyncQuorum.recordedMembers(situation.memory())
                 .map(names -> names.contains(server.name()))
@@ -292,7 +298,7 @@ final class MysqlFailover {
     boolean ended = hasSourceProcessEnded();
     var notes = new HashMap<>(Map.of(FROM, source.name(), Intent.LOSS, describeLoss()));
     if (ended) {
-      notes.put(RESTARTS, "");
+      notes.put(SOURCE_RESTARTING, "");
     }
     String target = bestCandidate().map(ReachableServer::name).orElse(source.name());
     Intent intent = situation.intent(KIND, target, restartGracePeriod(ended).plus(TIMEOUT), notes);
@@ -314,17 +320,17 @@ final class MysqlFailover {
   }
 
   private boolean isSourcePodDeleted() {
-    return situation.observation().signs().podDeleted().contains(source.name());
+    return situation.observation().evidence().podDeleted().contains(source.name());
   }
 
   private boolean hasSourceProcessEnded() {
-    return situation.observation().signs().processEnded().contains(source.name());
+    return situation.observation().evidence().processEnded().contains(source.name());
   }
 
   /** There is no grace period if the user accepts data loss. */
   private Duration restartGracePeriod(boolean ended) {
     return ended && !lossAccepted()
-        ? KilledSources.restartGracePeriod(situation, source.name(), others.size())
+        ? HeldSources.restartGracePeriod(situation, source.name(), others.size())
         : Duration.ZERO;
   }
 
@@ -332,23 +338,25 @@ final class MysqlFailover {
     if (isSourceBack() && !isCrashedAndReplaceable()) {
       return abandon(situation, "%s is reachable again".formatted(source.name()));
     }
-    boolean restarts = intent.notes().containsKey(RESTARTS) || hasSourceProcessEnded();
-    Instant graceEnd = intent.began().plus(restartGracePeriod(restarts));
+    boolean sourceRestarting =
+        intent.notes().containsKey(SOURCE_RESTARTING) || hasSourceProcessEnded();
+    Instant graceEnd = intent.began().plus(restartGracePeriod(sourceRestarting));
     if (situation.at().isBefore(graceEnd)) {
-      return restartKilledSourceOr(
+      return releaseHeldSourceOrElse(
           new Decision.WaitFor(
               "%s has restarted".formatted(source.name()),
               graceEnd,
               "no action is needed: a replica takes over if it doesn't restart in time"));
     }
-    Set<String> missing = lossAccepted() || isSourceBack() ? Set.of() : missingForProof();
+    Set<String> missing = lossAccepted() || isSourceBack() ? Set.of() : replicasMissingFromQuorum();
     if (!missing.isEmpty()) {
       String reason =
           "%s may have commits that no other server has".formatted(String.join(", ", missing));
       return situation.at().isBefore(intent.deadline())
-          ? restartKilledSourceOr(
+          ? releaseHeldSourceOrElse(
               new Decision.WaitFor(
-                  "one of the missing replicas is reachable. Failover is blocked because " + reason,
+                  "one of the missing replicas is back. Until then, failover is blocked because "
+                      + reason,
                   intent.deadline(),
                   "bring back that replica or the source %s".formatted(source.name())),
               missing)
@@ -364,19 +372,19 @@ final class MysqlFailover {
   }
 
   private Decision awaitCandidate() {
-    return restartKilledSourceOr(
+    return releaseHeldSourceOrElse(
         situation.waitFor(
             "a replica of %s can be promoted and has everything that the others received"
                 .formatted(source.name()),
-            "bring %s back, or fix the replicas' problems in status".formatted(source.name())
+            "bring %s back, or fix the problem that each replica reports".formatted(source.name())
                 + new FailoverCandidates(situation, others).dataLossAdvice()));
   }
 
   private Optional<ReachableServer> bestCandidate() {
-    var successor = new FailoverCandidates(situation, others);
+    var candidates = new FailoverCandidates(situation, others);
     return lossAccepted()
-        ? situation.known(requestedPromotion().orElseThrow().to()).filter(successor::isPromotable)
-        : successor.best(
+        ? situation.known(requestedPromotion().orElseThrow().to()).filter(candidates::isPromotable)
+        : candidates.best(
             requestedPromotion().map(Promotion::to).orElseGet(situation::preferredSource));
   }
 

@@ -97,7 +97,7 @@ final class MysqlFirstSource {
       return adopt(situation, otherWriters.getFirst());
     }
     for (ReachableServer writer : otherWriters) {
-      if (writer.isSubsetOf(preferred)) {
+      if (writer.isFullyExecutedOn(preferred)) {
         return fence(
             writer,
             "is not the source and has no transactions that %s lacks".formatted(preferred.name()));
@@ -113,7 +113,7 @@ final class MysqlFirstSource {
   /** Whether a running cluster uses this server as its source, whatever the spec prefers. */
   private boolean isActualSource(ReachableServer writer) {
     boolean followed = preferred.hasChannel(channel -> writer.member().isSourceOf(channel));
-    return followed || !writer.isSubsetOf(preferred);
+    return followed || !writer.isFullyExecutedOn(preferred);
   }
 
   private static Decision fence(ReachableServer writer, String reason) {

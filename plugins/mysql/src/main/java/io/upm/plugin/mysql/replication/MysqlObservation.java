@@ -13,14 +13,14 @@ import java.util.Set;
  *
  * @param at the time of the observation
  * @param servers the readings by name; each has a state, or the reason why it is unknown
- * @param signs evidence from beyond a single server's state
- * @param killed the run ids of killed sources whose agents are holding their start, by name
+ * @param evidence what is known from beyond a single server's state
+ * @param heldAtStart the run ids of killed sources whose agents are holding their start, by name
  */
 public record MysqlObservation(
     Instant at,
     Map<String, Reading<MysqlServerState>> servers,
-    Signs signs,
-    Map<String, String> killed) {
+    Evidence evidence,
+    Map<String, String> heldAtStart) {
   /**
    * Evidence from Kubernetes, from agents, or from comparing servers.
    *
@@ -34,7 +34,7 @@ public record MysqlObservation(
    * @param errantFlushes errant FLUSH transactions of replicas, which are removed from all states
    * @param events the scheduled events that agents report, by server name
    */
-  public record Signs(
+  public record Evidence(
       Set<String> managed,
       Set<String> processEnded,
       Set<String> podDeleted,
@@ -42,7 +42,7 @@ public record MysqlObservation(
       Set<String> caughtUp,
       GtidSet errantFlushes,
       Map<String, ReportedEvents> events) {
-    public Signs {
+    public Evidence {
       managed = Set.copyOf(managed);
       processEnded = Set.copyOf(processEnded);
       podDeleted = Set.copyOf(podDeleted);
@@ -54,11 +54,12 @@ public record MysqlObservation(
 
   public MysqlObservation {
     servers = Map.copyOf(servers);
-    killed = Map.copyOf(killed);
+    heldAtStart = Map.copyOf(heldAtStart);
   }
 
-  /** Creates an observation without killed sources. */
-  public MysqlObservation(Instant at, Map<String, Reading<MysqlServerState>> servers, Signs signs) {
-    this(at, servers, signs, Map.of());
+  /** Creates an observation in which no start is held. */
+  public MysqlObservation(
+      Instant at, Map<String, Reading<MysqlServerState>> servers, Evidence evidence) {
+    this(at, servers, evidence, Map.of());
   }
 }

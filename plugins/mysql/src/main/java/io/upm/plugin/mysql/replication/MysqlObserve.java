@@ -87,7 +87,7 @@ final class MysqlObserve {
     return new MysqlObservation(
         nodes.now(),
         readings,
-        new MysqlObservation.Signs(
+        new MysqlObservation.Evidence(
             names(Node::managed),
             processEnded,
             names(Node::withdrawn),

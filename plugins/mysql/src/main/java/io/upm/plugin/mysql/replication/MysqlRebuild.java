@@ -33,7 +33,7 @@ final class MysqlRebuild {
     List<Decision> all =
         situation.others(source).stream()
             .filter(ReachableServer::belongs)
-            .filter(server -> situation.observation().signs().managed().contains(server.name()))
+            .filter(server -> situation.observation().evidence().managed().contains(server.name()))
             .filter(server -> server.state().isReadOnly())
             .flatMap(server -> rebuild.reclone(server).stream())
             .toList();
@@ -148,8 +148,8 @@ final class MysqlRebuild {
   private Optional<String> chooseDonor(ReachableServer recipient, GtidSet requiredGtids) {
     return situation.others(source).stream()
         .filter(server -> !server.name().equals(recipient.name()) && server.belongs())
-        .filter(server -> situation.observation().signs().managed().contains(server.name()))
-        .filter(server -> situation.observation().signs().caughtUp().contains(server.name()))
+        .filter(server -> situation.observation().evidence().managed().contains(server.name()))
+        .filter(server -> situation.observation().evidence().caughtUp().contains(server.name()))
         .filter(server -> server.hasChannel(channel -> channel.isRunning() && !channel.isDelayed()))
         .filter(server -> server.executed().contains(requiredGtids))
         .filter(server -> CrashedServers.isTrusted(situation, server))

@@ -133,7 +133,7 @@ final class MysqlReport {
 
   private NodeReport reportReplica(ReachableServer server) {
     if (source.isEmpty()) {
-      return node(server, NONE, "the source is unknown", readRoute(server), lag(server));
+      return node(server, NONE, "it has no reachable source", readRoute(server), lag(server));
     }
     var replication = ReplicaHealth.of(situation, source.get(), server);
     OptionalLong lag = lag(server);

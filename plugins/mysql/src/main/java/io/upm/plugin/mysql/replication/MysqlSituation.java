@@ -57,7 +57,7 @@ final class MysqlSituation
       return state.received().minus(other.executed());
     }
 
-    boolean isSubsetOf(ReachableServer other) {
+    boolean isFullyExecutedOn(ReachableServer other) {
       return transactionsMissingOn(other).isEmpty();
     }
   }
@@ -109,7 +109,7 @@ final class MysqlSituation
    * Whether this is a demoted source with commits that wait for replicas which have left it. It
    * can't be made read-only, because that would wait for those commits.
    */
-  boolean isBlockedOldSource(ReachableServer server) {
+  boolean isOldSourceWithHangingCommits(ReachableServer server) {
     return demoted().contains(server.name())
         && !server.state().isReadOnly()
         && server.state().semiSync().waiting() > 0;

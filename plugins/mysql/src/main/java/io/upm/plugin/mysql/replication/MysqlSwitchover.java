@@ -217,7 +217,7 @@ final class MysqlSwitchover {
     Optional<ReachableServer> source = oldSource();
     if (source.isEmpty()) {
       String from = intent.notes().getOrDefault(FROM, "");
-      return KilledSources.allowStartOr(
+      return HeldSources.releaseOrElse(
           situation,
           from,
           await(

@@ -51,7 +51,7 @@ record ReplicaHealth(
         replica,
         source,
         situation.semiSync(),
-        situation.observation().signs().caughtUp().contains(replica.name()),
+        situation.observation().evidence().caughtUp().contains(replica.name()),
         situation.spec().secret().replication());
   }
 

@@ -36,7 +36,7 @@ record SeedingReplicas(Set<String> names) {
             .filter(name -> source.filter(one -> one.name().equals(name)).isEmpty())
             .filter(name ->
                 (before.contains(name)
-                        && !situation.observation().signs().caughtUp().contains(name))
+                        && !situation.observation().evidence().caughtUp().contains(name))
                     || hasNoData(situation, name, source))
             .collect(Collectors.toSet());
     return new SeedingReplicas(seeding);

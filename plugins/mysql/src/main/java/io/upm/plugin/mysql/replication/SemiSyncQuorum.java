@@ -32,7 +32,8 @@ final class SemiSyncQuorum {
 
   /**
    * The key for the number of acks that a commit requires. It is 0 if the semi-sync timeout is
-   * finite. If the key is absent, there may also be commits that no replica has.
+   * finite, because MySQL then falls back to asynchronous replication. If the key is absent, there
+   * may also be commits that no replica has.
    */
   static final String REQUIRED_ACKS = "promise";
 
@@ -58,7 +59,7 @@ final class SemiSyncQuorum {
 
   /** Whether a server still has everything that it acknowledged. */
   static boolean isInSyncReplica(MysqlSituation situation, ReachableServer server) {
-    return situation.observation().signs().managed().contains(server.name())
+    return situation.observation().evidence().managed().contains(server.name())
         && server.state().semiSync().replicaEnabled();
   }
 
@@ -66,7 +67,8 @@ final class SemiSyncQuorum {
    * Servers that may have acknowledged a commit that these replicas lack, or may still do so; none
    * if these replicas are a quorum.
    */
-  static Set<String> missingForProof(MysqlSituation situation, List<ReachableServer> replicas) {
+  static Set<String> replicasMissingFromQuorum(
+      MysqlSituation situation, List<ReachableServer> replicas) {
     Memory memory = situation.memory();
     var quorum =
         new WriteQuorum(recordedMembers(memory).orElseGet(Set::of), requiredAcks(memory).orElse(0));
@@ -90,7 +92,8 @@ final class SemiSyncQuorum {
             MEMBERS,
             situation.others(successor).stream()
                 .filter(server ->
-                    isReplicating(server) || (server.belongs() && server.isSubsetOf(successor)))
+                    isReplicating(server)
+                        || (server.belongs() && server.isFullyExecutedOn(successor)))
                 .map(ReachableServer::name)
                 .sorted()
                 .collect(Collectors.joining(",")));
@@ -177,7 +180,7 @@ final class SemiSyncQuorum {
    * server whose process has ended won't, because it starts with replication stopped.
    */
   private boolean mayReceive(String name) {
-    MysqlObservation.Signs signs = situation.observation().signs();
+    MysqlObservation.Evidence signs = situation.observation().evidence();
     boolean ended = signs.managed().contains(name) && signs.processEnded().contains(name);
     return situation
         .known(name)
@@ -224,7 +227,7 @@ final class SemiSyncQuorum {
     int needed =
         state.loaded() && !state.waitsForever()
             ? 0
-            : Math.max(0, state.requiredAcks() - countUnknownReplicas());
+            : Math.max(0, state.requiredAcks() - countUnlistedReplicas());
     if (source.state().isReadOnly()) {
       return before.map(recorded -> Math.min(recorded, needed));
     }
@@ -241,7 +244,7 @@ final class SemiSyncQuorum {
    * manually. Each may hold the only copy of a commit, and keeps acknowledging when the others
    * stop.
    */
-  private int countUnknownReplicas() {
+  private int countUnlistedReplicas() {
     long expected =
         members.orElseGet(Set::of).stream()
             .filter(name ->
@@ -258,7 +261,7 @@ final class SemiSyncQuorum {
     return situation.others(source).stream()
         .filter(server -> among.contains(server.name()))
         .filter(server -> isInSyncReplica(situation, server))
-        .filter(server -> situation.observation().signs().caughtUp().contains(server.name()))
+        .filter(server -> situation.observation().evidence().caughtUp().contains(server.name()))
         .count();
   }
 }

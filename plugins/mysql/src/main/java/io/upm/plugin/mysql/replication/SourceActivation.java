@@ -46,7 +46,8 @@ final class SourceActivation {
   private static Optional<Decision> awaitNoOtherWriter(
       MysqlSituation situation, ReachableServer source) {
     return situation.others(source).stream()
-        .filter(other -> !other.state().isReadOnly() && !situation.isBlockedOldSource(other))
+        .filter(
+            other -> !other.state().isReadOnly() && !situation.isOldSourceWithHangingCommits(other))
         .findFirst()
         .map(other ->
             situation.waitFor(
@@ -62,13 +63,13 @@ final class SourceActivation {
   private static Optional<Decision> awaitMissingTransactions(
       MysqlSituation situation, ReachableServer source) {
     return situation.others(source).stream()
-        .filter(other -> other.belongs() && !other.isSubsetOf(source))
+        .filter(other -> other.belongs() && !other.isFullyExecutedOn(source))
         .filter(other -> !situation.demoted().contains(other.name()))
         .findFirst()
         .map(other ->
             situation.waitFor(
                 MysqlFailure.shortened(
-                    "%s has every transaction. Currently %s has some that it lacks: %s"
+                    "%s has every transaction; it still lacks these from %s: %s"
                         .formatted(
                             source.name(), other.name(), other.transactionsMissingOn(source))),
                 "restore the data of %s, or rebuild %s if its transactions can be discarded"

@@ -29,7 +29,7 @@ final class SourceEvents {
 
   /** An agent's report may be about a previous data directory, so the UUID must match. */
   private static Optional<EventFailover> of(MysqlSituation situation, ReachableServer source) {
-    return Optional.ofNullable(situation.observation().signs().events().get(source.name()))
+    return Optional.ofNullable(situation.observation().evidence().events().get(source.name()))
         .filter(reported -> reported.server().equals(source.uuid()))
         .map(reported ->
             new EventFailover(situation.memory(), situation.at(), source.name(), reported));

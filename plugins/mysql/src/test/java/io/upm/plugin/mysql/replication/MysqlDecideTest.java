@@ -62,7 +62,7 @@ class MysqlDecideTest extends DecideScene {
   @Test
   void opensNobodyWhileAnotherHasMoreData() {
     model.server("b").has(gtids("b", 1, 3));
-    waitsFor("a has every transaction. Currently b has some that it lacks");
+    waitsFor("a has every transaction; it still lacks these from b");
   }
 
   @Test
@@ -135,7 +135,7 @@ class MysqlDecideTest extends DecideScene {
     running("rpl_semi_sync").server("a").restart(true);
     model.server("a").has(gtids("a", 1, 8));
 
-    waitsFor("a has every transaction. Currently b has some");
+    waitsFor("a has every transaction; it still lacks these from b");
   }
 
   @Test
@@ -144,9 +144,7 @@ class MysqlDecideTest extends DecideScene {
     model.server("b").retrieved = gtids("a", 9, 10);
 
     waitsFor(
-        "a has every transaction. Currently b has some that it lacks: "
-            + MysqlModel.uuid("a")
-            + ":10");
+        "a has every transaction; it still lacks these from b: " + MysqlModel.uuid("a") + ":10");
   }
 
   @Test
@@ -256,7 +254,7 @@ class MysqlDecideTest extends DecideScene {
   void statusDoesNotChangeWithTheClock() {
     model.server("c").reachable = false;
     MysqlObservation seen = model.observe();
-    var later = new MysqlObservation(seen.at().plusSeconds(600), seen.servers(), seen.signs());
+    var later = new MysqlObservation(seen.at().plusSeconds(600), seen.servers(), seen.evidence());
 
     assertThat(MysqlDecide.decide(new MysqlSituation(model.spec, later, model.memory)))
         .isEqualTo(model.decide());

@@ -119,7 +119,7 @@ final class MysqlModel {
     return new MysqlObservation(
         now,
         readings,
-        new MysqlObservation.Signs(
+        new MysqlObservation.Evidence(
             servers.keySet(),
             gone(),
             withdrawn,

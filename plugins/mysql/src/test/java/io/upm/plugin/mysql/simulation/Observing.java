@@ -3,7 +3,7 @@ package io.upm.plugin.mysql.simulation;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.replication.MysqlObservation;
-import io.upm.plugin.mysql.replication.MysqlObservation.Signs;
+import io.upm.plugin.mysql.replication.MysqlObservation.Evidence;
 import io.upm.spi.topology.Reading;
 import io.upm.testkit.simulation.World;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ record Observing(World world, Statements statements, Map<String, SimulatedMysql>
     return new MysqlObservation(
         world.clock(World.RUNTIME),
         readings,
-        new Signs(servers.keySet(), gone, withdrawn(), attended(), current, flushed, Map.of()));
+        new Evidence(servers.keySet(), gone, withdrawn(), attended(), current, flushed, Map.of()));
   }
 
   /** What only flushed something on a server that takes no writes, and that the writable lacks. */

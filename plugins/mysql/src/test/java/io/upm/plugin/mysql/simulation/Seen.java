@@ -22,17 +22,18 @@ final class Seen {
             .value()
             .map(state -> Reading.of(change.apply(name, state), reading.at()))
             .orElse(reading));
-    return new MysqlObservation(observed.at(), servers, observed.signs(), observed.killed());
+    return new MysqlObservation(
+        observed.at(), servers, observed.evidence(), observed.heldAtStart());
   }
 
   /** With those transactions in the states that only flushed something, and nobody knows it. */
   static MysqlObservation flushes(MysqlObservation observed) {
-    MysqlObservation.Signs signs = observed.signs();
+    MysqlObservation.Evidence signs = observed.evidence();
     return with(
         new MysqlObservation(
             observed.at(),
             observed.servers(),
-            new MysqlObservation.Signs(
+            new MysqlObservation.Evidence(
                 signs.managed(),
                 signs.processEnded(),
                 signs.podDeleted(),
@@ -53,11 +54,11 @@ final class Seen {
 
   /** As if the Pods of all were gone. */
   static MysqlObservation withdrawn(MysqlObservation observed) {
-    MysqlObservation.Signs signs = observed.signs();
+    MysqlObservation.Evidence signs = observed.evidence();
     return new MysqlObservation(
         observed.at(),
         observed.servers(),
-        new MysqlObservation.Signs(
+        new MysqlObservation.Evidence(
             signs.managed(),
             signs.processEnded(),
             signs.managed(),
@@ -65,7 +66,7 @@ final class Seen {
             signs.caughtUp(),
             signs.errantFlushes(),
             signs.events()),
-        observed.killed());
+        observed.heldAtStart());
   }
 
   static MysqlServerState closed(MysqlServerState state) {

@@ -129,7 +129,7 @@ final class Servers implements Engines<MysqlReplicationSpec, MysqlServerState, M
     members.keySet().removeAll(absent);
     MysqlObservation seen = new Observing(world, statements, servers).observation(wish, members);
     return new MysqlObservation(
-        seen.at(), seen.servers(), seen.signs(), starts.killed(servers.values()));
+        seen.at(), seen.servers(), seen.evidence(), starts.killed(servers.values()));
   }
 
   @Override
@@ -245,7 +245,7 @@ final class Servers implements Engines<MysqlReplicationSpec, MysqlServerState, M
 
   @Override
   public void help(Decision.WaitFor awaited) {
-    if (awaited.predicate().endsWith("no other server has any")) {
+    if (awaited.predicate().endsWith("no other server has any data")) {
       String name = awaited.predicate().replaceFirst(" .*", "");
       world.note("the user goes on without data on %s", name);
       // At the epoch that status tells; here they are tried one after the other.

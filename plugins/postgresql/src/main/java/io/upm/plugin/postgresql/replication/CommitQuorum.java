@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 record CommitQuorum(Set<String> group, int requiredAcks) {
 
   /** Blocks all commits, because no standby has this name. */
-  static final String NO_STANDBY = "ANY 1 (upm_)";
+  static final String BLOCK_ALL_COMMITS = "ANY 1 (upm_)";
 
   private static final NamesFact GROUP = new NamesFact("acknowledgers");
   private static final String REQUIRED_ACKS = "promise";
@@ -100,7 +100,7 @@ record CommitQuorum(Set<String> group, int requiredAcks) {
     var all = new TreeSet<>(recorded.group);
     all.add(primary.name());
     situation
-        .where(server -> server.hasAllAckedCommits() && situation.isStreaming(server, primary))
+        .where(server -> server.isMarkedInSync() && situation.isStreaming(server, primary))
         .forEach(server -> all.add(server.name()));
     CommitQuorum desired = desired(situation, all, primary.name());
     var transitional =
@@ -112,14 +112,14 @@ record CommitQuorum(Set<String> group, int requiredAcks) {
     // Blocked commits stay blocked until the first standby has joined.
     boolean awaitsFirstStandby = desired.requiredAcks == 0 && situation.needsSynchronousQuorum();
     String setting = awaitsFirstStandby ? awaited : desired.synchronousStandbyNames(primary.name());
-    if (!setting.equals(awaited) || !primary.hasAllAckedCommits()) {
+    if (!setting.equals(awaited) || !primary.isMarkedInSync()) {
       return Optional.of(situation.steps().setSynchronousStandbys(primary, setting));
     }
     long caughtUpCount =
         situation
             .where(server ->
                 desired.group.contains(server.name())
-                    && server.hasAllAckedCommits()
+                    && server.isMarkedInSync()
                     && situation.isCaughtUp(server, primary))
             .size();
     boolean isSatisfied =
@@ -142,7 +142,7 @@ record CommitQuorum(Set<String> group, int requiredAcks) {
     }
     List<String> slots = group.stream().map(PostgresSteps::slotName).toList();
     boolean namesOnlyMembers =
-        List.of(NO_STANDBY, QuorumFallback.VALUE).contains(commits.synchronousStandbyNames())
+        List.of(BLOCK_ALL_COMMITS, QuorumFallback.VALUE).contains(commits.synchronousStandbyNames())
             || slots.containsAll(NamesFact.split(matcher.group(2)));
     return namesOnlyMembers ? Math.min(requiredAcks, Integer.parseInt(matcher.group(1))) : 0;
   }

@@ -191,7 +191,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
             PRIMARY_SLOT_NAME,
             PostgresSteps.slotName(name),
             SYNCHRONOUS_STANDBY_NAMES,
-            spec.isSynchronous() ? CommitQuorum.NO_STANDBY : ""));
+            spec.isSynchronous() ? CommitQuorum.BLOCK_ALL_COMMITS : ""));
   }
 
   /**
@@ -273,7 +273,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
    */
   private void fenceStalePrimary() {
     alter((session, _) -> {
-      alterSystem(session, Map.of(SYNCHRONOUS_STANDBY_NAMES, CommitQuorum.NO_STANDBY));
+      alterSystem(session, Map.of(SYNCHRONOUS_STANDBY_NAMES, CommitQuorum.BLOCK_ALL_COMMITS));
       session.run(
           "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type IN ('client backend', 'walsender') AND pid <> pg_backend_pid()");
     });

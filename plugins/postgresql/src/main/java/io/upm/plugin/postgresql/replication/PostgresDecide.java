@@ -84,18 +84,18 @@ record PostgresDecide(PostgresSituation situation) {
             situation
                 .known(situation.primaryName())
                 .filter(server ->
-                    server.hasAllAckedCommits()
+                    server.isMarkedInSync()
                         && (server.isPrimary() || !situation.isSameCluster(server))
-                        && !situation.adoptDataOf(server).equals(situation.memory()))
+                        && !situation.memoryWithIdentityOf(server).equals(situation.memory()))
                 .map(server ->
                     new Remember(
-                        situation.adoptDataOf(server),
+                        situation.memoryWithIdentityOf(server),
                         "%s is at %s".formatted(server.name(), server.wal()))));
   }
 
   /**
-   * A manual promotion uses a timeline that no server knows any more once the promoted server is
-   * re-cloned.
+   * Records the timelines of manual promotions, so that they aren't reused after the promoted
+   * server is re-cloned.
    */
   private Optional<Decision> recordHighestTimeline() {
     return situation
@@ -138,7 +138,7 @@ record PostgresDecide(PostgresSituation situation) {
             .filter(server ->
                 !server.equals(best)
                     && (!server.state().systemId().equals(best.state().systemId())
-                        || (server.isPrimary() && !best.hasAllAckedCommits())))
+                        || (server.isPrimary() && !best.isMarkedInSync())))
             .findFirst();
     if (conflicting.isPresent()) {
       return situation.waitFor(
@@ -155,7 +155,7 @@ record PostgresDecide(PostgresSituation situation) {
             best,
             situation.intent(
                 PostgresFailover.PROMOTION, best.name(), PostgresFailover.TIMEOUT, Map.of()),
-            situation.adoptDataOf(best));
+            situation.memoryWithIdentityOf(best));
   }
 
   /**
@@ -217,7 +217,7 @@ record PostgresDecide(PostgresSituation situation) {
                     .state()
                     .commits()
                     .synchronousStandbyNames()
-                    .equals(CommitQuorum.NO_STANDBY))
+                    .equals(CommitQuorum.BLOCK_ALL_COMMITS))
         .map(situation.steps()::fenceStalePrimary);
   }
 
@@ -234,7 +234,7 @@ record PostgresDecide(PostgresSituation situation) {
         situation
             .known(preferred)
             .filter(server ->
-                server.hasAllAckedCommits()
+                server.isMarkedInSync()
                     && situation.isStreaming(server, primary)
                     && PostgresSituation.lagSeconds(server, primary) <= MAX_SWITCHOVER_LAG_SECONDS
                     && server.state().recovery().delayReason().isEmpty())

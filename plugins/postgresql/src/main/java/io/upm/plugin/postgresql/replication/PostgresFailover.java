@@ -25,12 +25,11 @@ import java.util.stream.Collectors;
  *
  * <ol>
  *   <li>An intent is recorded, which raises the epoch.
- *   <li>The standbys are fenced: they stop receiving WAL, and refuse steps of earlier epochs.
- *   <li>The fenced standbys are proven to have all acknowledged commits if they include the old
+ *   <li>The standbys are detached: they stop receiving WAL, and refuse steps of earlier epochs.
+ *   <li>The detached standbys are proven to have all acknowledged commits if they include the old
  *       primary, or enough members of the {@link CommitQuorum}.
  *   <li>The most advanced one is recorded as the primary, with a timeline that no server has used.
- *       On its own, a server would take the next timeline that it doesn't know, and a lost primary
- *       may have written on that one.
+ *       PostgreSQL would choose its highest known timeline + 1, which a lost primary may have used.
  *   <li>It is promoted, and the other standbys follow it.
  * </ol>
  *
@@ -44,7 +43,7 @@ record PostgresFailover(PostgresSituation situation) {
   static final String RESTART = "restart";
 
   /** Key of the intent's note with the run id of the chosen server. */
-  static final String CHOSEN = "chosen";
+  static final String CHOSEN_RUN_ID = "chosen";
 
   static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -55,8 +54,8 @@ record PostgresFailover(PostgresSituation situation) {
   private static final Duration WAIT_WITHOUT_QUORUM = Duration.ofSeconds(10);
 
   /**
-   * Most switchovers finish within this time, so the primary's shutdown doesn't have to be
-   * recorded.
+   * Most switchovers finish within this time. Only after it does {@link SlowShutdown} start to time
+   * the primary's shutdown.
    */
   private static final Duration TYPICAL_SWITCHOVER_DURATION = Duration.ofSeconds(3);
 
@@ -70,7 +69,7 @@ record PostgresFailover(PostgresSituation situation) {
     if (!Set.of(FAILOVER, SWITCHOVER, PROMOTION, RESTART).contains(intent.get().kind())) {
       return situation.awaitForeign("the " + intent.get().kind());
     }
-    if (intent.get().notes().containsKey(CHOSEN)) {
+    if (intent.get().notes().containsKey(CHOSEN_RUN_ID)) {
       return promoteChosen(intent.get());
     }
     return situation
@@ -91,7 +90,8 @@ record PostgresFailover(PostgresSituation situation) {
                 || (acceptsDataLoss
                     && candidate.hasForeignData()
                     && !candidate.name().equals(situation.primaryName())))
-        .filter(candidate -> acceptsDataLoss || haveAllCommits(inSyncStandbys(), true))
+        .filter(candidate ->
+            acceptsDataLoss || haveAllCommits(inSyncStandbys(), /* mayRelyOnQuorum= */ true))
         .map(candidate ->
             startOperation(
                 PROMOTION,
@@ -113,27 +113,29 @@ record PostgresFailover(PostgresSituation situation) {
     }
     Optional<ReachableServer> stillStreaming = situation.first(this::isStreamingFromPrimary);
     if (stillStreaming.isEmpty()
-        && haveAllCommits(inSyncStandbys(), situation.spec().failover().automatic())) {
+        && haveAllCommits(
+            inSyncStandbys(), /* mayRelyOnQuorum= */ situation.spec().failover().automatic())) {
       String reason =
           new SlowShutdown(situation).isOverdue()
               ? primaryName + " refuses all clients, and its shutdown does not finish"
               : "primary " + primaryName + " is unreachable from UPM and from all standbys";
       return startOperation(FAILOVER, "", Map.of(), reason);
     }
-    // An old primary counts as an in-sync standby only after it was fenced and has restarted as a
-    // standby.
+    // Fence stale primaries first: they count as in-sync only once they restart as standbys.
     return PostgresDecide.fenceStalePrimaries(situation, primaryName)
         .or(() -> stillStreaming.flatMap(_ -> new SlowShutdown(situation).recordStart()))
         .or(() -> stillStreaming.map(new PostgresWaits(situation)::primaryStillStreams))
         .or(this::resumeStreaming)
         .orElseGet(() ->
             new PostgresWaits(situation)
-                .failoverBlocked(inSyncStandbys(), haveAllCommits(inSyncStandbys(), true)));
+                .failoverBlocked(
+                    inSyncStandbys(),
+                    haveAllCommits(inSyncStandbys(), /* mayRelyOnQuorum= */ true)));
   }
 
   /**
-   * Reconnects a standby that was fenced for an aborted failover, because the primary's commits may
-   * be waiting for it.
+   * Reconnects a standby that was detached for an aborted failover, because the primary's commits
+   * may be waiting for it.
    */
   private Optional<Decision> resumeStreaming() {
     return situation
@@ -189,15 +191,15 @@ record PostgresFailover(PostgresSituation situation) {
     if (isPastDeadline(intent)) {
       return abort(intent, "no server was proven in time to have all acknowledged commits");
     }
-    List<ReachableServer> fenced = inSyncStandbys().stream().filter(this::isFenced).toList();
+    List<ReachableServer> detached = inSyncStandbys().stream().filter(this::isDetached).toList();
     Optional<ReachableServer> target = situation.known(intent.target());
     if (intent.notes().containsKey(Intent.LOSS)) {
       return target
           .map(candidate -> forcePromotion(intent, candidate))
           .orElseGet(() -> waitUntil(intent, intent.target() + " is reachable"));
     }
-    boolean quorumSuffices = !intent.kind().equals(RESTART) && !isInGracePeriod(intent);
-    if (!haveAllCommits(inSyncStandbys(), quorumSuffices)) {
+    boolean mayRelyOnQuorum = !intent.kind().equals(RESTART) && !isInGracePeriod(intent);
+    if (!haveAllCommits(inSyncStandbys(), mayRelyOnQuorum)) {
       return new SlowShutdown(situation)
           .recordStart()
           .filter(_ -> situation.any(this::isStreamingFromPrimary))
@@ -208,23 +210,25 @@ record PostgresFailover(PostgresSituation situation) {
                   "%s is back, or enough standbys have lost their connection to it"
                       .formatted(situation.primaryName())));
     }
-    boolean targetSettled =
+    boolean noTargetToAwait =
         target
             .filter(
-                candidate -> inSyncStandbys().contains(candidate) && !fenced.contains(candidate))
+                candidate -> inSyncStandbys().contains(candidate) && !detached.contains(candidate))
             .isEmpty();
-    Optional<ReachableServer> best = fenced.stream().max(candidateOrder(intent));
-    if (targetSettled
-        && haveAllCommits(fenced, quorumSuffices)
+    Optional<ReachableServer> best = detached.stream().max(candidateOrder(intent));
+    if (noTargetToAwait
+        && haveAllCommits(detached, mayRelyOnQuorum)
         && best.filter(ReachableServer::belongs).isPresent()) {
-      return recordNewPrimary(best.get(), intent, situation.adoptDataOf(best.get()));
+      return recordNewPrimary(best.get(), intent, situation.memoryWithIdentityOf(best.get()));
     }
-    return fenceStandbys()
+    return detachStandbys()
         .or(this::unblockReplay)
         .orElseGet(() ->
-            waitUntil(
-                intent,
-                "the standbys have stopped receiving WAL, and the most advanced one is not isolated"));
+            new WaitFor(
+                "the standbys have stopped receiving WAL, and the one with the most WAL can"
+                    + " be promoted",
+                intent.deadline(),
+                "no action is needed, unless that standby is fenced: then unfence it"));
   }
 
   /**
@@ -269,8 +273,9 @@ record PostgresFailover(PostgresSituation situation) {
   }
 
   /**
-   * Promotes the user's choice without proof, but first fences all reachable servers. Commits don't
-   * wait for the other standbys: each rejoins the quorum when it is streaming.
+   * Promotes the user's choice without proof, but first fences the reachable primaries and detaches
+   * the standbys. Commits don't wait for the other standbys: each rejoins the quorum when it is
+   * streaming.
    */
   private Decision forcePromotion(Intent intent, ReachableServer target) {
     Set<String> group =
@@ -279,25 +284,25 @@ record PostgresFailover(PostgresSituation situation) {
             .stream()
             .map(ReachableServer::name)
             .collect(Collectors.toSet());
-    Memory memory = new CommitQuorum(group, 0).writeTo(situation.adoptDataOf(target));
+    Memory memory = new CommitQuorum(group, 0).writeTo(situation.memoryWithIdentityOf(target));
     return PostgresDecide.fenceStalePrimaries(situation, target.name())
-        .or(this::fenceStandbys)
+        .or(this::detachStandbys)
         .orElseGet(() -> recordNewPrimary(target, intent, memory));
   }
 
-  private Optional<Decision> fenceStandbys() {
-    List<ReachableServer> unfenced =
+  private Optional<Decision> detachStandbys() {
+    List<ReachableServer> attached =
         situation.where(candidate ->
             situation.isSameCluster(candidate)
                 && !candidate.isPrimary()
                 && !hasStoppedReceiving(candidate));
-    return unfenced.isEmpty()
+    return attached.isEmpty()
         ? Optional.empty()
         : Optional.of(
             situation
                 .steps()
                 .stopReceiving(
-                    unfenced, "the standbys must stop acknowledging commits of the old primary"));
+                    attached, "the standbys must stop acknowledging commits of the old primary"));
   }
 
   /** Records the server as the primary, with its new timeline. This is the point of no return. */
@@ -312,7 +317,7 @@ record PostgresFailover(PostgresSituation situation) {
       timeline = Math.max(timeline, situation.highestTimeline());
     }
     var notes = new HashMap<>(intent.notes());
-    notes.put(CHOSEN, server.state().runId());
+    notes.put(CHOSEN_RUN_ID, server.state().runId());
     if (intent.target().equals(server.name())) {
       notes.put(Intent.SUCCESSOR, server.name());
     }
@@ -350,7 +355,8 @@ record PostgresFailover(PostgresSituation situation) {
     Optional<ReachableServer> chosen =
         situation
             .known(situation.primaryName())
-            .filter(candidate -> candidate.state().runId().equals(intent.notes().get(CHOSEN)));
+            .filter(
+                candidate -> candidate.state().runId().equals(intent.notes().get(CHOSEN_RUN_ID)));
     if (isPastDeadline(intent) && chosen.filter(this::isReplayingForPromotion).isPresent()) {
       return new PostgresWaits(situation).overduePromotion();
     }
@@ -397,7 +403,7 @@ record PostgresFailover(PostgresSituation situation) {
   }
 
   /**
-   * Whether a standby was fenced for this election, and can follow the chosen server without a
+   * Whether a standby was detached for this election, and can follow the chosen server without a
    * rewind.
    */
   private boolean canFollow(ReachableServer candidate, ReachableServer chosen) {
@@ -423,22 +429,28 @@ record PostgresFailover(PostgresSituation situation) {
 
   /**
    * Returns the standbys that still have every commit that they acknowledged, and weren't promoted
-   * manually since. Empty data with the set's system identifier belongs to a first primary that was
-   * never promoted.
+   * manually since. An empty server with the set's system identifier counts too: it is the initial
+   * primary before its first promotion.
    */
   private List<ReachableServer> inSyncStandbys() {
     return situation.where(candidate ->
         situation.isSameCluster(candidate)
             && !candidate.isPrimary()
-            && (candidate.hasAllAckedCommits() || candidate.isMarkedEmpty())
+            && (candidate.isMarkedInSync() || candidate.isMarkedEmpty())
             && candidate.wal().timeline() <= situation.timeline());
   }
 
-  private boolean haveAllCommits(List<ReachableServer> servers, boolean quorumSuffices) {
+  /**
+   * Whether one of the servers is proven to have every acknowledged commit. That always holds if
+   * they include the old primary.
+   *
+   * @param mayRelyOnQuorum whether enough members of the {@link CommitQuorum} count as proof too
+   */
+  private boolean haveAllCommits(List<ReachableServer> servers, boolean mayRelyOnQuorum) {
     WriteQuorum quorum =
         CommitQuorum.readFrom(situation.memory()).forPrimary(situation.primaryName());
     return includesOldPrimary(servers)
-        || (quorumSuffices
+        || (mayRelyOnQuorum
             && !servers.isEmpty()
             && quorum.isProvenBy(servers.stream().map(ReachableServer::name).toList()));
   }
@@ -453,7 +465,7 @@ record PostgresFailover(PostgresSituation situation) {
         && !new SlowShutdown(situation).isOverdue();
   }
 
-  private boolean isFenced(ReachableServer server) {
+  private boolean isDetached(ReachableServer server) {
     return hasStoppedReceiving(server) && server.state().hasFinalWalPosition();
   }
 

@@ -171,7 +171,7 @@ public final class PostgresReplication
         .filter(intent ->
             intent.kind().equals(PostgresFailover.SWITCHOVER)
                 || intent.kind().equals(PostgresFailover.RESTART))
-        .filter(intent -> !intent.notes().containsKey(PostgresFailover.CHOSEN))
+        .filter(intent -> !intent.notes().containsKey(PostgresFailover.CHOSEN_RUN_ID))
         .isPresent();
   }
 }

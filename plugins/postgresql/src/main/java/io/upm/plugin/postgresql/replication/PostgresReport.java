@@ -45,7 +45,7 @@ record PostgresReport(PostgresSituation situation) {
       // Standbys keep serving reads with the data that they have.
       boolean servesReads =
           server.belongs()
-              && server.hasAllAckedCommits()
+              && server.isMarkedInSync()
               && !server.isPrimary()
               && !server.name().equals(situation.primaryName());
       return nodeReport(
@@ -76,7 +76,10 @@ record PostgresReport(PostgresSituation situation) {
 
   private String problemWithoutPrimary(ReachableServer server) {
     Optional<Intent> promotion =
-        situation.memory().intent().filter(one -> one.notes().containsKey(PostgresFailover.CHOSEN));
+        situation
+            .memory()
+            .intent()
+            .filter(one -> one.notes().containsKey(PostgresFailover.CHOSEN_RUN_ID));
     if (promotion.isPresent()
         && server.name().equals(situation.primaryName())
         && !server.isPrimary()) {

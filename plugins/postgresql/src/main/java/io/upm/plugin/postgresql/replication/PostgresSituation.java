@@ -44,8 +44,11 @@ final class PostgresSituation
       return state.is(ReceiverState.PRIMARY);
     }
 
-    /** Whether it still has every commit that it has acknowledged. */
-    boolean hasAllAckedCommits() {
+    /**
+     * Whether it still has every commit that it has acknowledged itself. It may lag behind the
+     * primary.
+     */
+    boolean isMarkedInSync() {
       return state.dataMarker().equals(StandbyStart.inSyncMarker(name()));
     }
 
@@ -134,7 +137,7 @@ final class PostgresSituation
     return known(primaryName())
         .filter(ReachableServer::isPrimary)
         .filter(candidate ->
-            candidate.hasAllAckedCommits()
+            candidate.isMarkedInSync()
                 || (isSameCluster(candidate) && candidate.wal().timeline() == timeline()));
   }
 
@@ -182,7 +185,7 @@ final class PostgresSituation
    * Returns the persisted state with that server's data as the set's. If the data is from another
    * cluster, the recorded quorum is reset.
    */
-  Memory adoptDataOf(ReachableServer server) {
+  Memory memoryWithIdentityOf(ReachableServer server) {
     if (isSameCluster(server)) {
       return memory()
           .with(TIMELINE, Integer.toString(Math.max(timeline(), server.wal().timeline())));
@@ -203,7 +206,7 @@ final class PostgresSituation
     var lags = new HashMap<String, Long>();
     writablePrimary()
         .ifPresent(primary ->
-            where(candidate -> candidate.hasAllAckedCommits() && isStreaming(candidate, primary))
+            where(candidate -> candidate.isMarkedInSync() && isStreaming(candidate, primary))
                 .forEach(candidate -> lags.put(candidate.name(), lagSeconds(candidate, primary))));
     return Lagging.of(spec.service().maxLagSeconds(), lags, memory());
   }

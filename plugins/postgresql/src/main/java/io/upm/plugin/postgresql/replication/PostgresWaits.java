@@ -67,11 +67,11 @@ record PostgresWaits(PostgresSituation situation) {
             .filter(candidate -> hasAllCommits && candidate.belongs())
             .max(Comparator.comparing(ReachableServer::wal, WalPosition.ORDER));
     return awaitFirstRefusingServer(
-            List.of(primary), candidate -> lossless.isEmpty() || !candidate.isStartingOrStopping())
+            List.of(primary), refusal -> lossless.isEmpty() || !refusal.isStartingOrStopping())
         .or(() ->
             awaitFirstRefusingServer(
                 situation.unknown(),
-                candidate -> lossless.isEmpty() && !candidate.isStartingOrStopping()))
+                refusal -> lossless.isEmpty() && !refusal.isStartingOrStopping()))
         .orElseGet(() ->
             situation.waitFor(
                 "%s is back with its data. Failover is blocked because %s"
@@ -156,14 +156,15 @@ record PostgresWaits(PostgresSituation situation) {
             situation
                 .refusal(name)
                 .filter(isRelevant)
-                .<Decision>map(candidate -> awaitLogin(name, candidate))
+                .<Decision>map(refusal -> awaitLogin(name, refusal))
                 .stream())
         .findFirst();
   }
 
   private WaitFor awaitLogin(String server, LoginRefusal refusal) {
     return WaitFor.forUser(
-        "UPM can log in to %s, which responds: %s".formatted(server, refusal.message()),
+        "UPM can log in to %s; currently the login fails with: %s"
+            .formatted(server, refusal.message()),
         refusal.advice(server, situation));
   }
 }

@@ -76,7 +76,7 @@ record StandbyMaintenance(PostgresSituation situation, ReachableServer primary) 
         .orElseGet(() ->
             !situation.isStreaming(server, primary)
                 ? "it is not streaming from " + primary.name()
-                : !server.hasAllAckedCommits()
+                : !server.isMarkedInSync()
                     ? "it is catching up"
                     : server.state().recovery().delayReason());
   }
@@ -140,7 +140,7 @@ record StandbyMaintenance(PostgresSituation situation, ReachableServer primary) 
     if (!situation.isConfiguredToFollow(server)) {
       return redirect(server);
     }
-    return !server.hasAllAckedCommits() && situation.isCaughtUp(server, primary)
+    return !server.isMarkedInSync() && situation.isCaughtUp(server, primary)
         ? Optional.of(situation.steps().markInSync(server))
         : Optional.empty();
   }

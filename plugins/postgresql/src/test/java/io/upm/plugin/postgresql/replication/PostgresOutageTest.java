@@ -114,7 +114,7 @@ class PostgresOutageTest {
     c.heard = now;
   }
 
-  private void fenceStandbys() {
+  private void detachStandbys() {
     assertThat(step().kind()).isEqualTo(PostgresSteps.STOP_RECEIVING);
     for (ModelPostgres standby : List.of(b, c)) {
       standby.upstream = "";
@@ -208,7 +208,7 @@ class PostgresOutageTest {
     unreachable.add("a");
     c.restart();
     c.stalled = true;
-    fenceStandbys();
+    detachStandbys();
 
     assertThat(List.of(step().kind(), step().node()))
         .containsExactly(PostgresSteps.UNBLOCK_REPLAY, "c");
@@ -248,7 +248,7 @@ class PostgresOutageTest {
   private void promoteWithWalToReplay() {
     b.log.add(2);
     unreachable.add("a");
-    fenceStandbys();
+    detachStandbys();
     assertThat(List.of(step().kind(), step().node())).containsExactly(PostgresSteps.PROMOTE, "b");
   }
 
@@ -284,7 +284,7 @@ class PostgresOutageTest {
     c.standing = StandbyStart.inSyncMarker("c");
     c.replayed = 1;
     unreachable.add("a");
-    fenceStandbys();
+    detachStandbys();
 
     assertThat(step().arguments()).containsEntry(PostgresSteps.TIMELINE, "4");
   }

@@ -130,7 +130,7 @@ class PostgresWitnessTest {
     assertThat(List.of(step.kind(), step.node()))
         .containsExactly(PostgresSteps.FENCE_STALE_PRIMARY, "b");
 
-    ahead.awaited = CommitQuorum.NO_STANDBY;
+    ahead.awaited = CommitQuorum.BLOCK_ALL_COMMITS;
     assertThat(topology.decide(SPEC, seen(), quiet)).isInstanceOf(WaitFor.class);
 
     ahead.restart();
@@ -144,7 +144,7 @@ class PostgresWitnessTest {
     assertThat(awaitedAfterLoss("b", seen())).isEqualTo("ANY 1 (upm_c)");
 
     behind.promote(3);
-    behind.awaited = CommitQuorum.NO_STANDBY;
+    behind.awaited = CommitQuorum.BLOCK_ALL_COMMITS;
     assertThat(awaitedAfterLoss("c", seen(Reading.unknown(NOW, "away")))).isEmpty();
   }
 

@@ -89,12 +89,12 @@ public final class RedisDecide {
             () -> recordReplicationId(source),
             () -> recordIsolation(source),
             () -> configureReplicas(source),
-            new RerouteDelay(situation)::next,
+            new ReattachDelay(situation)::next,
             () -> reconcileRequiredAcks(source),
             inSyncReplicas::admit,
             inSyncReplicas::releaseIsolated,
             () -> RedisSwitchover.startIfRequested(situation, source),
-            () -> awaitForeignDataRemoval(),
+            () -> awaitUnrelatedDataRemoval(),
             situation::awaitUnknown,
             () -> awaitReplication(source))
         .orElseGet(Decision.Nothing::new);
@@ -111,7 +111,7 @@ public final class RedisDecide {
                 && other.state().isMaster()
                 && situation.replicatesFrom(source, other.member()))
         .map(other ->
-            situation.adopt(
+            situation.recordAsSource(
                 other,
                 "%s replicates from %s, which is writable".formatted(source.name(), other.name())));
   }
@@ -126,7 +126,7 @@ public final class RedisDecide {
             !other.name().equals(source.name())
                 && other.state().isMaster()
                 && !other.state().isLoading()
-                && !hasForeignData(situation, other))
+                && !hasUnrelatedData(situation, other))
         .map(other ->
             new Perform(
                 RedisSteps.makeReadOnly(
@@ -139,7 +139,7 @@ public final class RedisDecide {
    * Whether the server is a master with keys that never belonged to this topology. Replication
    * would delete them, so UPM doesn't touch it.
    */
-  public static boolean hasForeignData(RedisSituation situation, ReachableServer server) {
+  public static boolean hasUnrelatedData(RedisSituation situation, ReachableServer server) {
     boolean related =
         situation.facts().isMember(server)
             || situation.known().stream()
@@ -155,7 +155,7 @@ public final class RedisDecide {
             new Perform(
                 RedisSteps.makeWritable(
                     source,
-                    situation.where(other -> hasForeignData(situation, other)),
+                    situation.where(other -> hasUnrelatedData(situation, other)),
                     "%s is the source, and no other server is writable".formatted(source.name()))));
   }
 
@@ -201,7 +201,7 @@ public final class RedisDecide {
       // A server that is loading its data rejects commands.
       if (server.name().equals(source.name())
           || state.isLoading()
-          || hasForeignData(situation, server)) {
+          || hasUnrelatedData(situation, server)) {
         continue;
       }
       if (!server.belongs() && !state.isDetached()) {
@@ -211,7 +211,7 @@ public final class RedisDecide {
       }
       boolean useTls = situation.shouldUseTls(server, source);
       if (server.belongs()
-          && !new RerouteDelay(situation).delays(server)
+          && !new ReattachDelay(situation).delays(server)
           && (!situation.replicatesFrom(server, source.member()) || state.tls().used() != useTls)) {
         return Optional.of(
             new Perform(
@@ -261,12 +261,12 @@ public final class RedisDecide {
         : Optional.empty();
   }
 
-  public Optional<Decision> awaitForeignDataRemoval() {
+  public Optional<Decision> awaitUnrelatedDataRemoval() {
     return situation
-        .first(server -> server.belongs() && hasForeignData(situation, server))
+        .first(server -> server.belongs() && hasUnrelatedData(situation, server))
         .map(server ->
             situation.waitFor(
-                "%s has no foreign data. It has %d keys that no other server has"
+                "%s is emptied; it has %d keys that never belonged to this topology"
                     .formatted(server.name(), server.state().keys()),
                 "run FLUSHALL on it if you don't need the keys, or remove it from the spec"));
   }

@@ -81,7 +81,7 @@ public final class RedisFailover {
   public static Decision onSourceRestarted(RedisSituation situation, ReachableServer source) {
     if (source.state().isMaster()) {
       // UPM did not start this process, so it is too late to keep it read-only.
-      return situation.adopt(
+      return situation.recordAsSource(
           source, "%s was restarted and is already writable".formatted(source.name()));
     }
     var failover = new RedisFailover(situation, source.name());
@@ -103,7 +103,7 @@ public final class RedisFailover {
             ? Optional.empty()
             : situation.awaitLoading().or(() -> awaitVolumeReport(restarted));
     return wait.orElseGet(() ->
-        situation.adopt(
+        situation.recordAsSource(
             new MostAdvanced(situation).afterRestartOf(restarted),
             "too few replicas were in sync when the source stopped, so the server with"
                 + " the most recent data is chosen"));
@@ -144,8 +144,8 @@ public final class RedisFailover {
       // The running script's writes will be acknowledged, and a new source would never get them.
       return situation.waitFor(
           "%s answers again; it is %s".formatted(source, busy.get()),
-          ("wait, or kill it with that command; if it has already written data, only a"
-                  + " restart of %s stops it")
+          ("wait, or stop the script with SCRIPT KILL or FUNCTION KILL; if it has already"
+                  + " written data, only a restart of %s stops it")
               .formatted(source));
     }
     var failover = new RedisFailover(situation, source);
@@ -161,9 +161,9 @@ public final class RedisFailover {
     boolean ended = situation.observation().ended().contains(source);
     if (!ended && situation.facts().requiredAcks() == 0) {
       return situation.waitFor(
-          "source %s is reachable".formatted(source),
-          "restore the source. It may still accept writes, and with fewer than three"
-              + " servers UPM can't fence it");
+          "source %s is reachable again".formatted(source),
+          "bring the source back. It may still accept writes, and UPM can't fence it, because"
+              + " it doesn't require replicas for writes (that takes at least three servers)");
     }
     if (!failover.quorumHasAllWrites()) {
       return failover.awaitInSyncReplicas();
@@ -228,7 +228,7 @@ public final class RedisFailover {
     }
     if (!quorumHasAllWrites()) {
       return new Decision.WaitFor(
-          describeMissingReplicas(), intent.deadline(), "restore the missing replicas");
+          describeMissingReplicas(), intent.deadline(), "bring the missing replicas back");
     }
     if (detachedAt.isEmpty()) {
       return recordDetach(intent, detachNotes());
@@ -277,15 +277,15 @@ public final class RedisFailover {
 
   private Decision abort(String reason) {
     return new Decision.Remember(
-        new RerouteDelay(situation).afterFailover(source).withoutIntent(),
+        new ReattachDelay(situation).afterFailover(source).withoutIntent(),
         "the failover from %s is aborted: %s".formatted(source, reason));
   }
 
   private Decision promote(String reason) {
     ReachableServer successor = bestCandidate();
-    return situation.adopt(
+    return situation.recordAsSource(
         successor,
-        new Facts(new RerouteDelay(situation).afterFailover(successor.name())),
+        new Facts(new ReattachDelay(situation).afterFailover(successor.name())),
         "%s is promoted because source %s %s".formatted(successor.name(), source, reason));
   }
 
@@ -336,18 +336,19 @@ public final class RedisFailover {
   private Decision awaitInSyncReplicas() {
     if (quorum().unheard(inSyncReplicaNames()).isEmpty()) {
       return situation.waitFor(
-          "source %s is running again. It has no replica that could be promoted".formatted(source),
+          "source %s is back. There is no failover, because no replica can be promoted"
+              .formatted(source),
           "check why it stopped, with: upm logs " + source);
     }
     return situation.waitFor(
         describeMissingReplicas(),
-        ("restore %s or the missing replicas. To accept data loss instead, set"
+        ("bring back %s or the missing replicas. To accept data loss instead, set"
                 + " isolated: true and lost: true on those replicas")
             .formatted(source));
   }
 
   private String describeMissingReplicas() {
-    return ("replica %s is available and in sync. Failover is blocked because it may"
+    return ("replica %s is back and in sync. Until then there is no failover, because it may"
             + " have writes from %s that no other replica has")
         .formatted(String.join(" or ", quorum().unheard(inSyncReplicaNames())), source);
   }

@@ -54,7 +54,8 @@ public final class RedisFirstSource {
             "spec.source names a server that has the data; %s is empty, but %s is not"
                 .formatted(preferred.name(), withData.getFirst().name()),
             "set spec.source to the server whose data you want to keep")
-        : situation.adopt(preferred, "%s is the preferred source".formatted(preferred.name()));
+        : situation.recordAsSource(
+            preferred, "%s is the preferred source".formatted(preferred.name()));
   }
 
   /** Whether the master has keys or replicas. */
@@ -64,6 +65,6 @@ public final class RedisFirstSource {
   }
 
   private static Decision adoptExisting(RedisSituation situation, ReachableServer source) {
-    return situation.adopt(source, "%s is already the source".formatted(source.name()));
+    return situation.recordAsSource(source, "%s is already the source".formatted(source.name()));
   }
 }

@@ -107,7 +107,7 @@ final class RedisReport {
 
   private String problem(ReachableServer server, boolean replicates) {
     if (server.state().isMaster()) {
-      return RedisDecide.hasForeignData(situation, server)
+      return RedisDecide.hasUnrelatedData(situation, server)
           ? "it has foreign data, so UPM doesn't change it"
           : "it is writable but is not the source";
     }

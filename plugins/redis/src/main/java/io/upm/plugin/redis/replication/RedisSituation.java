@@ -196,11 +196,11 @@ public final class RedisSituation
   }
 
   /** Records the server as the source, with a new epoch. A later step makes it writable. */
-  public Decision adopt(ReachableServer source, String reason) {
-    return adopt(source, facts(), reason);
+  public Decision recordAsSource(ReachableServer source, String reason) {
+    return recordAsSource(source, facts(), reason);
   }
 
-  public Decision adopt(ReachableServer source, Facts facts, String reason) {
+  public Decision recordAsSource(ReachableServer source, Facts facts, String reason) {
     Memory noted = new SourceWish(facts.withSource(source).memory()).noting(preferredSource());
     return new Decision.Remember(
         noted.withEpoch(noted.epoch() + 1).withSource(source.name()).withoutIntent(), reason);

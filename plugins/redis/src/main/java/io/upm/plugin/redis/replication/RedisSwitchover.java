@@ -101,7 +101,7 @@ public final class RedisSwitchover {
         (candidate, source, own) -> Optional.empty(),
         (candidate, source, own) ->
             Optional.of(
-                situation.adopt(
+                situation.recordAsSource(
                     candidate,
                     "%s has caught up with %s".formatted(candidate.name(), source.name()))));
   }

@@ -110,9 +110,11 @@ class LostSourceTest {
     model.server("a").up = false;
 
     assertThat(model.turn())
-        .isInstanceOfSatisfying(Decision.WaitFor.class, wait -> {
-          assertThat(wait.predicate()).startsWith("source a is running again");
-          assertThat(wait.unblock()).endsWith("upm logs a");
-        });
+        .isInstanceOfSatisfying(
+            Decision.WaitFor.class,
+            wait -> {
+              assertThat(wait.predicate()).startsWith("source a is back. There is no failover");
+              assertThat(wait.unblock()).endsWith("upm logs a");
+            });
   }
 }

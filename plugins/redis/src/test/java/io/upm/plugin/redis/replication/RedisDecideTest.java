@@ -121,9 +121,7 @@ class RedisDecideTest {
     assertThat(model.settle())
         .asString()
         .contains(
-            "replica c is available and in sync",
-            "writes from a",
-            "set isolated: true and lost: true");
+            "replica c is back and in sync", "writes from a", "set isolated: true and lost: true");
 
     assertThat(model.writable()).isEmpty();
     model.spec = model.preferring("a");
@@ -182,7 +180,7 @@ class RedisDecideTest {
 
     assertThat(model.settle())
         .asString()
-        .contains("replica b is available and in sync", "writes from a");
+        .contains("replica b is back and in sync", "writes from a");
     assertThat(model.writable()).isEmpty();
   }
 

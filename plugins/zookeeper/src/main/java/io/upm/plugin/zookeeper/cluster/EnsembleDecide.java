@@ -41,25 +41,27 @@ record EnsembleDecide(EnsembleSituation situation, EnsembleSituation.Leader curr
 
   Decision next() {
     EnsembleMemory recorded = situation.recorded();
-    List<String> kept =
+    List<String> unitsNotRemovable =
         situation.spec().all().stream()
             .filter(server -> isAdded(server) || membership().contains(idOf(server)))
             .map(ListedServer::name)
             .toList();
-    if (membership().version() == recorded.version() && !kept.containsAll(recorded.kept())) {
+    if (membership().version() == recorded.version()
+        && !unitsNotRemovable.containsAll(recorded.kept())) {
       // Each step is conditional on one configuration version. Raising the version ensures that no
       // delayed step can still make the Unit a voter.
       int id = idOf(currentLeader.server());
       return step(
           PROMOTE,
           "server." + id + "=" + membership().servers().get(id),
-          "a unit that is not a voter is about to be removed");
+          "the configuration version is raised, so that no delayed step can give a vote to a"
+              + " unit that is being removed");
     }
     Map<String, String> facts =
         new EnsembleMemory(
                 currentLeader.state().ensemble(),
                 membership().version(),
-                kept,
+                unitsNotRemovable,
                 recorded.ignoredTokens())
             .facts();
     Optional<String> leader = Optional.of(currentLeader.server().name());
@@ -71,7 +73,7 @@ record EnsembleDecide(EnsembleSituation situation, EnsembleSituation.Leader curr
     }
     if (!memory.facts().equals(facts)) {
       return new Decision.Remember(
-          memory.withFacts(facts), "the members are " + String.join(", ", kept));
+          memory.withFacts(facts), "the members are " + String.join(", ", unitsNotRemovable));
     }
     return nextChange().map(this::decision).orElseGet(Decision.Nothing::new);
   }

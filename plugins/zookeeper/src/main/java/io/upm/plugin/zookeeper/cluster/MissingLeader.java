@@ -62,9 +62,12 @@ record MissingLeader(EnsembleSituation situation) {
                 Comparator.comparing(
                     one -> situation.observation().stored(one).lastZxid().orElseThrow()));
     if (best.isEmpty() || situation.spec().members().stream().anyMatch(this::isUnchecked)) {
-      return "Restore a backup, or run the action recover on the unit with the highest zxid";
+      return "Restore a backup, or accept the loss of writes that only other units have, and"
+          + " create a GrpcCall with the action \"recover\" for the unit with the highest zxid";
     }
-    return "Restore a backup, or run the action recover on %s, which has the latest intact data (zxid %s)"
+    return ("Restore a backup, or accept the loss of writes that only other units have, and"
+            + " create a GrpcCall with the action \"recover\" for %s, which has the latest intact"
+            + " data (zxid %s)")
         .formatted(
             best.get().name(), situation.observation().stored(best.get()).position().orElseThrow());
   }

@@ -130,7 +130,7 @@ class EnsembleBootstrapTest {
     assertThat(awaited().unblock()).as("zk-1 may come back").doesNotContain("recover");
 
     member("zk-1", 9, Map.of("stored.startFailure", "CRC", "stored.damage", "log.1"));
-    assertThat(awaited().unblock()).contains("recover on zk-0", "0x8");
+    assertThat(awaited().unblock()).contains("\"recover\" for zk-0", "0x8");
     assertThat(manager.report(spec, look(), memory).nodes())
         .extracting(NodeReport::position)
         .containsExactly("0x8", "0x9", "0x7");

@@ -33,6 +33,6 @@ public final class ExternalSentinels {
             && situation.facts().isSourceRun(source);
     return recorded
         ? new Decision.Nothing()
-        : situation.adopt(source, "%s is already the source".formatted(source.name()));
+        : situation.recordAsSource(source, "%s is already the source".formatted(source.name()));
   }
 }

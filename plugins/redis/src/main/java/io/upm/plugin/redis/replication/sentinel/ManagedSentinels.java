@@ -181,7 +181,7 @@ public final class ManagedSentinels {
             () -> resetStaleSentinel(source),
             () -> restoreDefaultPriority(),
             () -> RedisSwitchover.startIfRequested(situation, source),
-            () -> common.awaitForeignDataRemoval(),
+            () -> common.awaitUnrelatedDataRemoval(),
             situation::awaitUnknown,
             () -> common.awaitReplication(source),
             standalone::awaitUserAction)
@@ -213,7 +213,7 @@ public final class ManagedSentinels {
             !one.name().equals(source.name())
                 && one.belongs()
                 && !one.state().isLoading()
-                && !RedisDecide.hasForeignData(situation, one)
+                && !RedisDecide.hasUnrelatedData(situation, one)
                 && (one.state().isDetached() || settled && one.state().isMaster()))
         .map(one ->
             new Perform(

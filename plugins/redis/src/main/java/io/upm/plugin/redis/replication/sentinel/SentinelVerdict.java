@@ -46,7 +46,7 @@ final class SentinelVerdict {
                 && one.state().isMaster()
                 && (facts.isInSync(one) || named.filter(one.member().at()::equals).isPresent()))
         .map(one ->
-            situation.adopt(
+            situation.recordAsSource(
                 one,
                 facts.sentinelEpoch(sentinels.epoch() + 1),
                 "the Sentinels promoted %s".formatted(one.name())));

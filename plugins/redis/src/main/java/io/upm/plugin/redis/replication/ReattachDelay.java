@@ -14,7 +14,7 @@ import java.util.Optional;
  * promoted. Reattaching disconnects its clients, so this waits until they would no longer reconnect
  * to it. Has no side effects.
  */
-record RerouteDelay(RedisSituation situation) {
+record ReattachDelay(RedisSituation situation) {
   private static final String SERVER = "misled";
   private static final String UNTIL = "misledUntil";
 

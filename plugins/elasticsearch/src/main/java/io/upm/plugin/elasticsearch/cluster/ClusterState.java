@@ -13,7 +13,7 @@ import java.util.Set;
  * @param unassigned why a shard is unassigned
  * @param unmoved why a shard can't leave a draining unit
  */
-record RoutingView(
+record ClusterState(
     String uuid,
     String via,
     String health,

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The source {@code a} is killed, and its agent keeps it from starting. */
-class KilledSourcesTest extends DecideScene {
+class HeldSourcesTest extends DecideScene {
   private static final String LIFE = "uuid/binlog.000007";
 
   @BeforeEach
@@ -31,7 +31,7 @@ class KilledSourcesTest extends DecideScene {
     return MysqlDecide.decide(
         new MysqlSituation(
             model.spec,
-            new MysqlObservation(seen.at(), seen.servers(), seen.signs(), Map.of(killed, LIFE)),
+            new MysqlObservation(seen.at(), seen.servers(), seen.evidence(), Map.of(killed, LIFE)),
             model.memory));
   }
 

@@ -24,7 +24,7 @@ import org.apache.kafka.common.protocol.Errors;
  * first for the election, and the previous order is restored afterwards. No replica is added or
  * removed. If a candidate can't be read, nothing is elected.
  */
-record LeaderElection(Step step, Brokers brokers) {
+record UncleanLeaderElection(Step step, Brokers brokers) {
   /** Opens a connection to a unit's broker for one piece of work. */
   interface Brokers {
     <T> T on(String unit, Function<KafkaConnection, T> work);
@@ -84,7 +84,7 @@ record LeaderElection(Step step, Brokers brokers) {
         .filter(partition -> candidates(partition).contains(unit))
         .collect(
             Collectors.toMap(
-                LeaderElection::key,
+                UncleanLeaderElection::key,
                 partition -> LogPosition.read(wire, partition.topic(), partition.index())));
   }
 
@@ -105,7 +105,7 @@ record LeaderElection(Step step, Brokers brokers) {
         partitions.stream()
             .collect(
                 Collectors.toMap(
-                    LeaderElection::key,
+                    UncleanLeaderElection::key,
                     partition ->
                         order.apply(partition).stream()
                             .map(String::valueOf)

@@ -10,23 +10,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides how a killed source restarts. Its agent holds the start until the runtime calls {@link
- * CutLog}.
+ * Decides how a source restarts after it has crashed or was killed. Its agent holds the start until
+ * the runtime calls {@link CutLog}.
  *
  * <p>If another server has taken over, the old source truncates the transactions that only it has,
  * and then rejoins as a replica. Otherwise it starts with its whole binary log, because those
  * transactions may have been acknowledged.
  */
-final class KilledSources {
-  private KilledSources() {}
+final class HeldSources {
+  private HeldSources() {}
 
   /**
-   * Releases a killed server other than the current source.
+   * Releases a held server other than the current source.
    *
    * @param source the current source, which is writable
    */
   static Optional<Decision> next(MysqlSituation situation, ReachableServer source) {
-    return situation.observation().killed().keySet().stream()
+    return situation.observation().heldAtStart().keySet().stream()
         .filter(name -> !name.equals(source.name()) && situation.member(name).isPresent())
         .sorted()
         .findFirst()
@@ -51,12 +51,12 @@ final class KilledSources {
   }
 
   /**
-   * Lets the killed source start again, when no replica can or should take over.
+   * Lets the held source start again, when no replica can or should take over.
    *
    * @param otherwise the decision if its start is not being held
    */
-  static Decision allowStartOr(MysqlSituation situation, String source, Decision otherwise) {
-    return situation.observation().killed().containsKey(source)
+  static Decision releaseOrElse(MysqlSituation situation, String source, Decision otherwise) {
+    return situation.observation().heldAtStart().containsKey(source)
         ? callCutLog(situation, source, Map.of(), "%s is still the source".formatted(source))
         : otherwise;
   }
@@ -73,21 +73,26 @@ final class KilledSources {
     MysqlReplicationSpec.Failover settings = situation.spec().failover();
     // The remaining replicas must be enough to acknowledge a commit.
     boolean canTruncate =
-        situation.observation().killed().containsKey(source)
+        situation.observation().heldAtStart().containsKey(source)
             && !settings.prefersRestart()
             && reachableReplicas > SemiSyncQuorum.requiredAcks(situation.memory()).orElse(1);
     boolean restarts =
         !canTruncate
-            && situation.observation().signs().agentConnected().contains(source)
-            // If it is reachable here, it has another data directory.
+            && situation.observation().evidence().agentConnected().contains(source)
+            // A source that answers with a new server_uuid won't get its data back by waiting.
             && situation.known(source).isEmpty();
     return restarts ? settings.gracePeriod() : Duration.ZERO;
   }
 
-  /** The call is named after the run id, so that it runs once for each killed run. */
+  /**
+   * Releases a held server. The call is named after the run id, so that it runs once for each
+   * killed run.
+   *
+   * @param knownGtids the GTIDs to truncate its binary log to; empty to start it unchanged
+   */
   private static Decision callCutLog(
       MysqlSituation situation, String name, Map<String, String> knownGtids, String reason) {
-    String runId = situation.observation().killed().getOrDefault(name, "");
+    String runId = situation.observation().heldAtStart().getOrDefault(name, "");
     var parameters = new HashMap<>(knownGtids);
     parameters.put(CutLog.RUN_ID, runId);
     return new Call(
