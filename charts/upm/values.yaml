@@ -59,7 +59,8 @@ leaseSeconds: 5
 
 resources:
   requests:
-    cpu: 50m
+    # An idle runtime uses far less. On a busy node, this share decides how quickly a failover runs.
+    cpu: 250m
     memory: 256Mi
   limits:
     memory: 512Mi
