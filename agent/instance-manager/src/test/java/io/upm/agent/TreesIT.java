@@ -49,7 +49,8 @@ class TreesIT {
               .report("b2 is refused", report -> report.getTree().getRefusedList().contains("b2"));
       assertThat(after.getTree().getRunning()).isEmpty();
       assertThat(after.getEnginePid()).isEqualTo(before.getEnginePid());
-      assertThat(pod.container().output()).contains("no agent from tree b2 became healthy in 3 attempts");
+      assertThat(pod.container().output())
+          .contains("no agent from tree b2 became healthy in 3 attempts");
 
       trees.add("b3");
 
