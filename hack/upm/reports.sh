@@ -13,7 +13,7 @@ UNSTEADY=$UPM_CACHE/unsteady
 RETRIED_FAILURES='TimeoutException|KubernetesClientException|ContainerLaunchException'
 
 # The TCK skips its tests of the zip in a plugin's unit tests, because they run before the zip is built. The plugin's *PackageIT runs them.
-EXPECTED_ABORT='upm.plugin.zip names no zip'
+EXPECTED_ABORT='upm.plugin.zip is not set'
 
 # outcome TARGET: prints the path of its files, without their extension.
 outcome() { echo "$LOGS/outcomes/${1/\//.}"; }
