@@ -36,7 +36,7 @@ final class KeptClients implements AutoCloseable {
    * acknowledged rows.
    */
   record Noticed(
-      Duration gap, List<String> errors, int mostErrorsOfOneConnection, int closedConnections) {}
+      Duration gap, List<String> errors, int mostErrorsOfOneClient, int closedConnections) {}
 
   KeptClients(ProxiedSet set) {
     this.set = set;
@@ -58,7 +58,7 @@ final class KeptClients implements AutoCloseable {
               Duration.ofNanos(
                   clients.stream().mapToLong(client -> client.gap).max().orElseThrow()),
               clients.stream().flatMap(client -> client.errors.stream()).toList(),
-              clients.stream().mapToInt(client -> client.mostErrors).max().orElseThrow(),
+              clients.stream().mapToInt(client -> client.errors.size()).max().orElseThrow(),
               clients.stream().mapToInt(client -> client.closed).sum());
       clients.forEach(Client::reset);
       return noticed;
@@ -108,8 +108,6 @@ final class KeptClients implements AutoCloseable {
     private long lastWrite = System.nanoTime();
     private long gap;
     private int closed;
-    private int connectionErrors;
-    private int mostErrors;
 
     Client(boolean autocommit) {
       thread = Thread.ofPlatform().daemon().start(() -> run(autocommit));
@@ -119,8 +117,6 @@ final class KeptClients implements AutoCloseable {
       errors.clear();
       gap = 0;
       closed = 0;
-      connectionErrors = 0;
-      mostErrors = 0;
     }
 
     private void run(boolean autocommit) {
@@ -165,8 +161,6 @@ final class KeptClients implements AutoCloseable {
         synchronized (KeptClients.this) {
           errors.add(e.getMessage().lines().findFirst().orElse(""));
           closed += usable ? 0 : 1;
-          mostErrors = Math.max(mostErrors, connectionErrors + 1);
-          connectionErrors = usable ? connectionErrors + 1 : 0;
         }
       }
     }

@@ -53,9 +53,7 @@ abstract class ProxyFaults {
         assertThat(all)
             .as(fault.name())
             .allMatch(one ->
-                fault == StagedFault.SWITCHED_OVER
-                    ? one.errors().isEmpty()
-                    : one.mostErrorsOfOneConnection() <= 1));
+                one.mostErrorsOfOneClient() <= (fault == StagedFault.SWITCHED_OVER ? 0 : 1)));
   }
 
   private KeptClients.Noticed stage(StagedFault fault, ProxiedSet set, KeptClients clients) {
@@ -82,7 +80,7 @@ abstract class ProxyFaults {
   private String table() {
     var text =
         new StringBuilder(
-            "| fault | rounds | no writes for: median | p95 | longest | failed statements and logins | most of one connection in a round | closed connections |\n"
+            "| fault | rounds | no writes for: median | p95 | longest | failed statements | most of one client in a round | closed connections |\n"
                 + "| --- ".repeat(8)
                 + "|\n");
     rounds.forEach((fault, all) -> {
@@ -97,7 +95,7 @@ abstract class ProxyFaults {
                   FaultFigures.seconds(gaps, 1),
                   all.stream().mapToInt(one -> one.errors().size()).sum(),
                   all.stream()
-                      .mapToInt(KeptClients.Noticed::mostErrorsOfOneConnection)
+                      .mapToInt(KeptClients.Noticed::mostErrorsOfOneClient)
                       .max()
                       .orElseThrow(),
                   all.stream().mapToInt(KeptClients.Noticed::closedConnections).sum()));
