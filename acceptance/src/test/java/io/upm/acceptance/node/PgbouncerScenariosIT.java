@@ -183,15 +183,6 @@ class PgbouncerScenariosIT extends ProxyScenarios {
     awaitLoginsAtAllUnits();
   }
 
-  private void awaitLoginsAtAllUnits() {
-    cluster.await(
-        "all units accept logins",
-        () ->
-            set.proxyPods().stream()
-                .allMatch(pod ->
-                    answers(() -> set.connect(cluster.podAddress(pod), 6432, USER, PASSWORD, ""))));
-  }
-
   private String file(String pod, String name) {
     return cluster.exec(pod, "pgbouncer", "cat", "/DATA_MOUNT/pgbouncer/" + name);
   }

@@ -106,6 +106,16 @@ abstract class ProxyScenarios {
     }
   }
 
+  void awaitLoginsAtAllUnits() {
+    cluster.await(
+        "all units accept logins",
+        () ->
+            set.proxyPods().stream()
+                .allMatch(pod ->
+                    answers(() ->
+                        set.connect(cluster.podAddress(pod), kind().port, USER, PASSWORD, ""))));
+  }
+
   private boolean wasSwitchoverAbandoned() {
     var topology = cluster.find(kind().topology, set.name).orElseThrow();
     return Cluster.at(topology, "status", "facts", "abandonedSwitchover") instanceof String target

@@ -290,12 +290,7 @@ class ProxysqlScenariosIT extends ProxyScenarios {
     } finally {
       cluster.edit("ProxysqlSync", set.proxy, spec -> spec.put("rule", Map.of("pattern", "%")));
     }
-    cluster.await(
-        "the users are back",
-        () ->
-            set.proxyPods().stream()
-                .allMatch(pod ->
-                    answers(() -> set.connect(cluster.podAddress(pod), 6033, USER, PASSWORD, ""))));
+    awaitLoginsAtAllUnits();
   }
 
   @Test
