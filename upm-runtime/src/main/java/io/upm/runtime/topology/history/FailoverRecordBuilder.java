@@ -230,9 +230,9 @@ public final class FailoverRecordBuilder {
         .orElse(start.reason());
   }
 
-  /** Adds a step, or merges it with an identical previous one. Returns whether it was added. */
+  /** Adds a step, or merges it with the one that it continues. Returns whether it was added. */
   private boolean addOrMerge(RecordedStep next) {
-    if (steps.isEmpty() || !isSame(steps.getLast(), next)) {
+    if (!continuesLastStep(next)) {
       boolean belowLimit = steps.size() < MAX_STEPS;
       if (belowLimit) {
         steps.add(next);
@@ -253,20 +253,28 @@ public final class FailoverRecordBuilder {
     return false;
   }
 
-  private static boolean isSame(RecordedStep last, RecordedStep next) {
-    return last.kind().equals(next.kind())
-        && Objects.equals(last.node(), next.node())
-        && withoutDetails(last.reason()).equals(withoutDetails(next.reason()))
-        && Objects.equals(last.failure(), next.failure());
+  /**
+   * Whether the step replaces the previous one. A reason may contain values that change with each
+   * reconciliation, such as how much is left to apply, and it is never parsed. So attempts are
+   * identified by their kind, node and failure, and consecutive waits are reduced to the first and
+   * the latest.
+   */
+  private boolean continuesLastStep(RecordedStep next) {
+    if (steps.isEmpty() || !steps.getLast().kind().equals(next.kind())) {
+      return false;
+    }
+    RecordedStep last = steps.getLast();
+    return switch (next.kind()) {
+      case WAIT -> last.reason().equals(next.reason()) || endsWithTwoWaits();
+      case REMEMBER -> last.reason().equals(next.reason());
+      default ->
+          Objects.equals(last.node(), next.node())
+              && Objects.equals(last.failure(), next.failure());
+    };
   }
 
-  /**
-   * Drops the text after a semicolon, which often changes between reconciliations (for example, how
-   * much is left to apply).
-   */
-  private static String withoutDetails(String message) {
-    int end = message.indexOf(';');
-    return end < 0 ? message : message.substring(0, end);
+  private boolean endsWithTwoWaits() {
+    return steps.reversed().stream().limit(2).filter(step -> step.kind().equals(WAIT)).count() == 2;
   }
 
   private List<Phase> phases() {

@@ -66,6 +66,43 @@ final class FailoverRecordBuilderTest {
   }
 
   @Test
+  void consecutiveWaitsKeepTheFirstAndTheLatestWhateverTheirWording() {
+    int writes = 0;
+    for (int time = 1; time <= 300; time++) {
+      var wait = WaitFor.forUser("db-1 has applied %d more".formatted(301 - time), "nothing");
+      writes += chronicle.recordWait(wait, after(time)) ? 1 : 0;
+    }
+    chronicle.recordStep(FENCE, Duration.ofMillis(1), Optional.empty(), after(301));
+    chronicle.recordWait(WaitFor.forUser("db-1 is ready; a", "nothing"), after(302));
+    chronicle.recordWait(WaitFor.forUser("db-1 is ready; b", "nothing"), after(303));
+
+    assertThat(writes).isEqualTo(2);
+    assertThat(chronicle.spec().steps())
+        .extracting(RecordedStep::reason)
+        .containsExactly(
+            "db-1 has applied 300 more",
+            "db-1 has applied 1 more",
+            FENCE.reason(),
+            "db-1 is ready; a",
+            "db-1 is ready; b");
+    assertThat(chronicle.spec().phases())
+        .containsExactly(new Phase("wait", 300), new Phase("fence", 1), new Phase("wait", 2));
+  }
+
+  @Test
+  void attemptsAreMergedByKindNodeAndFailure() {
+    var reworded = new Step("fence", "db-1", Map.of(), "other words");
+    chronicle.recordStep(FENCE, Duration.ofMillis(1), Optional.of("no answer"), after(1));
+    chronicle.recordStep(reworded, Duration.ofMillis(1), Optional.of("no answer"), after(2));
+    chronicle.recordStep(reworded, Duration.ofMillis(1), Optional.empty(), after(3));
+
+    assertThat(chronicle.spec().steps())
+        .containsExactly(
+            new RecordedStep("fence", "db-1", "other words", 2, 2L, "no answer", 2),
+            new RecordedStep("fence", "db-1", "other words", 3, 1L, null, null));
+  }
+
+  @Test
   void formerNodeThatWasToTakeWritesAgainMeansThatItIsDone() {
     var notes = Map.of(Intent.SUCCESSOR, "db-0");
     chronicle.recordMemory(remembered("db-0", notes), "db-0 is to be the primary", after(10));
