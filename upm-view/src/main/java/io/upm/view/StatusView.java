@@ -37,7 +37,7 @@ public record StatusView(
 
   /**
    * @param engine the value of {@code spec.type}; empty for a topology without a UnitSet
-   * @param version the engine version
+   * @param version the value of {@code spec.version}, which an overridden image may not match
    * @param mode the replication or cluster mode; empty for none
    * @param paused whether spec changes are paused
    */

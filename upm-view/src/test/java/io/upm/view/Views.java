@@ -88,7 +88,7 @@ public final class Views {
                     + " 1 No preemption victims found for incoming pod.",
                 NOW.minusSeconds(200),
                 null,
-                "Add a node, or request less in spec.resources: kubectl -n shop edit unitset orders"),
+                "Add a node, or lower the requests in spec.resources: kubectl -n shop edit unitset orders"),
             new Concern(
                 "Replication orders",
                 Concern.WAITING,
@@ -96,7 +96,7 @@ public final class Views {
                 "",
                 NOW.minusSeconds(30),
                 null,
-                "bring the server back, or remove it from the spec")),
+                "bring the server back. If you no longer need it, remove it from its UnitSet or topology")),
         List.of(),
         /* proxy= */ null);
   }

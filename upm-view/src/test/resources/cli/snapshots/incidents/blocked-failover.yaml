@@ -24,7 +24,7 @@ status:
   persistentVolumeClaim: [{name: orders-0-data, capacity: {storage: 10Gi}, phase: Bound}]
   agent: {version: 0.2.0, plugin: mysql@0.2.0}
   conditions:
-  - {type: Ready, status: "False", reason: NodeNotReady, message: "node worker-0 is not ready since 2026-03-01T11:58:00Z; if the node is really down, taint it to have the Pod recreated on another node: kubectl taint nodes worker-0 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", lastTransitionTime: "2026-03-01T11:58:00Z"}
+  - {type: Ready, status: "False", reason: NodeNotReady, message: "node worker-0 is not ready (since 2026-03-01T11:58:00Z); if the node is powered off, taint it to have the Pod recreated on another node: kubectl taint nodes worker-0 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", lastTransitionTime: "2026-03-01T11:58:00Z"}
 ---
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: Unit
@@ -58,7 +58,7 @@ status:
   persistentVolumeClaim: [{name: orders-2-data, capacity: {storage: 10Gi}, phase: Bound}]
   agent: {version: 0.2.0, plugin: mysql@0.2.0}
   conditions:
-  - {type: Ready, status: "False", reason: NodeNotReady, message: "node worker-2 is not ready since 2026-03-01T11:58:00Z; if the node is really down, taint it to have the Pod recreated on another node: kubectl taint nodes worker-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", lastTransitionTime: "2026-03-01T11:58:00Z"}
+  - {type: Ready, status: "False", reason: NodeNotReady, message: "node worker-2 is not ready (since 2026-03-01T11:58:00Z); if the node is powered off, taint it to have the Pod recreated on another node: kubectl taint nodes worker-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", lastTransitionTime: "2026-03-01T11:58:00Z"}
 ---
 apiVersion: upm.syntropycloud.io/v1alpha1
 kind: MysqlReplication
@@ -70,14 +70,14 @@ status:
   source: orders-0
   message: "no server is writable"
   topology:
-    orders-0: {role: None, ready: false, status: Unknown, problem: "unknown: it does not answer in time"}
+    orders-0: {role: None, ready: false, status: Unknown, problem: "its state is unknown: the server does not answer in time"}
     orders-1: {role: None, ready: false, status: Failed, problem: "it has no reachable source", position: "3e11fa47-71ca-11e1-9e33-c80aa9429562:1-4821"}
-    orders-2: {role: None, ready: false, status: Unknown, problem: "unknown: it does not answer in time"}
+    orders-2: {role: None, ready: false, status: Unknown, problem: "its state is unknown: the server does not answer in time"}
   conditions:
   - {type: TopologyReady, status: "False", reason: SyncTopologyWaiting, message: "no server is writable", lastTransitionTime: "2026-03-01T11:58:00Z"}
   waitingFor:
-    predicate: "the source orders-0 is reachable again. It is unreachable now, and failover is blocked because orders-2 may have commits that no other server has"
-    unblock: "bring the source back, or accept the loss of the commits that orders-1 lacks: upm promote --to orders-1 --accept-data-loss"
+    predicate: "the source orders-0 is reachable again. Currently, failover is blocked because orders-2 may have commits that no other server has"
+    unblock: "bring the source back, or bring back orders-2, or accept the loss of the commits that orders-1 lacks: upm promote --to orders-1 --accept-data-loss"
     since: "2026-03-01T11:58:00Z"
 ---
 apiVersion: v1

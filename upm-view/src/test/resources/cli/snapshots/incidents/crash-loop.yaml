@@ -7,7 +7,7 @@ status:
   units: 3
   readyUnits: 2
   conditions:
-  - {type: Ready, status: "False", reason: UnitsNotReady, message: "2 of 3 units are ready; orders-2: the engine ended with exit code 1", lastTransitionTime: "2026-03-01T11:58:00Z"}
+  - {type: Ready, status: "False", reason: UnitsNotReady, message: "2 of 3 units are ready; orders-2: the engine exited with code 1", lastTransitionTime: "2026-03-01T11:58:00Z"}
 ---
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: Unit
@@ -58,8 +58,8 @@ status:
   persistentVolumeClaim: [{name: orders-2-data, capacity: {storage: 10Gi}, phase: Bound}]
   agent: {version: 0.2.0, plugin: mysql@0.2.0}
   conditions:
-  - {type: Ready, status: "False", reason: EngineNotReady, message: "the engine ended with exit code 1", lastTransitionTime: "2026-03-01T11:58:00Z"}
-  - {type: EngineRunning, status: "False", reason: Crashed, message: "the engine ended with exit code 1", lastTransitionTime: "2026-03-01T11:58:00Z"}
+  - {type: Ready, status: "False", reason: EngineNotReady, message: "the engine exited with code 1", lastTransitionTime: "2026-03-01T11:58:00Z"}
+  - {type: EngineRunning, status: "False", reason: Crashed, message: "the engine exited with code 1", lastTransitionTime: "2026-03-01T11:58:00Z"}
 ---
 apiVersion: upm.syntropycloud.io/v1alpha1
 kind: MysqlReplication
@@ -69,16 +69,16 @@ status:
   observedGeneration: 1
   ready: false
   source: orders-0
-  message: "orders-2: unknown: it does not accept connections"
+  message: "orders-2: its state is unknown: the server does not accept connections"
   topology:
     orders-0: {role: Source, ready: true, status: Healthy, position: "3e11fa47-71ca-11e1-9e33-c80aa9429562:1-4821"}
     orders-1: {role: Replica, ready: true, status: Healthy, lagSeconds: 0, position: "3e11fa47-71ca-11e1-9e33-c80aa9429562:1-4821"}
-    orders-2: {role: None, ready: false, status: Unknown, problem: "unknown: it does not accept connections"}
+    orders-2: {role: None, ready: false, status: Unknown, problem: "its state is unknown: the server does not accept connections"}
   conditions:
-  - {type: TopologyReady, status: "False", reason: SyncTopologyWaiting, message: "orders-2: unknown: it does not accept connections", lastTransitionTime: "2026-03-01T11:58:00Z"}
+  - {type: TopologyReady, status: "False", reason: SyncTopologyWaiting, message: "orders-2: its state is unknown: the server does not accept connections", lastTransitionTime: "2026-03-01T11:58:00Z"}
   waitingFor:
     predicate: "orders-2 is reachable"
-    unblock: "bring the server back, or remove it from the spec"
+    unblock: "bring the server back. If you no longer need it, remove it from its UnitSet or topology"
     since: "2026-03-01T11:58:00Z"
 ---
 apiVersion: v1

@@ -7,9 +7,9 @@ status:
   units: 3
   readyUnits: 3
   conditions:
-  - {type: Ready, status: "False", reason: InvalidSpec, message: "spec.parameters.max_connections: \"200000\" is not allowed: a whole number from 1 to 100000 connections", lastTransitionTime: "2026-03-01T11:58:00Z"}
-  - {type: Degraded, status: "True", reason: InvalidSpec, message: "no changes are applied: spec.parameters.max_connections: \"200000\" is not allowed: a whole number from 1 to 100000 connections", lastTransitionTime: "2026-03-01T11:58:00Z"}
-  - {type: Valid, status: "False", reason: InvalidSpec, message: "spec.parameters.max_connections: \"200000\" is not allowed: a whole number from 1 to 100000 connections", lastTransitionTime: "2026-03-01T11:58:00Z"}
+  - {type: Ready, status: "False", reason: InvalidSpec, message: "spec.parameters.max_connections: \"200000\" is not allowed: use a whole number from 1 to 100000 connections", lastTransitionTime: "2026-03-01T11:58:00Z"}
+  - {type: Degraded, status: "True", reason: InvalidSpec, message: "no changes are applied: spec.parameters.max_connections: \"200000\" is not allowed: use a whole number from 1 to 100000 connections", lastTransitionTime: "2026-03-01T11:58:00Z"}
+  - {type: Valid, status: "False", reason: InvalidSpec, message: "spec.parameters.max_connections: \"200000\" is not allowed: use a whole number from 1 to 100000 connections", lastTransitionTime: "2026-03-01T11:58:00Z"}
 ---
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: Unit

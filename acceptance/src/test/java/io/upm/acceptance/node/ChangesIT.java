@@ -200,7 +200,7 @@ class ChangesIT {
 
     cluster.await("writes go on", () -> writer.acknowledgedSoFar() > written + 50);
     cluster.await(
-        "Unit says why", () -> message("Unit", replica, "Ready").contains("is not ready since"));
+        "Unit says why", () -> message("Unit", replica, "Ready").contains("is not ready (since"));
     assertThat(String.valueOf(Cluster.at(unit(replica), "status", "waitingFor", "unblock")))
         .contains("kubectl taint nodes");
     nodes.heal();

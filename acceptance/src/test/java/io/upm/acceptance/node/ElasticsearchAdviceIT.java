@@ -56,7 +56,7 @@ class ElasticsearchAdviceIT {
     List<String> pods = List.of("data-0", "data-1");
     Map<String, Long> before = data.startTimes();
     tool.run("stop", masters.name()).expect(0);
-    data.awaitStatus("0 of 2 ready");
+    data.awaitStatus("0 of 2 units ready");
     data.awaitStatus("restarts of this set wait for one");
     cluster.annotate("UnitSet", data.name(), Names.ANNOTATION_RESTART, "once");
     tool.run("start", masters.name()).expect(0);

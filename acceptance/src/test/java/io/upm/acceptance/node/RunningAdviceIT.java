@@ -120,7 +120,8 @@ class RunningAdviceIT {
       set.awaitReady();
 
       volume.fill();
-      upm.await(set.name(), remedy("FULL", "volume data is full")).edit("s/size: 1Gi/size: 2Gi/");
+      upm.await(set.name(), remedy("FULL", "the data volume is full"))
+          .edit("s/size: 1Gi/size: 2Gi/");
       volume.growWithItsClaim();
 
       set.kubectl("patch secret volume --patch '{\"stringData\": {\"admin\": \"\"}}'");
@@ -146,7 +147,7 @@ class RunningAdviceIT {
 
     set.run("echo 'written by hand' >>" + MANIFEST);
     set.ask("SHUTDOWN");
-    Advised.Line logs = upm.await(set.name(), remedy("LOGS", "exit code 1. Engine log: "));
+    Advised.Line logs = upm.await(set.name(), remedy("LOGS", "exited with code 1. Engine log: "));
     assertThat(logs.type()).contains("written by hand");
     set.run("sed -i '/written by hand/d' " + MANIFEST);
     upm.awaitWell(set.name());

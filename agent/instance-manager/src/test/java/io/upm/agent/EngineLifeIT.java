@@ -137,7 +137,7 @@ class EngineLifeIT {
       assertThat(pod.container().stop()).isZero();
       assertThat(ProcessHandle.of(engine)).isEmpty();
       assertThat(pod.container().journal()).containsExactly("start", "ready", "stop");
-      assertThat(pod.container().output()).contains("the engine ended with exit code 0");
+      assertThat(pod.container().output()).contains("the engine exited with code 0");
     }
   }
 

@@ -79,7 +79,7 @@ public final class StatusText {
         Stream.of(
                 (subject.engine() + " " + subject.version()).strip(),
                 subject.mode(),
-                "%d of %d ready".formatted(subject.readyUnits(), subject.wantedUnits()))
+                "%d of %d units ready".formatted(subject.readyUnits(), subject.wantedUnits()))
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(", "));
     return List.of(

@@ -77,7 +77,7 @@ class PluginTryObjectsTest {
         """
         FATAL: could not access file "nothere"
 
-        2026-03-01T12:00:00.000Z WARN agent EngineReconciler - the engine ended with exit code 1
+        2026-03-01T12:00:00.000Z WARN agent EngineReconciler - the engine exited with code 1
         """;
 
     assertThat(CrashLog.excerpt(log)).contains("FATAL: could not access file \"nothere\"");

@@ -53,13 +53,13 @@ final class LostNode {
             describeNotReady(lost),
             whyPinned(view, lost.name())
                 .orElse(
-                    ("if the node is really down, taint it to have the Pod recreated on another"
+                    ("if the node is powered off, taint it to have the Pod recreated on another"
                             + " node: kubectl taint nodes %s %s=nodeshutdown:NoExecute")
                         .formatted(lost.name(), NodeState.OUT_OF_SERVICE))));
   }
 
   private static String describeNotReady(NodeState node) {
-    String since = node.since().isEmpty() ? "" : " since " + node.since();
+    String since = node.since().isEmpty() ? "" : " (since " + node.since() + ")";
     return "node %s is not ready%s".formatted(node.name(), since);
   }
 

@@ -57,7 +57,7 @@ final class VolumeSizeCondition {
   }
 
   private static String describeFull(Unit unit, FullVolume volume) {
-    return "volume %s is full, less than %s of %s is free: %s"
+    return "the %s volume is full (less than %s of %s is free): %s"
         .formatted(
             volume.name(),
             formatSize(volume.belowBytes()),

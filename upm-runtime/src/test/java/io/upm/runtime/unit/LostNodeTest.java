@@ -26,7 +26,7 @@ class LostNodeTest {
     assertThat(status.phase()).isEqualTo(UnitStatus.Phase.UNKNOWN);
     assertThat(status.nodeReady()).isEqualTo("Unknown");
     assertThat(views.waitingFor().predicate())
-        .isEqualTo("node node-a is not ready since 2026-11-21T11:59:00Z");
+        .isEqualTo("node node-a is not ready (since 2026-11-21T11:59:00Z)");
     assertThat(views.waitingFor().unblock())
         .contains("kubectl taint nodes node-a node.kubernetes.io/out-of-service");
 

@@ -158,7 +158,7 @@ public record Parameter(
     return valid
         ? Optional.empty()
         : Optional.of(
-            new Problem("spec.parameters." + name, value, allowed() + defaultHint(value)));
+            new Problem("spec.parameters." + name, value, "use " + allowed() + defaultHint(value)));
   }
 
   /**

@@ -90,7 +90,7 @@ class ParameterCatalogTest {
 
     assertThat(pool.check("70%").orElseThrow().sentence())
         .isEqualTo(
-            "spec.parameters.pool: \"70%\" is not allowed: bytes, or a number with K, M, G or T;"
+            "spec.parameters.pool: \"70%\" is not allowed: use bytes, or a number with K, M, G or T;"
                 + " the default is half of the memory");
   }
 

@@ -46,7 +46,7 @@ public enum Hint {
       "Set spec.priorityClassName to an existing PriorityClass: EDIT"),
   INSUFFICIENT_RESOURCES(
       "Insufficient [\\w./-]+",
-      "Add a node, or request less in spec.resources: EDIT. To see the free"
+      "Add a node, or lower the requests in spec.resources: EDIT. To see the free"
           + " capacity of the nodes, run: kubectl describe nodes"),
   POD_AFFINITY(
       "didn't match pod (anti-)?affinity|topology spread",
@@ -80,7 +80,7 @@ public enum Hint {
       "Add the missing key to the Secret or ConfigMap, or refer to another key: EDIT"),
 
   // The hints below are selected by a condition and its reason.
-  SPEC("Fix the field that the message names: EDIT"),
+  SPEC("Correct the field named above: EDIT"),
   REFUSED("UPM keeps retrying. If the spec causes the error, fix it: EDIT"),
   REVERT("If the last change caused this, revert it: EDIT"),
   POD(
@@ -102,7 +102,7 @@ public enum Hint {
       "Undo the manual change in the engine, or put the new value into" + " spec.parameters: EDIT"),
   PASSWORDS("Fix or revert the Secret: WHERE NAME"),
   FULL(
-      "Add disk space soon, or the engine may reject or block writes. Raise the"
+      "The engine may reject or block writes at any moment. Raise the"
           + " size in spec.storages: EDIT"),
   FIXED_SIZE(
       "The StorageClass must have allowVolumeExpansion: kubectl get storageclass."
@@ -129,8 +129,8 @@ public enum Hint {
       "Fix the cause of the failure. To list the backups, run: WHERE get backups."
           + " To change the schedule's settings, run: EDIT"),
   NODE(
-      "Bring the Kubernetes node back. Give up on the node only if it is powered"
-          + " off; otherwise two servers may accept writes. To check the nodes, run:"
+      "Bring the Kubernetes node back. Move the Pod to another node only if its node is"
+          + " powered off; otherwise two servers may accept writes. To check the nodes, run:"
           + " kubectl get nodes"),
   AGENT_UNREACHABLE(
       "The agent doesn't answer, but the database may still be running. Check the"
@@ -162,7 +162,8 @@ public enum Hint {
   REACH("Check that NAME is running and reachable at ADDRESS."),
   WAIT("Wait a moment. If this persists, run: WHERE describe RESOURCE SELF"),
   WAIT_FOR_ENGINE("Wait a moment. If this persists, run: upm logs SELF -n NAMESPACE --tail 50"),
-  WAIT_FOR_TOPOLOGY("Wait a moment. If this persists, run: upm topology SELF -n NAMESPACE");
+  WAIT_FOR_TOPOLOGY(
+      "Fix any problems above first. If this persists, run: upm topology SELF -n NAMESPACE");
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\b[A-Z]{4,}\\b");
 

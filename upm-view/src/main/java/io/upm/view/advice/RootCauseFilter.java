@@ -61,10 +61,27 @@ public final class RootCauseFilter {
       all.stream()
           .filter(one -> one.about().equals(about))
           .filter(one -> !filter.isConsequence(one))
+          .map(filter::withHaltNotice)
           .sorted(Comparator.comparingInt(RootCauseFilter::rank))
           .forEach(remaining::add);
     }
     return remaining;
+  }
+
+  /**
+   * An invalid spec halts all changes, not only that of the invalid field. Degraded reports this,
+   * but is dropped as a consequence, so its cause has to say it.
+   */
+  private Concern withHaltNotice(Concern one) {
+    if (!one.condition().startsWith("Valid=")
+        || !hasCondition(one, "Degraded=True", one.reason())) {
+      return one;
+    }
+    String separator = one.message().endsWith(".") ? " " : ". ";
+    return one.withMessage(
+        one.message()
+            + separator
+            + "Until this is fixed, no changes are applied to %s.".formatted(one.about()));
   }
 
   private static int rank(Concern concern) {

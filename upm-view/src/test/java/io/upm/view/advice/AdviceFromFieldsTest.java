@@ -74,8 +74,7 @@ class AdviceFromFieldsTest {
                 - {type: EngineRunning, status: "False", reason: Blocked, message: x}
                 - {type: ConfigApplied, status: "False", reason: Refused, message: x}
                 """))
-        .containsExactly(
-            "Fix the field that the message names: kubectl -n shop edit unit orders-1");
+        .containsExactly("Correct the field named above: kubectl -n shop edit unit orders-1");
   }
 
   @Test

@@ -46,7 +46,7 @@ class HintSelectorTest {
       EngineRunning       | Stopped            |                    | upm start unit/orders-1
       AgentConnected      | PodNotRunning      | ErrImagePull: x:9  | spec.version
       AgentConnected      | PodNotRunning      | claim c asks for StorageClass "fast", which isn't there | kubectl get storageclass
-      AgentConnected      | PodNotRunning      | 0/3 nodes are available: 3 Insufficient memory. | Add a node, or request less
+      AgentConnected      | PodNotRunning      | 0/3 nodes are available: 3 Insufficient memory. | Add a node, or lower the requests
       AgentConnected      | PodNotRunning      | 1 node(s) had untolerated taint {a: b} | remove the taint
       AgentConnected      | PodNotRunning      | 1 node(s) had untolerated taint {a: b}, 2 node(s) didn't match pod anti-affinity rules | let units share a node
       AgentConnected      | PodNotRunning      | CrashLoopBackOff; it ended with exit code 137, OOMKilled | spec.resources.limits.memory

@@ -121,7 +121,7 @@ class ProblemFinderTest {
   @Test
   void sendsNobodyToLookForAServerThatAnswers() {
     assertThat(nodeAdvice("Failed"))
-        .isEqualTo("Wait a moment. If this persists, run: upm topology db -n shop");
+        .isEqualTo("Fix any problems above first. If this persists, run: upm topology db -n shop");
     assertThat(nodeAdvice("Unknown")).isEqualTo("Check that a is running and reachable at a.db:1.");
   }
 

@@ -26,7 +26,18 @@ class RootCauseFilterTest {
     Concern degraded = concern("UnitSet a", "Degraded=True", "InvalidSpec", "nothing is done", "");
     Concern invalid = concern("UnitSet a", "Valid=False", "InvalidSpec", "spec.x", "");
 
-    assertThat(causes(degraded, invalid)).containsExactly(invalid);
+    assertThat(causes(degraded, invalid))
+        .containsExactly(
+            invalid.withMessage(
+                "spec.x. Until this is fixed, no changes are applied to UnitSet a."));
+  }
+
+  @Test
+  void changesAreReportedAsHaltedOnlyIfTheSameObjectIsDegraded() {
+    Concern degraded = concern("UnitSet b", "Degraded=True", "InvalidSpec", "any words", "");
+    Concern invalid = concern("UnitSet a", "Valid=False", "InvalidSpec", "spec.x", "");
+
+    assertThat(causes(degraded, invalid)).containsExactly(degraded, invalid);
   }
 
   @Test

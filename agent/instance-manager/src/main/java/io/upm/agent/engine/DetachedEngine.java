@@ -166,7 +166,7 @@ public final class DetachedEngine {
     try {
       int code = exitCode(run);
       Files.deleteIfExists(exitFile(run));
-      return code > 128 ? "was ended by signal " + (code - 128) : "ended with exit code " + code;
+      return code > 128 ? "was ended by signal " + (code - 128) : "exited with code " + code;
     } catch (IOException | NumberFormatException e) {
       return "ended";
     }

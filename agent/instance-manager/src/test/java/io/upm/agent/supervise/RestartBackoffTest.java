@@ -55,12 +55,12 @@ class RestartBackoffTest {
   @Test
   void slowStartsThatFailAreCountedAndReported() {
     Duration slow = RestartBackoff.RESET_AFTER.multipliedBy(2);
-    var failedStart = new EngineState.Exit("ended with exit code 1", false, slow, false);
-    var crash = new EngineState.Exit("ended with exit code 1", false, slow, true);
+    var failedStart = new EngineState.Exit("exited with code 1", false, slow, false);
+    var crash = new EngineState.Exit("exited with code 1", false, slow, true);
     RestartBackoff once = RestartBackoff.none(0).afterCrash(0, failedStart.recoveredFor());
 
     assertThat(once.afterCrash(0, failedStart.recoveredFor()).isDelaying(0)).isTrue();
-    assertThat(failedStart.nextStartSuffix()).contains("exit code 1 during its last start");
+    assertThat(failedStart.nextStartSuffix()).contains("exited with code 1 during its last start");
     assertThat(once.afterCrash(0, crash.recoveredFor()).isDelaying(0)).isFalse();
     assertThat(crash.nextStartSuffix()).isEmpty();
   }

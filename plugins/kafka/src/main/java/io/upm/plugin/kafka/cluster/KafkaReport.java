@@ -147,7 +147,7 @@ record KafkaReport(KafkaSituation situation) {
           .orElse("its agent reports no running server");
     }
     if (situation.answer(member).isEmpty()) {
-      return "unknown: "
+      return "its state is unknown: "
           + Optional.ofNullable(situation.observation().answers().get(member.name()))
               .map(Reading::why)
               .orElse("");

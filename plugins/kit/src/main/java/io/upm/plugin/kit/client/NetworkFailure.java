@@ -21,17 +21,18 @@ public final class NetworkFailure {
   }
 
   /**
-   * Returns a message about the server, such as "it does not answer in time", or empty if this is
-   * not a network failure. It quotes nothing from the client's message, so it can't leak a secret.
+   * Returns a message about the server, such as "the server does not answer in time", or empty if
+   * this is not a network failure. It quotes nothing from the client's message, so it can't leak a
+   * secret.
    */
   public static Optional<String> sentence(Throwable failure) {
     return causes(failure)
         .map(cause ->
             switch (cause) {
-              case UnknownHostException _ -> "its host name is not known";
-              case ConnectException _ -> "it does not accept connections";
-              case NoRouteToHostException _ -> "no route leads to it";
-              case SocketTimeoutException _ -> "it does not answer in time";
+              case UnknownHostException _ -> "the server's host name can't be resolved";
+              case ConnectException _ -> "the server does not accept connections";
+              case NoRouteToHostException _ -> "there is no route to the server";
+              case SocketTimeoutException _ -> "the server does not answer in time";
               default -> "";
             })
         .filter(sentence -> !sentence.isEmpty())

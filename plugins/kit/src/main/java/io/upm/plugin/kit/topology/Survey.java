@@ -197,7 +197,7 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
         .map(name ->
             waitFor(
                 "%s is reachable".formatted(name),
-                "bring the server back, or remove it from the spec"));
+                "bring the server back. If you no longer need it, remove it from its UnitSet or topology"));
   }
 
   /**
@@ -237,7 +237,7 @@ public abstract class Survey<M extends Participant, S, K extends Respondent<M, S
    * ready only if it is not an active member.
    */
   public final List<NodeReport> reports(Function<K, NodeReport> reachable) {
-    return reports(reachable, reason -> "unknown: " + reason);
+    return reports(reachable, reason -> "its state is unknown: " + reason);
   }
 
   /**

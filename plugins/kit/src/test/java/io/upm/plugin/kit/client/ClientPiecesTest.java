@@ -134,7 +134,7 @@ class ClientPiecesTest {
   void theNetworksFailureIsFoundAmongTheCauses() {
     var refused = new Exception(new IOException(new ConnectException("Connection refused")));
 
-    assertThat(NetworkFailure.sentence(refused)).contains("it does not accept connections");
+    assertThat(NetworkFailure.sentence(refused)).contains("the server does not accept connections");
     assertThat(NetworkFailure.isRefused(refused)).isTrue();
     assertThat(NetworkFailure.isRefused(new ConnectException("timed out"))).isFalse();
     assertThat(NetworkFailure.sentence(WRONG)).isEmpty();

@@ -62,7 +62,9 @@ class SurveyTest {
     assertThat(ring.unknown()).containsExactly("b");
     assertThat(ring.awaitUnknown())
         .contains(
-            WaitFor.forUser("b is reachable", "bring the server back, or remove it from the spec"));
+            WaitFor.forUser(
+                "b is reachable",
+                "bring the server back. If you no longer need it, remove it from its UnitSet or topology"));
   }
 
   @Test
@@ -76,8 +78,8 @@ class SurveyTest {
   void aServerThatDidNotAnswerIsReportedWithTheReason() {
     List<NodeReport> nodes = ring.reports(one -> NodeReports.absent(one.name(), true, ""));
     assertThat(nodes).map(NodeReport::ready).containsExactly(true, false, true, true);
-    assertThat(nodes.getLast().problem()).isEqualTo("unknown: it was not checked");
-    assertThat(NodeReports.firstProblem(nodes)).contains("b: unknown: no answer");
+    assertThat(nodes.getLast().problem()).isEqualTo("its state is unknown: it was not checked");
+    assertThat(NodeReports.firstProblem(nodes)).contains("b: its state is unknown: no answer");
     assertThat(NodeReports.anyTakesWrites(nodes)).isFalse();
   }
 

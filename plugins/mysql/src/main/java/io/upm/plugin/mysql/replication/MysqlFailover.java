@@ -242,7 +242,11 @@ final class MysqlFailover {
         : Optional.of(
             awaitSource(
                 "%s may have commits that no other server has"
-                    .formatted(String.join(", ", missing))));
+                    .formatted(String.join(", ", missing)),
+                "bring back "
+                    + String.join(" and ", missing)
+                    + ", or accept the loss of the commits that %1$s lacks: upm promote --to %1$s"
+                    + " --accept-data-loss"));
   }
 
   private Decision awaitSource(String reason) {
@@ -254,8 +258,7 @@ final class MysqlFailover {
 
   private Decision awaitSource(String reason, String alternative) {
     return situation.waitFor(
-        ("the source %s is reachable again. It is unreachable now, and failover is blocked"
-                + " because %s")
+        "the source %s is reachable again. Currently, failover is blocked because %s"
             .formatted(source.name(), reason),
         new FailoverCandidates(situation, others).unblockAdvice(alternative));
   }

@@ -127,7 +127,7 @@ final class GroupModel {
           server.name,
           server.up && server.reachable
               ? Reading.of(server.state(), now)
-              : Reading.unknown(now, "it does not accept connections"));
+              : Reading.unknown(now, "the server does not accept connections"));
     }
     return new GroupObservation(now, readings, events);
   }

@@ -163,7 +163,8 @@ final class MysqlReplicationIT {
 
     a.kill();
     assertThat(loop.turn()).isInstanceOf(Decision.WaitFor.class);
-    assertThat(loop.report("db-0").problem()).isEqualTo("unknown: it does not accept connections");
+    assertThat(loop.report("db-0").problem())
+        .isEqualTo("its state is unknown: the server does not accept connections");
     assertThat(loop.report("db-0").route()).isEmpty();
     a.start();
     DataSafety.verify(

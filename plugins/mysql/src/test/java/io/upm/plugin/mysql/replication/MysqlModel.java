@@ -115,7 +115,7 @@ final class MysqlModel {
             name,
             server.reachable
                 ? Reading.of(server.state(), now)
-                : Reading.unknown(now, "it does not accept connections")));
+                : Reading.unknown(now, "the server does not accept connections")));
     return new MysqlObservation(
         now,
         readings,

@@ -89,7 +89,8 @@ class MysqlReportTest {
 
     assertThat(report("a").role()).isEqualTo("None");
     assertThat(report("a").route()).isEmpty();
-    assertThat(report("a").problem()).isEqualTo("unknown: it does not accept connections");
+    assertThat(report("a").problem())
+        .isEqualTo("its state is unknown: the server does not accept connections");
     assertThat(report("b").route()).contains(Route.READONLY);
   }
 

@@ -93,7 +93,7 @@ final class ClusterReport {
   }
 
   private static String describeUnreachable(String reason) {
-    return BusyReply.findIn(reason).orElse("unknown: " + reason);
+    return BusyReply.findIn(reason).orElse("its state is unknown: " + reason);
   }
 
   private NodeReport reportReachable(ReachableServer server) {

@@ -42,7 +42,8 @@ final class RedisReport {
   private TopologyReport build() {
     List<NodeReport> nodes =
         situation.reports(
-            this::reportReachable, why -> BusyReply.findIn(why).orElse("unknown: " + why));
+            this::reportReachable,
+            why -> BusyReply.findIn(why).orElse("its state is unknown: " + why));
     boolean ready = source.isPresent() && nodes.stream().allMatch(NodeReport::ready);
     return new StandaloneSentinels(situation)
         .problem()

@@ -100,7 +100,7 @@ record EnsembleReport(EnsembleSituation situation) {
     }
     return Optional.ofNullable(situation.observation().servers().get(server.name()))
         .filter(reading -> !reading.known())
-        .map(reading -> "unknown: " + reading.why())
+        .map(reading -> "its state is unknown: " + reading.why())
         .orElse("it is looking for a leader, or syncing with it");
   }
 }
