@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.model.annotation.SpecReplicas;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The desired state of a UnitSet. Lists and maps are never null. */
@@ -242,5 +243,14 @@ public record UnitSetSpec(
   /** Whether a PodMonitor is requested. */
   public boolean monitored() {
     return podMonitor != null && podMonitor.enable();
+  }
+
+  /** Returns the literal value of an environment variable, unless it is missing or empty. */
+  public Optional<String> variable(String name) {
+    return env.stream()
+        .filter(variable -> name.equals(variable.getName()))
+        .map(EnvVar::getValue)
+        .filter(value -> value != null && !value.isEmpty())
+        .findFirst();
   }
 }

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 final class KeptClients implements AutoCloseable {
   private static final AtomicLong NUMBERS = new AtomicLong();
   private static final int CLIENTS = 4;
+  private static final String LOGIN = "login: ";
 
   private final ProxiedSet set;
   private final String address;
@@ -33,10 +34,21 @@ final class KeptClients implements AutoCloseable {
 
   /**
    * What the clients noticed. The gap is the longest that any one of them had between two
-   * acknowledged rows.
+   * acknowledged rows. The errors are the failed statements and the refused logins.
    */
   record Noticed(
-      Duration gap, List<String> errors, int mostErrorsOfOneClient, int closedConnections) {}
+      Duration gap,
+      List<String> errors,
+      int mostFailedStatementsOfOneClient,
+      int closedConnections) {
+    List<String> refusedLogins() {
+      return errors.stream().filter(error -> error.startsWith(LOGIN)).toList();
+    }
+
+    int failedStatements() {
+      return errors.size() - refusedLogins().size();
+    }
+  }
 
   KeptClients(ProxiedSet set) {
     this.set = set;
@@ -58,7 +70,7 @@ final class KeptClients implements AutoCloseable {
               Duration.ofNanos(
                   clients.stream().mapToLong(client -> client.gap).max().orElseThrow()),
               clients.stream().flatMap(client -> client.errors.stream()).toList(),
-              clients.stream().mapToInt(client -> client.errors.size()).max().orElseThrow(),
+              clients.stream().mapToInt(client -> client.failedStatements).max().orElseThrow(),
               clients.stream().mapToInt(client -> client.closed).sum());
       clients.forEach(Client::reset);
       return noticed;
@@ -107,6 +119,7 @@ final class KeptClients implements AutoCloseable {
     private volatile long newest;
     private long lastWrite = System.nanoTime();
     private long gap;
+    private int failedStatements;
     private int closed;
 
     Client(boolean autocommit) {
@@ -116,6 +129,7 @@ final class KeptClients implements AutoCloseable {
     void reset() {
       errors.clear();
       gap = 0;
+      failedStatements = 0;
       closed = 0;
     }
 
@@ -131,7 +145,7 @@ final class KeptClients implements AutoCloseable {
           }
         } catch (SQLException e) {
           synchronized (KeptClients.this) {
-            errors.add("login: " + e.getMessage());
+            errors.add(LOGIN + e.getMessage());
           }
           pace();
         }
@@ -160,6 +174,7 @@ final class KeptClients implements AutoCloseable {
         boolean usable = rollBack(connection);
         synchronized (KeptClients.this) {
           errors.add(e.getMessage().lines().findFirst().orElse(""));
+          failedStatements++;
           closed += usable ? 0 : 1;
         }
       }

@@ -50,10 +50,20 @@ abstract class ProxyFaults {
     }
     assertThat(rounds).as("rounds of %s", FAULTS).isNotEmpty();
     rounds.forEach((fault, all) ->
-        assertThat(all)
-            .as(fault.name())
-            .allMatch(one ->
-                one.mostErrorsOfOneClient() <= (fault == StagedFault.SWITCHED_OVER ? 0 : 1)));
+        assertThat(all).as(fault.name()).allMatch(one -> isWithinLimits(fault, one)));
+  }
+
+  /**
+   * PgBouncer refuses logins from its first failed connection to a killed primary until it reaches
+   * the next one. No setting or command changes that, and the manual says so.
+   */
+  private static boolean isWithinLimits(StagedFault fault, KeptClients.Noticed noticed) {
+    if (fault == StagedFault.SWITCHED_OVER) {
+      return noticed.errors().isEmpty();
+    }
+    return noticed.mostFailedStatementsOfOneClient() <= 1
+        && noticed.refusedLogins().stream()
+            .allMatch(error -> error.contains("(server_login_retry)"));
   }
 
   private KeptClients.Noticed stage(StagedFault fault, ProxiedSet set, KeptClients clients) {
@@ -80,25 +90,26 @@ abstract class ProxyFaults {
   private String table() {
     var text =
         new StringBuilder(
-            "| fault | rounds | no writes for: median | p95 | longest | failed statements | most of one client in a round | closed connections |\n"
-                + "| --- ".repeat(8)
+            "| fault | rounds | no writes for: median | p95 | longest | failed statements | most of one client in a round | closed connections | rounds with refused logins |\n"
+                + "| --- ".repeat(9)
                 + "|\n");
     rounds.forEach((fault, all) -> {
       List<Long> gaps = all.stream().map(one -> one.gap().toMillis()).toList();
       text.append(
-          "| %s | %d | %s | %s | %s | %d | %d | %d |%n"
+          "| %s | %d | %s | %s | %s | %d | %d | %d | %d |%n"
               .formatted(
                   fault,
                   all.size(),
                   FaultFigures.seconds(gaps, 0.5),
                   FaultFigures.seconds(gaps, 0.95),
                   FaultFigures.seconds(gaps, 1),
-                  all.stream().mapToInt(one -> one.errors().size()).sum(),
+                  all.stream().mapToInt(KeptClients.Noticed::failedStatements).sum(),
                   all.stream()
-                      .mapToInt(KeptClients.Noticed::mostErrorsOfOneClient)
+                      .mapToInt(KeptClients.Noticed::mostFailedStatementsOfOneClient)
                       .max()
                       .orElseThrow(),
-                  all.stream().mapToInt(KeptClients.Noticed::closedConnections).sum()));
+                  all.stream().mapToInt(KeptClients.Noticed::closedConnections).sum(),
+                  all.stream().filter(one -> !one.refusedLogins().isEmpty()).count()));
     });
     return text.toString();
   }

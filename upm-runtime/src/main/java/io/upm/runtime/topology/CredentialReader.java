@@ -10,6 +10,7 @@ import io.upm.spi.PluginException;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.CredentialRef;
 import io.upm.spi.topology.CredentialRef.SecretKeyRef;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class CredentialReader implements Function<String, Credential> {
   /** A Secret, or the reason why it couldn't be read. */
-  private record SecretLookup(@Nullable Secret secret, @Nullable PluginException failure) {}
+  private record SecretLookup(
+      @Nullable Secret secret, @Nullable PluginException failure, long nanoTime) {
+    boolean isReusable() {
+      return secret != null && System.nanoTime() - nanoTime < MAX_REUSE.toNanos();
+    }
+  }
+
+  /** Most failovers end within this time. A longer one must see a corrected Secret. */
+  private static final Duration MAX_REUSE = Duration.ofSeconds(3);
 
   private static final SecretKeyRef PROJECT_KEY =
       new SecretKeyRef(CipherSpec.OF_PROJECT.name(), CipherSpec.OF_PROJECT.key());
@@ -43,6 +52,22 @@ final class CredentialReader implements Function<String, Credential> {
       String namespace,
       List<CredentialRef> references,
       CredentialHistory history) {
+    this(client, namespace, references, history, Optional.empty());
+  }
+
+  /**
+   * Reads only the Secrets that another reader has not read just now.
+   *
+   * @param previous the reader of the last reconciliation, if clients are waiting for this one
+   */
+  CredentialReader(
+      KubernetesClient client,
+      String namespace,
+      List<CredentialRef> references,
+      CredentialHistory history,
+      Optional<CredentialReader> previous) {
+    previous.ifPresent(reader -> secrets.putAll(reader.secrets));
+    secrets.values().removeIf(lookup -> !lookup.isReusable());
     this.namespace = namespace;
     this.history = history;
     this.references = List.copyOf(references);
@@ -112,10 +137,14 @@ final class CredentialReader implements Function<String, Credential> {
     try {
       Secret secret = client.secrets().inNamespace(namespace).withName(name).get();
       return new SecretLookup(
-          secret, secret == null ? PluginException.user(text + " is missing") : null);
+          secret,
+          secret == null ? PluginException.user(text + " is missing") : null,
+          System.nanoTime());
     } catch (KubernetesClientException e) {
       return new SecretLookup(
-          null, PluginException.retryable(text + " can't be read: " + e.getMessage(), e));
+          null,
+          PluginException.retryable(text + " can't be read: " + e.getMessage(), e),
+          System.nanoTime());
     }
   }
 }

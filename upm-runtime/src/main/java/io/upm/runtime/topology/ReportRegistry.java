@@ -2,19 +2,18 @@ package io.upm.runtime.topology;
 
 import io.upm.runtime.topology.catalog.ObjectKey;
 import io.upm.spi.topology.FollowedTopology;
+import io.upm.spi.topology.FollowedTopology.Phase;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.TopologyReport;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -63,33 +62,44 @@ final class ReportRegistry {
     return Reading.unknown(clock.instant(), reason.formatted(key.name()));
   }
 
-  private void notifyFollowers(ObjectKey key) {
-    subscriptions.stream()
+  private List<Subscription> followersOf(ObjectKey key) {
+    return subscriptions.stream()
         .filter(subscription -> subscription.followed.contains(key))
-        .forEach(subscription -> subscription.onChange.run());
+        .toList();
   }
 
-  private static boolean isSwitchover(Reading<FollowedTopology> reading) {
-    return reading
-        .value()
-        .filter(one -> one.phase() == FollowedTopology.Phase.SWITCHOVER)
-        .isPresent();
+  private void notifyFollowers(ObjectKey key) {
+    followersOf(key).forEach(subscription -> subscription.onChange.run());
   }
 
-  /** Returns the fields whose changes are notified. Lag and positions change all the time. */
+  private static boolean isIn(Phase phase, Reading<FollowedTopology> reading) {
+    return reading.value().filter(one -> one.phase() == phase).isPresent();
+  }
+
+  /** Whether the primary is being replaced or is missing, so that proxies hold their clients. */
+  static boolean isPrimaryChanging(Reading<FollowedTopology> reading) {
+    return reading.known() && !isIn(Phase.STEADY, reading);
+  }
+
+  /**
+   * Returns the fields whose changes are notified. Lag and positions change all the time. While the
+   * primary changes, each step changes a role. Followers poll for those, because a reconciliation
+   * for each would slow down the steps, and might still be running when the new primary is ready.
+   */
   private static Optional<List<?>> significantFields(Reading<FollowedTopology> reading) {
     return reading
         .value()
         .map(one ->
-            List.of(
-                one.epoch(),
-                one.phase(),
-                one.unreachable(),
-                one.endpoints(),
-                one.report().ready(),
-                one.report().nodes().stream()
-                    .map(node -> List.of(node.name(), node.role(), node.ready(), node.route()))
-                    .toList()));
+            one.phase() != Phase.STEADY
+                ? List.of(one.phase(), one.primary())
+                : List.of(
+                    one.epoch(),
+                    one.unreachable(),
+                    one.endpoints(),
+                    one.report().ready(),
+                    one.report().nodes().stream()
+                        .map(node -> List.of(node.name(), node.role(), node.ready(), node.route()))
+                        .toList()));
   }
 
   /** Copies a report without the plugin's objects, which would keep its class loader alive. */
@@ -115,11 +125,14 @@ final class ReportRegistry {
     private volatile Set<ObjectKey> followed = Set.of();
     private volatile Reading<FollowedTopology> last;
 
-    /** The followers that this topology's switchover waits for. Guarded by this subscription. */
-    private final Set<Subscription> awaitedFollowers = new HashSet<>();
+    /** The followers that have yet to hold their clients for this topology's switchover. */
+    private final AwaitedFollowers draining = new AwaitedFollowers();
 
-    /** The switchovers that this follower's current reconciliation has seen. */
-    private List<Subscription> switchovers = List.of();
+    /** The followers that have yet to route their held clients to this topology's new primary. */
+    private final AwaitedFollowers rerouting = new AwaitedFollowers();
+
+    /** The changes that this follower's current reconciliation has seen. */
+    private List<AwaitedFollowers> seenChanges = List.of();
 
     private Subscription(ObjectKey key, Runnable onChange) {
       this.key = key;
@@ -134,25 +147,30 @@ final class ReportRegistry {
               .map(name -> new ObjectKey(key.namespace(), name))
               .collect(Collectors.toUnmodifiableSet());
       followed = keys;
-      switchovers =
+      seenChanges =
           keys.isEmpty()
               ? List.of()
               : subscriptions.stream()
-                  .filter(subscription ->
-                      keys.contains(subscription.key) && isSwitchover(subscription.last))
+                  .filter(subscription -> keys.contains(subscription.key))
+                  .flatMap(subscription -> subscription.currentChange().stream())
                   .toList();
       return keys.stream().collect(Collectors.toMap(ObjectKey::name, ReportRegistry.this::read));
     }
 
-    /** Releases the switchovers that the reconciliation which just ended has seen. */
-    void reconciled() {
-      switchovers.forEach(subscription -> subscription.release(this));
-      switchovers = List.of();
+    private Optional<AwaitedFollowers> currentChange() {
+      return last.value()
+          .flatMap(one ->
+              switch (one.phase()) {
+                case SWITCHOVER -> Optional.of(draining);
+                case STEADY -> Optional.of(rerouting);
+                case NO_PRIMARY -> Optional.empty();
+              });
     }
 
-    private synchronized void release(Subscription follower) {
-      awaitedFollowers.remove(follower);
-      notifyAll();
+    /** Releases the topologies that wait for the reconciliation which has just ended. */
+    void reconciled() {
+      seenChanges.forEach(change -> change.release(this));
+      seenChanges = List.of();
     }
 
     /**
@@ -160,15 +178,13 @@ final class ReportRegistry {
      *
      * @return how long it waited
      */
-    synchronized Duration awaitFollowers(Duration timeout) throws InterruptedException {
-      long startNanos = System.nanoTime();
-      long left = timeout.toNanos();
-      while (!awaitedFollowers.isEmpty() && left > 0) {
-        TimeUnit.NANOSECONDS.timedWait(this, left);
-        left = timeout.toNanos() - (System.nanoTime() - startNanos);
-      }
-      awaitedFollowers.clear();
-      return timeout.minusNanos(left);
+    Duration awaitFollowers(Duration timeout) throws InterruptedException {
+      return draining.await(timeout);
+    }
+
+    /** Waits until the followers have reacted to a new primary, once for each. */
+    void awaitReroutedFollowers(Duration timeout) throws InterruptedException {
+      rerouting.await(timeout);
     }
 
     void publish(FollowedTopology latest) {
@@ -197,12 +213,13 @@ final class ReportRegistry {
 
     private synchronized void setReport(Reading<FollowedTopology> next) {
       Reading<FollowedTopology> before = last;
-      if (!isSwitchover(next)) {
-        awaitedFollowers.clear();
-      } else if (!isSwitchover(before)) {
-        subscriptions.stream()
-            .filter(subscription -> subscription.followed.contains(key))
-            .forEach(awaitedFollowers::add);
+      if (!isIn(Phase.SWITCHOVER, next)) {
+        draining.clear();
+      } else if (!isIn(Phase.SWITCHOVER, before)) {
+        draining.expect(followersOf(key));
+      }
+      if (isPrimaryChanging(before) && isIn(Phase.STEADY, next)) {
+        rerouting.expect(followersOf(key));
       }
       last = next;
       if (!significantFields(before).equals(significantFields(next))) {
@@ -215,7 +232,10 @@ final class ReportRegistry {
       subscriptions.remove(this);
       subscriptions.stream()
           .filter(subscription -> followed.contains(subscription.key))
-          .forEach(subscription -> subscription.release(this));
+          .forEach(subscription -> {
+            subscription.draining.release(this);
+            subscription.rerouting.release(this);
+          });
       notifyFollowers(key);
     }
   }

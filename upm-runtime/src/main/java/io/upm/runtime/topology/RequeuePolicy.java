@@ -21,6 +21,9 @@ final class RequeuePolicy {
   /** For a topology with an operation in progress that may keep clients waiting. */
   static final Duration OPERATION_INTERVAL = Duration.ofMillis(250);
 
+  /** For a follower of a topology whose primary is changing. It isn't notified of each role. */
+  static final Duration FOLLOWER_INTERVAL = Duration.ofMillis(750);
+
   private static final Duration MIN_OPERATION_DELAY = Duration.ofMillis(20);
   private static final Duration MIN_DELAY = Duration.ofMillis(100);
   private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
@@ -95,7 +98,7 @@ final class RequeuePolicy {
     return min(INITIAL_BACKOFF.multipliedBy(1L << Math.min(times - 1, 10)), MAX_BACKOFF);
   }
 
-  private static Duration min(Duration one, Duration other) {
+  static Duration min(Duration one, Duration other) {
     return one.compareTo(other) < 0 ? one : other;
   }
 }

@@ -31,6 +31,10 @@ public final class TopologyConditions {
   /** The condition types whose transitions are published as Events. */
   private static final Set<String> EVENT_TYPES = Set.of(TOPOLOGY_READY, RESOURCE_READY, DEGRADED);
 
+  /** The condition types that a plugin can't set. */
+  private static final Set<String> RUNTIME_TYPES =
+      Set.of(TOPOLOGY_READY, RESOURCE_READY, DEGRADED, PAUSED);
+
   private static final String PENDING = "SyncTopologyPending";
   private static final String WAITING = "SyncTopologyWaiting";
   private static final Set<String> PROGRESS_REASONS = Set.of(PENDING, WAITING);
@@ -100,8 +104,7 @@ public final class TopologyConditions {
   /** Appends a plugin's conditions, except for those whose type is the runtime's or repeated. */
   static List<DesiredCondition> withPluginConditions(
       List<DesiredCondition> own, List<TopologyCondition> added) {
-    var types = new HashSet<>(EVENT_TYPES);
-    types.add(PAUSED);
+    var types = new HashSet<>(RUNTIME_TYPES);
     var all = new ArrayList<>(own);
     for (TopologyCondition one : added) {
       if (types.add(one.type())) {

@@ -53,6 +53,8 @@ final class TopologyObserver {
   private boolean followsImmediately;
   private boolean follower;
   private boolean retrySoon;
+  private boolean followsChangingPrimary;
+  private Optional<CredentialReader> lastCredentials = Optional.empty();
 
   /**
    * Creates an observer for one topology object.
@@ -133,10 +135,12 @@ final class TopologyObserver {
 
   /** Closes the cached sessions before a long delay, and returns the delay to use. */
   Duration prepareForDelay(Duration planned) {
-    Duration delay =
-        retrySoon && planned.compareTo(RequeuePolicy.OPERATION_INTERVAL) > 0
-            ? RequeuePolicy.OPERATION_INTERVAL
-            : planned;
+    Duration delay = planned;
+    if (retrySoon) {
+      delay = RequeuePolicy.min(planned, RequeuePolicy.OPERATION_INTERVAL);
+    } else if (followsChangingPrimary) {
+      delay = RequeuePolicy.min(planned, RequeuePolicy.FOLLOWER_INTERVAL);
+    }
     retrySoon = false;
     followsImmediately =
         delay.isZero()
@@ -154,6 +158,7 @@ final class TopologyObserver {
     sessions.close();
     sessions = new SessionCache();
     sessionsPlugin = null;
+    lastCredentials = Optional.empty();
   }
 
   private Object observe(ManagedTopology topology, Record spec, ObservedNodes nodes)
@@ -198,13 +203,21 @@ final class TopologyObserver {
     String namespace = key.namespace();
     List<Endpoint> endpoints =
         callPlugin(topology, "endpoints", PURE_CALL_TIMEOUT, () -> topology.endpoints(spec));
+    Map<String, Reading<FollowedTopology>> followed =
+        reports.apply(
+            callPlugin(topology, "follows", PURE_CALL_TIMEOUT, () -> topology.follows(spec)));
+    boolean clientsWait =
+        followsImmediately || followsChangingPrimary || memory.intent().isPresent();
+    followsChangingPrimary = followed.values().stream().anyMatch(ReportRegistry::isPrimaryChanging);
     var credentials =
         new CredentialReader(
             dependencies.client(),
             namespace,
             callPlugin(
                 topology, "credentials", PURE_CALL_TIMEOUT, () -> topology.credentials(spec)),
-            credentialHistory);
+            credentialHistory,
+            lastCredentials.filter(_ -> clientsWait));
+    lastCredentials = Optional.of(credentials);
     var nodes = new ArrayList<Node>();
     endpoints.forEach(endpoint -> nodes.add(buildNode(namespace, endpoint)));
     for (String unit :
@@ -232,9 +245,7 @@ final class TopologyObserver {
             engines)
         .withSessionCache(sessions)
         .withDeclaredPasswords(new DeclaredPasswords(dependencies.client(), namespace))
-        .withFollowedReports(
-            reports.apply(
-                callPlugin(topology, "follows", PURE_CALL_TIMEOUT, () -> topology.follows(spec))));
+        .withFollowedReports(followed);
   }
 
   private Function<String, Credential> withOutdated(

@@ -63,6 +63,13 @@ final class TopologyReconciler implements AutoCloseable {
   /** After a longer wait for proxies, the observation is stale and the step is decided again. */
   private static final Duration STALE_AFTER = Duration.ofSeconds(3);
 
+  /**
+   * How long proxies may take to route to a new primary before the topology continues. Their
+   * clients wait for that, but not for the Pod labels and the status, whose updates keep the
+   * machine busy.
+   */
+  private static final Duration REROUTING_HEAD_START = Duration.ofMillis(500);
+
   private final ObjectKey key;
   private final TopologyDependencies dependencies;
   private final Controller controller;
@@ -212,6 +219,7 @@ final class TopologyReconciler implements AutoCloseable {
       ReconcileResult result = observe(context);
       nodeNames = result.nodeNames();
       subscription.publish(result.forFollowers(context.topology().kind().name(), context.memory()));
+      subscription.awaitReroutedFollowers(REROUTING_HEAD_START);
       failoverRecorder.onObserved(observation(context, result), result.decision());
       Duration delay = actUnlessPaused(context, result, updateRouting(context, result));
       recordObservedEngines(result.nodes().engines());

@@ -307,7 +307,10 @@ public final class DecideUnitSet {
     plan.engine()
         .descriptor()
         .accounts()
-        .forEach(account -> users.put(account.purpose(), ProxyPlan.userName(plan.spec(), account)));
+        .forEach(account ->
+            users.put(
+                account.purpose(),
+                plan.spec().variable(account.variable()).orElse(account.defaultUser())));
     return users;
   }
 }

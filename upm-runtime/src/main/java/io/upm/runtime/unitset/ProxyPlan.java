@@ -1,6 +1,5 @@
 package io.upm.runtime.unitset;
 
-import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.upm.api.EmptyDirSpec;
@@ -109,7 +108,7 @@ public final class ProxyPlan {
         new SetTopologySpec.BackendSpec(
             database.getMetadata().getName(),
             spec.secret().name(),
-            userName(spec, administrator.get()),
+            spec.variable(administrator.get().variable()).orElse(administrator.get().defaultUser()),
             spec.secret().cipher());
     return new ProxyPlan(database, proxy, chosen.getFirst(), live).validate(backend);
   }
@@ -120,15 +119,6 @@ public final class ProxyPlan {
         .anyMatch(owner ->
             owner.getKind().equals(database.getKind())
                 && owner.getName().equals(database.getMetadata().getName()));
-  }
-
-  static String userName(UnitSetSpec spec, Account account) {
-    return spec.env().stream()
-        .filter(variable -> account.variable().equals(variable.getName()))
-        .map(EnvVar::getValue)
-        .filter(value -> value != null && !value.isEmpty())
-        .findFirst()
-        .orElse(account.defaultUser());
   }
 
   private static SetValidation.Verdict invalid(String field, String value, String allowed) {

@@ -86,10 +86,6 @@ public record SetSubject(
 
   /** Returns the literal value of an environment variable. */
   public Optional<String> variable(String name) {
-    return spec.env().stream()
-        .filter(variable -> name.equals(variable.getName()))
-        .filter(variable -> variable.getValue() != null && !variable.getValue().isEmpty())
-        .map(variable -> variable.getValue())
-        .findFirst();
+    return spec.variable(name);
   }
 }

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.runtime.topology.catalog.ObjectKey;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.FollowedTopology;
+import io.upm.spi.topology.FollowedTopology.Phase;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.NodeReport.Route;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.TopologyReport;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -16,8 +18,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 final class ReportRegistryTest {
   private final ReportRegistry board = new ReportRegistry(InstantSource.fixed(Instant.EPOCH));
@@ -55,6 +60,53 @@ final class ReportRegistryTest {
     board.register(new ObjectKey("db", "shop"), () -> {}).publish(seen(Route.READWRITE, 0));
     assertThat(read("bank").why()).isEqualTo("there is no topology bank");
     assertThat(read("shop").why()).isEqualTo("topologies of several kinds are named shop");
+  }
+
+  @Test
+  void whileThePrimaryChangesAFollowerIsWokenOnlyForThePhaseAndThePrimary() {
+    read("shop");
+    shop.publish(in(Phase.NO_PRIMARY, Route.READONLY, 1));
+    shop.publish(in(Phase.NO_PRIMARY, Route.READONLY, 2));
+    assertThat(woken).hasValue(1);
+    shop.publish(in(Phase.STEADY, Route.READWRITE, 2));
+    assertThat(woken).hasValue(2);
+  }
+
+  @Test
+  @Timeout(30)
+  void aNewPrimaryWaitsUntilAFollowerHasSeenIt() throws Exception {
+    read("shop");
+    shop.publish(in(Phase.NO_PRIMARY, Route.READONLY, 1));
+    shop.publish(in(Phase.STEADY, Route.READWRITE, 2));
+    var waiting =
+        new FutureTask<>(() -> {
+          shop.awaitReroutedFollowers(Duration.ofHours(1));
+          return true;
+        });
+    Thread thread = Thread.ofPlatform().daemon().start(waiting);
+    proxy.reconciled();
+    while (thread.getState() != Thread.State.TIMED_WAITING && thread.isAlive()) {
+      Thread.onSpinWait();
+    }
+    assertThat(waiting).as("a reconciliation that began earlier doesn't end the wait").isNotDone();
+    read("shop");
+    proxy.reconciled();
+    assertThat(waiting.get()).isTrue();
+  }
+
+  @Test
+  void aReconciliationThatSawTheNewPrimaryDoesNotEndTheNextDrain() throws Exception {
+    shop.publish(in(Phase.STEADY, Route.READWRITE, 1));
+    read("shop");
+    shop.publish(in(Phase.SWITCHOVER, Route.READWRITE, 1));
+    proxy.reconciled();
+    Duration timeout = Duration.ofMillis(20);
+    assertThat(shop.awaitFollowers(timeout)).isGreaterThanOrEqualTo(timeout);
+  }
+
+  private static FollowedTopology in(Phase phase, Route route, long epoch) {
+    FollowedTopology steady = seen(route, 0);
+    return new FollowedTopology("Toy", steady.endpoints(), steady.report(), epoch, phase, Set.of());
   }
 
   private Reading<FollowedTopology> read(String name) {
