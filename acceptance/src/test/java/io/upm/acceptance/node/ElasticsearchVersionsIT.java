@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.plugin.elasticsearch.health.ElasticsearchMetrics;
-import io.upm.plugin.elasticsearch.health.MemoryMaps;
+import io.upm.plugin.elasticsearch.engine.MaxMapCount;
+import io.upm.plugin.elasticsearch.metric.ElasticsearchMetrics;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -113,7 +113,7 @@ class ElasticsearchVersionsIT {
     set.awaitPassing(
         "removed parameters are reset",
         () -> assertThat(set.settings()).doesNotContain("search.", "indices."));
-    if (!MemoryMaps.ofThisNode().suffice()) {
+    if (!MaxMapCount.ofThisNode().isSufficient()) {
       set.awaitStatus(
           "on node %s, and mmap needs 262144".formatted(set.cluster().nodeOf("search-0")));
     }

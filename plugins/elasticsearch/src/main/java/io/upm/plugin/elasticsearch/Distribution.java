@@ -4,7 +4,10 @@ import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Instance;
 import java.nio.file.Path;
 
-/** The two products that this plugin runs. Their supported versions don't overlap. */
+/**
+ * The two products that this plugin runs. Their supported versions don't overlap, so a version
+ * identifies the product.
+ */
 public enum Distribution {
   ELASTICSEARCH("elasticsearch", "ES", "master"),
   OPENSEARCH("opensearch", "OPENSEARCH", "cluster_manager");
@@ -27,7 +30,9 @@ public enum Distribution {
     return of(instance.version()) == OPENSEARCH;
   }
 
-  /** The name of the start script, with which the names of tools and files begin. */
+  /**
+   * Returns the name of the start script. It is also the prefix of the names of tools and files.
+   */
   public String program() {
     return program;
   }
@@ -40,7 +45,7 @@ public enum Distribution {
     return masterRole;
   }
 
-  /** Where the official image has it. */
+  /** Returns the installation directory in the official image. */
   public Path home() {
     return Path.of("/usr/share", program);
   }

@@ -15,7 +15,7 @@ import java.util.Map;
 public final class ElasticsearchEngine {
   public static final String KIND = "ElasticsearchCluster";
 
-  /** The variable with the name of the UnitSet whose cluster a set joins. */
+  /** The environment variable that names the UnitSet whose cluster this UnitSet joins. */
   public static final String CLUSTER_VARIABLE = "ES_CLUSTER";
 
   public static final String SET_NAME = "[a-z]([-a-z0-9]{0,61}[a-z0-9])?";
@@ -50,17 +50,21 @@ public final class ElasticsearchEngine {
     return engine.build();
   }
 
-  /** A standalone set ignores the variable, because a test restore copies it from the original. */
+  /**
+   * Returns {@code cluster.name}, which is the name of the UnitSet that bootstraps the cluster. A
+   * standalone UnitSet ignores {@code ES_CLUSTER}, because a test restore copies that variable from
+   * the original.
+   */
   public static String clusterName(String set, String mode, Map<String, String> variables) {
-    String named = namedCluster(variables);
-    return named.isEmpty() || NodeMode.of(mode) == NodeMode.STANDALONE ? set : named;
+    String configured = configuredCluster(variables);
+    return configured.isEmpty() || NodeMode.of(mode) == NodeMode.STANDALONE ? set : configured;
   }
 
   public static String clusterName(Instance instance) {
     return clusterName(instance.identity().set(), instance.mode(), instance.settings());
   }
 
-  public static String namedCluster(Map<String, String> variables) {
+  public static String configuredCluster(Map<String, String> variables) {
     return variables.getOrDefault(CLUSTER_VARIABLE, "").strip().toLowerCase(Locale.ROOT);
   }
 
@@ -69,8 +73,9 @@ public final class ElasticsearchEngine {
   }
 
   /**
-   * The node attribute that has a unit's name. Each set has its own, so that it can drain units
-   * without editing an allocation filter that users or other sets edit too.
+   * Returns the name of the node attribute whose value is the unit's name. Each UnitSet has its own
+   * attribute, so that it can drain units without editing an allocation filter that users or other
+   * UnitSets edit too.
    */
   public static String unitAttribute(String set) {
     return "upm_" + set;

@@ -1,5 +1,7 @@
 package io.upm.plugin.elasticsearch;
 
+import io.upm.plugin.elasticsearch.action.AdmitNode;
+import io.upm.plugin.elasticsearch.action.RecoverNode;
 import io.upm.plugin.elasticsearch.backup.CheckIndices;
 import io.upm.plugin.elasticsearch.backup.DiscardSnapshot;
 import io.upm.plugin.elasticsearch.backup.RestoreCluster;
@@ -7,9 +9,7 @@ import io.upm.plugin.elasticsearch.backup.RestoreIndices;
 import io.upm.plugin.elasticsearch.backup.TakeSnapshot;
 import io.upm.plugin.elasticsearch.cluster.ElasticsearchCluster;
 import io.upm.plugin.elasticsearch.config.ElasticsearchConfig;
-import io.upm.plugin.elasticsearch.engine.AdmitNode;
 import io.upm.plugin.elasticsearch.engine.ElasticsearchLifecycle;
-import io.upm.plugin.elasticsearch.engine.RecoverNode;
 import io.upm.plugin.elasticsearch.provision.ApplyElasticsearchUser;
 import io.upm.plugin.elasticsearch.provision.DropElasticsearchUser;
 import io.upm.spi.EnginePlugin;
@@ -55,7 +55,10 @@ public final class ElasticsearchPlugin implements EnginePlugin {
             NodeMode.of(mode).upgradeOrder()));
   }
 
-  /** Data nodes have no vote, but a change of their mode would strand their shards. */
+  /**
+   * Also returns true for data nodes. They don't vote, but a change of their mode would strand
+   * their shards.
+   */
   @Override
   public boolean membersVote(String mode) {
     return NodeMode.of(mode) != NodeMode.STANDALONE;

@@ -30,7 +30,9 @@ public final class KibanaPlugin implements EnginePlugin {
   public Optional<SetGroup> group(String set, String mode, Map<String, String> settings) {
     return Optional.of(
         new SetGroup(
-            ElasticsearchEngine.namedCluster(settings), SetGroup.Role.CLIENT, Integer.MAX_VALUE));
+            ElasticsearchEngine.configuredCluster(settings),
+            SetGroup.Role.CLIENT,
+            Integer.MAX_VALUE));
   }
 
   @Override

@@ -42,13 +42,14 @@ public enum NodeMode {
     return this == CLUSTER || this == MASTER || this == STANDALONE;
   }
 
-  /** The data tier, such as {@code warm}, for a mode that has only one. */
+  /** Returns the data tier, such as {@code warm}, if the mode is named after one. */
   public Optional<String> tier() {
     return text().startsWith("data_") ? Optional.of(text().replace("data_", "")) : Optional.empty();
   }
 
   /**
-   * The value of {@code node.roles}; empty for the server's default. OpenSearch has no tier roles.
+   * Returns the value of {@code node.roles}, or empty for the server's default. OpenSearch has no
+   * roles for data tiers.
    */
   public Optional<String> roles(Distribution distribution) {
     String own = distribution == Distribution.OPENSEARCH && tier().isPresent() ? DATA.roles : roles;

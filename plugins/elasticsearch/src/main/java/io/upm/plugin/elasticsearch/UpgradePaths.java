@@ -3,11 +3,11 @@ package io.upm.plugin.elasticsearch;
 import io.upm.spi.engine.EngineVersion;
 import java.util.Optional;
 
-/** The upgrades that the makers support without a reindex. Pure. */
+/** Knows which upgrades Elasticsearch and OpenSearch support without a reindex. */
 final class UpgradePaths {
   private UpgradePaths() {}
 
-  /** Returns what is allowed instead; empty if there is a path. */
+  /** Returns which version is allowed instead, or empty if the upgrade is supported. */
   static Optional<String> obstacle(EngineVersion from, EngineVersion to) {
     if (Distribution.of(from) != Distribution.of(to)) {
       return Optional.of(

@@ -2,9 +2,9 @@ package io.upm.plugin.elasticsearch.backup;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.elasticsearch.client.AllocationExplanation;
-import io.upm.plugin.elasticsearch.client.JsonValue;
+import io.upm.plugin.elasticsearch.client.LocalServer;
 import io.upm.plugin.elasticsearch.client.RestApi;
-import io.upm.plugin.elasticsearch.security.LocalServer;
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
@@ -20,7 +20,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Checks a test restore. The restore itself has verified the checksum of every file. */
+/**
+ * Checks the indices of a test restore. The restore itself has already verified the checksum of
+ * every file.
+ */
 public final class CheckIndices implements AgentAction<CheckIndices.Parameters> {
   /** The parameters of the action. */
   public record Parameters(
@@ -32,14 +35,17 @@ public final class CheckIndices implements AgentAction<CheckIndices.Parameters> 
     return indices.stream().filter(index -> !InternalIndices.isInternal(index)).count();
   }
 
-  static List<String> list(RestApi api) {
+  static List<String> listIndices(RestApi api) {
     return api.get("/_cat/indices?h=index&format=json&expand_wildcards=all").items().stream()
         .map(index -> index.text("index"))
         .toList();
   }
 
-  /** Health is only yellow while a primary waits for its first allocation. */
-  static Set<String> withoutPrimary(RestApi api) {
+  /**
+   * Returns the indices with a primary shard that is not active. Cluster health doesn't show them
+   * all: it is yellow, not red, while a primary waits for its first allocation.
+   */
+  static Set<String> indicesWithInactivePrimary(RestApi api) {
     return api.get("/_cat/shards?h=i,p,st&format=json").items().stream()
         .filter(
             shard -> shard.text("p").equals("p") && !shard.text("st").matches("STARTED|RELOCATING"))
@@ -65,12 +71,12 @@ public final class CheckIndices implements AgentAction<CheckIndices.Parameters> 
 
   @Override
   public ActionResult run(Parameters expected, ActionContext context) {
-    RestApi api = LocalServer.of(context.instance()).connect().within(Duration.ofMinutes(10));
-    if (!withoutPrimary(api).isEmpty()) {
+    RestApi api = LocalServer.of(context.instance()).connect().withTimeout(Duration.ofMinutes(10));
+    if (!indicesWithInactivePrimary(api).isEmpty()) {
       throw PluginException.user(
           "Data are missing, because %s.".formatted(AllocationExplanation.ofUnassigned(api)));
     }
-    long indices = countUserIndices(list(api));
+    long indices = countUserIndices(listIndices(api));
     if (expected.indexCount() != null && indices < Long.parseLong(expected.indexCount())) {
       throw PluginException.user(
           "The cluster has %s indices, but %s are expected."

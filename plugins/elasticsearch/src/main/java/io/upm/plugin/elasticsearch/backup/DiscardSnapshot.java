@@ -1,6 +1,6 @@
 package io.upm.plugin.elasticsearch.backup;
 
-import io.upm.plugin.elasticsearch.security.LocalServer;
+import io.upm.plugin.elasticsearch.client.LocalServer;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.spi.action.ActionContext;
@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Removes a backup. Snapshots share files, so only the cluster that writes to a repository can
- * delete one. Any other cluster removes the manifest, and the whole repository with its last
- * manifest.
+ * Deletes a backup. Snapshots share files, so only the cluster that writes to a repository can
+ * delete a snapshot. Any other cluster deletes only the manifest, and deletes the whole repository
+ * together with its last manifest.
  */
 public final class DiscardSnapshot implements AgentAction<SourceParameters> {
   @Override
@@ -37,24 +37,24 @@ public final class DiscardSnapshot implements AgentAction<SourceParameters> {
       return new ActionResult("There is no backup at %s.".formatted(place), Map.of());
     }
     StoredSnapshot snapshot = StoredSnapshot.find(parameters, context);
-    if (snapshot.isOf(context.instance())) {
+    if (snapshot.isFromClusterOf(context.instance())) {
       LocalServer server = LocalServer.of(context.instance());
       snapshot.repository().register(server, context);
-      server.connect().within(Duration.ofHours(1)).deleteIfExists(snapshot.path());
-    } else if (isLastOfRepository(snapshot, store)) {
-      store.remove(S3Repository.place(place, snapshot.clusterUuid()).prefix());
+      server.connect().withTimeout(Duration.ofHours(1)).deleteIfExists(snapshot.path());
+    } else if (isLastBackupInRepository(snapshot, store)) {
+      store.remove(S3Repository.placeFor(place, snapshot.clusterUuid()).prefix());
     }
     store.remove(place.prefix() + BackupManifest.NAME);
     return new ActionResult("Backup %s is removed.".formatted(place), Map.of());
   }
 
-  private static boolean isLastOfRepository(StoredSnapshot snapshot, ObjectStore store) {
+  private static boolean isLastBackupInRepository(StoredSnapshot snapshot, ObjectStore store) {
     Place own = snapshot.backup().place();
     return StoredSnapshot.listBackups(own.parent(), store)
         .filter(other -> !other.equals(own))
         .flatMap(other -> store.manifest(other.prefix()).stream())
         .noneMatch(manifest ->
-            StoredSnapshot.position(manifest, StoredSnapshot.CLUSTER)
+            StoredSnapshot.position(manifest, StoredSnapshot.CLUSTER_UUID)
                 .equals(snapshot.clusterUuid()));
   }
 }

@@ -1,7 +1,7 @@
 package io.upm.plugin.elasticsearch.backup;
 
-import io.upm.plugin.elasticsearch.client.JsonValue;
 import io.upm.plugin.elasticsearch.client.RestApi;
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -9,7 +9,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The indices and data streams that servers create for themselves, also in a new cluster. */
+/**
+ * Recognizes the indices and data streams that a server creates for itself, even in a new cluster.
+ */
 final class InternalIndices {
   private InternalIndices() {}
 
@@ -19,8 +21,8 @@ final class InternalIndices {
   }
 
   /**
-   * Keeps a wildcard from matching those that this cluster has already, which would fail the
-   * restore.
+   * Returns the restore request with exclusions for the internal indices that this cluster already
+   * has. The restore would fail if a wildcard matched one of them.
    */
   static Map<String, String> excludeFrom(
       Map<String, String> request, RestApi api, String snapshotPath) {

@@ -5,12 +5,12 @@ import io.upm.plugin.elasticsearch.NodeMode;
 import io.upm.plugin.elasticsearch.client.AllocationExplanation;
 import io.upm.plugin.elasticsearch.client.ClusterHealth;
 import io.upm.plugin.elasticsearch.client.ClusterSettings;
-import io.upm.plugin.elasticsearch.client.JsonValue;
+import io.upm.plugin.elasticsearch.client.LocalServer;
 import io.upm.plugin.elasticsearch.client.RestApi;
 import io.upm.plugin.elasticsearch.client.RestResponse;
 import io.upm.plugin.elasticsearch.config.FlatFile;
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
-import io.upm.plugin.elasticsearch.security.LocalServer;
 import io.upm.plugin.kit.FileWork;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -21,8 +21,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The restore that a new cluster runs before it serves. Every master-eligible unit has it on its
- * volume, so it continues if the master changes. One that leaves shards unassigned is repeated.
+ * The restore that a new cluster runs before it serves clients. Every master-eligible unit stores
+ * the request on its volume, so the restore continues if the master changes. A restore that leaves
+ * primary shards unassigned is retried.
  */
 public record PendingRestore(NodeFiles files) {
   private static final String FILE = "pending-restore.json";
@@ -30,13 +31,13 @@ public record PendingRestore(NodeFiles files) {
   private static final String REPEATING = "restore-repeating";
   private static final int MAX_ATTEMPTS = 3;
   private static final int STANDALONE_SHARD_LIMIT = 100_000;
-  private static final String RETRY =
+  private static final String RECREATE_ADVICE =
       ". A change of spec.restoreFrom has no effect now: delete this cluster's UnitSets and their PVCs, and create them again";
 
-  void record(StoredSnapshot snapshot, RestoreSelection selection) {
+  void save(StoredSnapshot snapshot, RestoreSelection selection) {
     S3Repository repository = snapshot.repository().readOnly();
     Map<String, String> request = selection.request();
-    request.put("include_global_state", String.valueOf(selection.isEverything()));
+    request.put("include_global_state", String.valueOf(selection.isFullRestore()));
     if (isStandalone()) {
       request.merge(
           "ignore_index_settings", "index.routing.allocation.*", (given, own) -> given + "," + own);
@@ -61,7 +62,8 @@ public record PendingRestore(NodeFiles files) {
   }
 
   /**
-   * Takes the next step, and returns what is awaited; empty when there is no restore left to do.
+   * Takes the next step of the restore. Returns what it waits for, or empty if no restore is
+   * pending.
    */
   public Optional<String> advance() {
     if (Files.notExists(files.state(FILE))) {
@@ -74,7 +76,7 @@ public record PendingRestore(NodeFiles files) {
     RestApi api = server.connect();
     Optional<RestoreProgress> running = RestoreProgress.read(api);
     if (attempts() == 0 && (running.isPresent() || hasRestoredShards(api))) {
-      // A previous master has started it.
+      // A previous master has started the restore.
       countAttempt();
     }
     if (running.isPresent()) {
@@ -82,20 +84,20 @@ public record PendingRestore(NodeFiles files) {
           "The backup is being restored: %s of %s shards are done"
               .formatted(progress.done(), progress.total()));
     }
-    Set<String> incomplete = CheckIndices.withoutPrimary(api);
+    Set<String> incomplete = CheckIndices.indicesWithInactivePrimary(api);
     if (attempts() > 0 && incomplete.isEmpty() && Files.notExists(files.state(REPEATING))) {
-      return finish(api, repository, pending.text("request", "indices"));
+      return finishRestore(api, repository, pending.text("request", "indices"));
     }
-    return obstacle(api)
+    return startBlocker(api)
         .or(() -> repository.tryToRegister(server))
         .or(() ->
-            start(
+            startRestore(
                 api,
                 repository.path() + "/" + pending.text("snapshot"),
                 pending.at("request").flatten()));
   }
 
-  private Optional<String> obstacle(RestApi api) {
+  private Optional<String> startBlocker(RestApi api) {
     JsonValue health = api.get("/_cluster/health");
     if (health.number("number_of_nodes") < files.instance().peers().size()
         || health.number("number_of_data_nodes") == 0) {
@@ -116,7 +118,7 @@ public record PendingRestore(NodeFiles files) {
                     files.instance().identity().unit()));
   }
 
-  private Optional<String> start(RestApi api, String path, Map<String, String> request) {
+  private Optional<String> startRestore(RestApi api, String path, Map<String, String> request) {
     var overrides = new HashMap<String, Object>();
     if (attempts() > 0) {
       FlatFile.writeText(files.state(REPEATING), "true");
@@ -126,7 +128,8 @@ public record PendingRestore(NodeFiles files) {
         deleteRestoredDataStreams(api, snapshot, request);
       }
       closeRestoredIndices(api, snapshot, request);
-      // The first attempt has restored the global state, which would bring those rules back.
+      // The first attempt has restored the global state. Restoring it again would bring the
+      // allocation rules back.
       overrides.put("include_global_state", false);
       if ("true".equals(request.get("include_global_state"))
           && !snapshot.items("feature_states").isEmpty()) {
@@ -145,9 +148,9 @@ public record PendingRestore(NodeFiles files) {
     var body = new HashMap<String, Object>(InternalIndices.excludeFrom(request, api, path));
     body.putAll(overrides);
     RestResponse response =
-        api.within(Duration.ofMinutes(5)).send("POST", path + "/_restore", body);
+        api.withTimeout(Duration.ofMinutes(5)).send("POST", path + "/_restore", body);
     if (!response.succeeded()) {
-      return Optional.of("The server refuses the restore: " + response.error() + RETRY);
+      return Optional.of("The server refuses the restore: " + response.error() + RECREATE_ADVICE);
     }
     countAttempt();
     FileWork.run(
@@ -155,14 +158,17 @@ public record PendingRestore(NodeFiles files) {
     return Optional.of("The backup is being restored");
   }
 
-  /** A test restore puts a whole cluster's shards on one node, whatever rules they had. */
+  /**
+   * A test restore is standalone. It puts all shards of a cluster on one node, whatever allocation
+   * rules they had.
+   */
   private boolean isStandalone() {
     return NodeMode.of(files.instance().mode()) == NodeMode.STANDALONE;
   }
 
   /**
-   * The original's rules name its nodes and attributes. This set's parameters are applied after the
-   * restore.
+   * Removes the restored allocation rules, which name the nodes and attributes of the original
+   * cluster. This UnitSet's parameters are applied after the restore.
    */
   private static void removeAllocationRules(ClusterSettings settings) {
     Map<String, String> rules = settings.read();
@@ -173,26 +179,29 @@ public record PendingRestore(NodeFiles files) {
                 "cluster\\.routing\\.allocation\\.(enable|total_shards_per_node|(include|exclude|require|awareness)\\..*)"));
     rules.replaceAll((_, _) -> "");
     if (!rules.isEmpty()) {
-      settings.update(rules).require();
+      settings.update(rules).requireSuccess();
     }
   }
 
   /**
-   * OpenSearch can't close the write index of a data stream. The cluster has not served yet, so the
-   * stream has only what the backup has.
+   * Deletes the data streams of a failed attempt, because OpenSearch can't close their write
+   * indices. The cluster has not served clients yet, so they contain only data from the backup.
    */
   private static void deleteRestoredDataStreams(
       RestApi api, JsonValue snapshot, Map<String, String> request) {
     for (String stream : snapshot.texts("data_streams")) {
       api.deleteIfExists(
-          "/_data_stream/" + RestApi.segment(RestoreSelection.targetName(request, stream)));
+          "/_data_stream/" + RestApi.encodeSegment(RestoreSelection.targetName(request, stream)));
     }
   }
 
-  /** The server restores over a closed index, and copies only the files that it lacks. */
+  /**
+   * Closes the indices of a failed attempt. The server can restore over a closed index, and then
+   * copies only the missing files.
+   */
   private static void closeRestoredIndices(
       RestApi api, JsonValue snapshot, Map<String, String> request) {
-    Set<String> incomplete = CheckIndices.withoutPrimary(api);
+    Set<String> incomplete = CheckIndices.indicesWithInactivePrimary(api);
     var indices = new TreeSet<>(snapshot.texts("indices"));
     snapshot
         .items("feature_states")
@@ -201,16 +210,18 @@ public record PendingRestore(NodeFiles files) {
       String target = RestoreSelection.targetName(request, index);
       if (!InternalIndices.isInternal(target) || incomplete.contains(target)) {
         // If this fails, the server refuses the restore and names the index.
-        api.send("POST", "/%s/_close?wait_for_active_shards=0".formatted(RestApi.segment(target)));
+        api.send(
+            "POST", "/%s/_close?wait_for_active_shards=0".formatted(RestApi.encodeSegment(target)));
       }
     }
   }
 
-  private static Optional<String> finish(RestApi api, S3Repository repository, String selection) {
+  private static Optional<String> finishRestore(
+      RestApi api, S3Repository repository, String selection) {
     if (!selection.equals("*")
         && !selection.startsWith(".")
-        && CheckIndices.countUserIndices(CheckIndices.list(api)) == 0) {
-      return Optional.of("The backup has no index that matches " + selection + RETRY);
+        && CheckIndices.countUserIndices(CheckIndices.listIndices(api)) == 0) {
+      return Optional.of("The backup has no index that matches " + selection + RECREATE_ADVICE);
     }
     api.deleteIfExists(repository.path());
     return Optional.empty();
@@ -221,12 +232,13 @@ public record PendingRestore(NodeFiles files) {
         .anyMatch(recovery -> recovery.text("type").equalsIgnoreCase("snapshot"));
   }
 
-  /** A new Pod only remembers that there was one, so a restart allows further attempts. */
+  /**
+   * Returns the number of attempts so far. The volume only records that there was one, so a new Pod
+   * counts from 1 and may try again.
+   */
   private int attempts() {
-    String counted = FlatFile.readText(files.run(STARTED));
-    return counted.isEmpty()
-        ? (Files.exists(files.state(STARTED)) ? 1 : 0)
-        : Integer.parseInt(counted);
+    String count = FlatFile.readText(files.run(STARTED));
+    return count.isEmpty() ? (Files.exists(files.state(STARTED)) ? 1 : 0) : Integer.parseInt(count);
   }
 
   private void countAttempt() {

@@ -1,9 +1,9 @@
 package io.upm.plugin.elasticsearch.backup;
 
 import io.upm.plugin.elasticsearch.ElasticsearchEngine;
+import io.upm.plugin.elasticsearch.account.AdminPassword;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
 import io.upm.plugin.elasticsearch.config.VolumeState;
-import io.upm.plugin.elasticsearch.security.AdminPassword;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
@@ -13,8 +13,8 @@ import io.upm.spi.instance.Instance;
 import java.util.Map;
 
 /**
- * Prepares an empty volume for {@code spec.restoreFrom}. Only a running cluster can restore: see
- * {@link PendingRestore}.
+ * Prepares an empty volume for {@code spec.restoreFrom}. Only a running cluster can restore a
+ * snapshot, so this action saves a {@link PendingRestore}.
  */
 public final class RestoreCluster implements AgentAction<RestoreSelection> {
   @Override
@@ -51,8 +51,8 @@ public final class RestoreCluster implements AgentAction<RestoreSelection> {
   @Override
   public ActionResult run(RestoreSelection selection, ActionContext context) {
     precheck(selection, context);
-    StoredSnapshot snapshot = selection.find(context);
-    new PendingRestore(new NodeFiles(context.instance())).record(snapshot, selection);
+    StoredSnapshot snapshot = selection.findSnapshot(context);
+    new PendingRestore(new NodeFiles(context.instance())).save(snapshot, selection);
     new AdminPassword(context.accounts()).initialize(context.instance());
     VolumeState.createIfMissing(context.instance());
     return new ActionResult(

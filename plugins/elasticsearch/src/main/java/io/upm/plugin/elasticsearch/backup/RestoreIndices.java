@@ -1,11 +1,11 @@
 package io.upm.plugin.elasticsearch.backup;
 
 import io.upm.plugin.elasticsearch.client.AllocationExplanation;
-import io.upm.plugin.elasticsearch.client.JsonValue;
+import io.upm.plugin.elasticsearch.client.LocalServer;
 import io.upm.plugin.elasticsearch.client.Polling;
 import io.upm.plugin.elasticsearch.client.RestApi;
 import io.upm.plugin.elasticsearch.client.RestResponse;
-import io.upm.plugin.elasticsearch.security.LocalServer;
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -37,8 +37,10 @@ public final class RestoreIndices implements AgentAction<RestoreSelection> {
   @Override
   public ActionResult run(RestoreSelection selection, ActionContext context) {
     LocalServer server = LocalServer.of(context.instance());
-    StoredSnapshot snapshot = selection.find(context);
-    (snapshot.isOf(context.instance()) ? snapshot.repository() : snapshot.repository().readOnly())
+    StoredSnapshot snapshot = selection.findSnapshot(context);
+    (snapshot.isFromClusterOf(context.instance())
+            ? snapshot.repository()
+            : snapshot.repository().readOnly())
         .register(server, context);
     RestApi api = server.connect();
     Map<String, String> request =
@@ -48,9 +50,9 @@ public final class RestoreIndices implements AgentAction<RestoreSelection> {
             api,
             context,
             () ->
-                api.within(TIMEOUT)
+                api.withTimeout(TIMEOUT)
                     .send("POST", snapshot.path() + "/_restore?wait_for_completion=true", request));
-    if (!snapshot.isOf(context.instance())) {
+    if (!snapshot.isFromClusterOf(context.instance())) {
       // The server refuses this while another restore uses the repository.
       api.send("DELETE", snapshot.repository().path());
     }
@@ -61,7 +63,7 @@ public final class RestoreIndices implements AgentAction<RestoreSelection> {
               : "";
       throw PluginException.user("The server refuses the restore: " + response.error() + advice);
     }
-    JsonValue restored = response.require().at("snapshot");
+    JsonValue restored = response.requireSuccess().at("snapshot");
     if (restored.fields().isEmpty()) {
       throw PluginException.user(
           "The master changed during the restore, which continues. Follow it with GET _cat/recovery.");

@@ -1,13 +1,13 @@
 package io.upm.plugin.elasticsearch.backup;
 
-import io.upm.plugin.elasticsearch.client.JsonValue;
 import io.upm.plugin.elasticsearch.client.RestApi;
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import java.util.List;
 import java.util.Optional;
 
-/** How many shards of the running restores have ended. */
+/** Counts the shards of the running restores. A shard is done when it has succeeded or failed. */
 record RestoreProgress(long done, long total) {
-  /** Empty if no restore is running. */
+  /** Returns empty if no restore is running. */
   static Optional<RestoreProgress> read(RestApi api) {
     List<JsonValue> shards =
         api

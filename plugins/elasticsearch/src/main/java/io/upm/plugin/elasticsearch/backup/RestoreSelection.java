@@ -38,7 +38,7 @@ public record RestoreSelection(
         @Nullable String ignoreIndexSettings) {
   static final String REGION = "The region of the bucket. The default is us-east-1.";
 
-  StoredSnapshot find(ActionContext context) {
+  StoredSnapshot findSnapshot(ActionContext context) {
     checkRenaming();
     StoredSnapshot snapshot =
         StoredSnapshot.find(new SourceParameters(source, endpoint, region), context);
@@ -47,8 +47,8 @@ public record RestoreSelection(
   }
 
   /**
-   * The body of the restore request. An alias on both an index and its copy would return each
-   * document twice.
+   * Returns the body of the restore request. By default a renamed index gets no aliases, because an
+   * alias on both an index and its copy would return each document twice.
    */
   Map<String, String> request() {
     var body = new TreeMap<String, String>();
@@ -63,7 +63,7 @@ public record RestoreSelection(
     return body;
   }
 
-  /** The name that a request gives an index of the snapshot. */
+  /** Returns the name under which the request restores an index of the snapshot. */
   static String targetName(Map<String, String> request, String index) {
     String prefix = index.startsWith(".ds-") ? ".ds-" : "";
     return prefix
@@ -74,7 +74,7 @@ public record RestoreSelection(
                 request.getOrDefault("rename_replacement", ""));
   }
 
-  boolean isEverything() {
+  boolean isFullRestore() {
     return !renames() && WantedEncoding.said(indices, "*").equals("*");
   }
 

@@ -2,12 +2,12 @@ package io.upm.plugin.elasticsearch.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.upm.plugin.elasticsearch.client.LocalServer;
 import io.upm.plugin.elasticsearch.client.Polling;
 import io.upm.plugin.elasticsearch.client.RestApi;
 import io.upm.plugin.elasticsearch.client.RestResponse;
 import io.upm.plugin.elasticsearch.client.Sha256;
-import io.upm.plugin.elasticsearch.security.LocalServer;
-import io.upm.plugin.elasticsearch.security.SharedSecrets;
+import io.upm.plugin.elasticsearch.client.SharedSecrets;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -23,17 +23,18 @@ import java.util.TreeMap;
  * A snapshot repository in a bucket. Each cluster writes to its own, because two writers corrupt a
  * repository. Other clusters register it read-only.
  *
- * @param credentials the client's secure settings, without their prefix; empty for the Pod's role
+ * @param credentials the S3 client's secure settings, without their prefix; empty if the Pod's IAM
+ *     role is used
  */
 record S3Repository(Map<String, String> settings, Map<String, String> credentials) {
-  /** Each node's agent has to rebuild its keystore first. */
+  /** Registration is slow, because each node's agent has to rebuild its keystore first. */
   private static final Duration REGISTRATION_TIMEOUT = Duration.ofMinutes(2);
 
   /**
-   * The repository is beside the set's manifests and not among them, so that listing those stays
-   * cheap.
+   * Returns where a cluster's repository is. It is next to the folder with the UnitSet's manifests,
+   * not inside it, so that listing the manifests stays cheap.
    */
-  static Place place(Place backup, String clusterUuid) {
+  static Place placeFor(Place backup, String clusterUuid) {
     return new Place(
             backup.bucket(), backup.parent().prefix().replaceFirst("/$", "") + ".snapshots/")
         .below(clusterUuid);
@@ -80,8 +81,8 @@ record S3Repository(Map<String, String> settings, Map<String, String> credential
   }
 
   /**
-   * Two names for one location would be two writers, so the spelling of the endpoint is no part of
-   * it.
+   * Returns the repository's API path. The name doesn't depend on the endpoint, which can be
+   * spelled in several ways: two names for one location would be two writers.
    */
   String path() {
     return "/_snapshot/upm-"
@@ -93,18 +94,21 @@ record S3Repository(Map<String, String> settings, Map<String, String> credential
     Polling.until(
         REGISTRATION_TIMEOUT,
         () -> {
-          Optional<String> obstacle = tryToRegister(server);
-          obstacle.ifPresent(reason ->
+          Optional<String> failure = tryToRegister(server);
+          failure.ifPresent(reason ->
               context.progress(
                   new ActionContext.Progress(
                       0, 0, "waiting for all nodes to reach the repository. " + reason)));
-          return obstacle;
+          return failure;
         });
   }
 
-  /** Returns why not all nodes can use the repository yet. */
+  /**
+   * Registers and verifies the repository. Returns why some node can't use it yet, or empty on
+   * success.
+   */
   Optional<String> tryToRegister(LocalServer server) {
-    RestApi api = server.connect().within(Duration.ofMinutes(1));
+    RestApi api = server.connect().withTimeout(Duration.ofMinutes(1));
     SharedSecrets shared = SharedSecrets.of(server);
     var all = new TreeMap<>(settings);
     all.put("client", credentials.isEmpty() ? "default" : shareCredentials(shared));
@@ -129,7 +133,8 @@ record S3Repository(Map<String, String> settings, Map<String, String> credential
   }
 
   /**
-   * Other credentials get another client, so a node never verifies the repository with old ones.
+   * Publishes the credentials to all nodes, and returns the name of their S3 client. The name
+   * changes with the credentials, so a node never verifies the repository with old ones.
    */
   private String shareCredentials(SharedSecrets shared) {
     String client = "upm-" + Sha256.shortHex(shared.token().reveal() + new TreeMap<>(credentials));

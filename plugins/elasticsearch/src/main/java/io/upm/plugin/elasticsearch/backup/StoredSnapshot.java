@@ -13,18 +13,18 @@ import io.upm.spi.store.ObjectStore;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** A backup: a manifest in the bucket, which names a snapshot in a cluster's repository. */
+/** A backup, which is a manifest in the bucket that names a snapshot in a cluster's repository. */
 record StoredSnapshot(FoundBackup backup, S3Repository repository) {
-  static final String CLUSTER = "clusterUuid";
+  static final String CLUSTER_UUID = "clusterUuid";
   static final String SNAPSHOT = "snapshot";
 
   static StoredSnapshot find(SourceParameters source, ActionContext context) {
     FoundBackup backup = FoundBackup.find(source, ElasticsearchEngine.DESCRIPTOR, context);
-    if (Stream.of(CLUSTER, SNAPSHOT)
+    if (Stream.of(CLUSTER_UUID, SNAPSHOT)
         .anyMatch(key -> !position(backup.manifest(), key).matches("[\\w-]+"))) {
       throw backup.refusal("a backup whose manifest names a snapshot");
     }
-    Place place = S3Repository.place(backup.place(), position(backup.manifest(), CLUSTER));
+    Place place = S3Repository.placeFor(backup.place(), position(backup.manifest(), CLUSTER_UUID));
     return new StoredSnapshot(
         backup,
         S3Repository.at(place, place.location(source.endpoint(), source.region(), context))
@@ -45,7 +45,7 @@ record StoredSnapshot(FoundBackup backup, S3Repository repository) {
             .toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the places of the backups in a folder. */
+  /** Returns the locations of the backups in a folder. */
   static Stream<Place> listBackups(Place folder, ObjectStore store) {
     return store.list(folder.prefix()).stream()
         .filter(key -> key.endsWith("/" + BackupManifest.NAME))
@@ -59,29 +59,32 @@ record StoredSnapshot(FoundBackup backup, S3Repository repository) {
   }
 
   String clusterUuid() {
-    return position(backup.manifest(), CLUSTER);
+    return position(backup.manifest(), CLUSTER_UUID);
   }
 
   String path() {
     return repository.path() + "/" + name();
   }
 
-  /** Volumes that were copied to another namespace have the same UUID. */
-  boolean isOf(Instance instance) {
+  /**
+   * Returns whether this node's cluster took the snapshot. The namespace is compared too, because
+   * volumes that were copied to another namespace have the same cluster UUID.
+   */
+  boolean isFromClusterOf(Instance instance) {
     return backup.manifest().namespace().equals(instance.identity().namespace())
         && VolumeState.read(instance)
-            .filter(volume -> volume.cluster().equals(clusterUuid()))
+            .filter(volume -> volume.clusterUuid().equals(clusterUuid()))
             .isPresent();
   }
 
   void requireReadableBy(EngineVersion version) {
-    EngineVersion written = backup.version();
-    if (written.compareTo(version) > 0 || version.at(0) - written.at(0) > 1) {
+    EngineVersion backupVersion = backup.version();
+    if (backupVersion.compareTo(version) > 0 || version.at(0) - backupVersion.at(0) > 1) {
       throw Place.wrong(
           "source",
           backup.place().toString(),
           "a backup of version %s or an earlier one, back to the previous major version; this one is of %s"
-              .formatted(version, written));
+              .formatted(version, backupVersion));
     }
   }
 }

@@ -2,11 +2,11 @@ package io.upm.plugin.elasticsearch.backup;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.elasticsearch.ElasticsearchEngine;
-import io.upm.plugin.elasticsearch.client.JsonValue;
 import io.upm.plugin.elasticsearch.client.LocalClusterState;
+import io.upm.plugin.elasticsearch.client.LocalServer;
 import io.upm.plugin.elasticsearch.client.Polling;
 import io.upm.plugin.elasticsearch.client.RestApi;
-import io.upm.plugin.elasticsearch.security.LocalServer;
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
@@ -27,19 +27,22 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a snapshot of all indices and the global state. It becomes a backup only if every shard is
- * in it.
+ * Takes a snapshot of all indices and the global state. The backup's manifest is written only if
+ * the snapshot contains every shard.
  */
 public final class TakeSnapshot extends BackupAction<TakeSnapshot.Parameters> {
   static final String NAME = "snapshot";
 
-  /** A snapshot that has had no manifest for this long was left by a backup that failed. */
+  /** A snapshot of this age without a manifest was left behind by a failed backup. */
   private static final Duration ORPHAN_AGE = Duration.ofDays(1);
 
   /** How long the cluster may be without a master while a snapshot runs. */
   private static final Duration OUTAGE_TIMEOUT = Duration.ofMinutes(5);
 
-  /** The parameters of the action. The server compresses by itself, and can't encrypt. */
+  /**
+   * The parameters of the action. Compression and encryption are not among them: the server
+   * compresses snapshots by itself, and can't encrypt them.
+   */
   public record Parameters(
       @JsonPropertyDescription(BackupParameters.DESTINATION)
           @NotNull
@@ -57,8 +60,8 @@ public final class TakeSnapshot extends BackupAction<TakeSnapshot.Parameters> {
   @Override
   public ActionResult run(Parameters parameters, ActionContext context) {
     LocalServer server = LocalServer.of(context.instance());
-    RestApi api = server.connect().within(Duration.ofMinutes(5));
-    String cluster = LocalClusterState.requireCluster(api);
+    RestApi api = server.connect().withTimeout(Duration.ofMinutes(5));
+    String cluster = LocalClusterState.requireClusterUuid(api);
     try (NewBackup backup =
         begin(
             new BackupParameters(
@@ -68,14 +71,14 @@ public final class TakeSnapshot extends BackupAction<TakeSnapshot.Parameters> {
                 "none",
                 "none"),
             context)) {
-      Place place = S3Repository.place(backup.place(), cluster);
+      Place place = S3Repository.placeFor(backup.place(), cluster);
       S3Repository repository =
           S3Repository.at(
                   place, place.location(parameters.endpoint(), parameters.region(), context))
               .withCredentialsOf(context);
       if (backup.store().list(place.prefix() + "index").isEmpty()) {
-        // If the repository was deleted with its last backup, the server must forget what it had.
-        // It refuses while that is in use.
+        // The repository may have been deleted with its last backup. Unregistering it makes the
+        // server drop its cached state. The server refuses that while the repository is in use.
         api.send("DELETE", repository.path());
       }
       repository.register(server, context);
@@ -87,7 +90,7 @@ public final class TakeSnapshot extends BackupAction<TakeSnapshot.Parameters> {
       JsonValue stats = status(api, path).at("stats");
       Map<String, String> position =
           Map.of(
-              StoredSnapshot.CLUSTER,
+              StoredSnapshot.CLUSTER_UUID,
               cluster,
               StoredSnapshot.SNAPSHOT,
               name,
@@ -111,7 +114,7 @@ public final class TakeSnapshot extends BackupAction<TakeSnapshot.Parameters> {
 
   private JsonValue awaitOrDelete(RestApi api, String path, ActionContext context) {
     try {
-      awaitEnd(api, path, context);
+      awaitCompletion(api, path, context);
       JsonValue snapshot = api.get(path).items("snapshots").getFirst();
       if (!snapshot.text("state").equals("SUCCESS")) {
         String cause =
@@ -130,9 +133,9 @@ public final class TakeSnapshot extends BackupAction<TakeSnapshot.Parameters> {
       // A cancellation interrupts this thread, and deleting a running snapshot aborts it.
       boolean interrupted = Thread.interrupted();
       try {
-        api.within(Duration.ofSeconds(10)).deleteIfExists(path);
-      } catch (PluginException leftBehind) {
-        e.addSuppressed(leftBehind);
+        api.withTimeout(Duration.ofSeconds(10)).deleteIfExists(path);
+      } catch (PluginException deleteFailure) {
+        e.addSuppressed(deleteFailure);
       }
       if (interrupted) {
         Thread.currentThread().interrupt();
@@ -141,7 +144,7 @@ public final class TakeSnapshot extends BackupAction<TakeSnapshot.Parameters> {
     }
   }
 
-  private void awaitEnd(RestApi api, String path, ActionContext context) {
+  private void awaitCompletion(RestApi api, String path, ActionContext context) {
     Instant lastAnswer = clock().instant();
     while (true) {
       Polling.pause();
@@ -194,7 +197,8 @@ public final class TakeSnapshot extends BackupAction<TakeSnapshot.Parameters> {
       if (!published.contains(snapshot.text("snapshot"))
           && ended > 0
           && Instant.ofEpochMilli(ended).plus(ORPHAN_AGE).isBefore(clock().instant())) {
-        api.deleteIfExists(repository.path() + "/" + RestApi.segment(snapshot.text("snapshot")));
+        api.deleteIfExists(
+            repository.path() + "/" + RestApi.encodeSegment(snapshot.text("snapshot")));
       }
     }
   }

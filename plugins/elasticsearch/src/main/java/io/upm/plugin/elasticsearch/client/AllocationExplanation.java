@@ -1,15 +1,19 @@
 package io.upm.plugin.elasticsearch.client;
 
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Puts the answer of the allocation explain API into one clause. */
+/** Summarizes a response of the allocation explain API as a clause for a message. */
 public final class AllocationExplanation {
   private static final String PATH = "/_cluster/allocation/explain";
 
-  /** These refuse as a consequence of other reasons, or on nearly every cluster. */
+  /**
+   * These allocation deciders are quoted last. They say NO as a consequence of another problem, or
+   * in nearly every cluster.
+   */
   private static final List<String> VAGUE_DECIDERS = List.of("restore_in_progress", "same_shard");
 
   private AllocationExplanation() {}
@@ -19,7 +23,7 @@ public final class AllocationExplanation {
     // Without a body, the server picks any unassigned copy.
     Map<String, ?> primary = unassignedPrimary(api);
     RestResponse response = api.send(primary.isEmpty() ? "GET" : "POST", PATH, primary);
-    return response.succeeded() ? describe(response.require()) : response.error();
+    return response.succeeded() ? describe(response.requireSuccess()) : response.error();
   }
 
   private static Map<String, ?> unassignedPrimary(RestApi api) {
@@ -44,27 +48,32 @@ public final class AllocationExplanation {
         .orElse(Map.of());
   }
 
-  static String describe(JsonValue answer) {
+  static String describe(JsonValue explanation) {
     return "%s shard %s of index %s is unassigned (%s): %s"
         .formatted(
-            answer.text("primary").equals("true") ? "primary" : "replica",
-            answer.text("shard"),
-            answer.text("index"),
-            answer.text("unassigned_info", "reason"),
-            refusal(answer)
-                .orElse(answer.text("allocate_explanation").replaceFirst("\\.( .*)?$", "")));
+            explanation.text("primary").equals("true") ? "primary" : "replica",
+            explanation.text("shard"),
+            explanation.text("index"),
+            explanation.text("unassigned_info", "reason"),
+            deciderRefusal(explanation)
+                .orElse(explanation.text("allocate_explanation").replaceFirst("\\.( .*)?$", "")));
   }
 
-  /** Explains why a shard stays on its node; empty if another node would accept it. */
-  public static Optional<String> ofUnmoved(RestApi api, Map<String, ?> shard) {
+  /**
+   * Explains why a shard can't be moved off its node. Returns empty if another node would accept
+   * it.
+   */
+  public static Optional<String> ofUnmovable(RestApi api, Map<String, ?> shard) {
     RestResponse response = api.send("POST", PATH, shard);
-    return response.succeeded() && response.require().text("can_move_to_other_node").equals("no")
-        ? refusal(response.require()).or(() -> Optional.of("there is no other data node"))
+    return response.succeeded()
+            && response.requireSuccess().text("can_move_to_other_node").equals("no")
+        ? deciderRefusal(response.requireSuccess())
+            .or(() -> Optional.of("there is no other data node"))
         : Optional.empty();
   }
 
-  private static Optional<String> refusal(JsonValue answer) {
-    return answer.items("node_allocation_decisions").stream()
+  private static Optional<String> deciderRefusal(JsonValue explanation) {
+    return explanation.items("node_allocation_decisions").stream()
         .flatMap(node -> node.items("deciders").stream())
         .filter(decider -> decider.text("decision").equals("NO"))
         .min(
@@ -80,16 +89,22 @@ public final class AllocationExplanation {
               case "disk_threshold" -> "the eligible nodes are above a disk watermark";
               case "max_retry" ->
                   "its recovery failed repeatedly (%s). After fixing that, run POST _cluster/reroute?retry_failed=true"
-                      .formatted(rootCause(answer));
-              case "restore_in_progress" -> "its restore failed (%s)".formatted(rootCause(answer));
+                      .formatted(rootCause(explanation));
+              case "restore_in_progress" ->
+                  "its restore failed (%s)".formatted(rootCause(explanation));
               default -> decider.text("explanation").lines().findFirst().orElse("");
             });
   }
 
-  /** The details are a stack trace, or in older versions one line with the nested causes. */
-  private static String rootCause(JsonValue answer) {
+  /**
+   * Extracts the root cause from {@code unassigned_info.details}. That is a stack trace, or in
+   * older versions one line with the nested causes.
+   */
+  private static String rootCause(JsonValue explanation) {
     String last =
-        answer.text("unassigned_info", "details").replaceFirst("(?s).*(Caused by|nested): ", "");
+        explanation
+            .text("unassigned_info", "details")
+            .replaceFirst("(?s).*(Caused by|nested): ", "");
     return last.lines().findFirst().orElse("no node accepted the shard").strip();
   }
 }

@@ -1,6 +1,7 @@
 package io.upm.plugin.elasticsearch.client;
 
 import com.google.gson.JsonNull;
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -11,7 +12,7 @@ import java.util.regex.Pattern;
 public record ClusterSettings(RestApi api) {
   private static final String PATH = "/_cluster/settings?flat_settings=true&master_timeout=5s";
 
-  /** Returns those in force, where a transient one overrides a persistent one. */
+  /** Returns the effective settings. A transient setting overrides a persistent one. */
   public SortedMap<String, String> read() {
     return merge(api.get(PATH));
   }
@@ -21,7 +22,7 @@ public record ClusterSettings(RestApi api) {
   }
 
   public void set(String name, String value) {
-    update(Map.of(name, value)).require();
+    update(Map.of(name, value)).requireSuccess();
   }
 
   /** Changes all of these persistent settings, or none. An empty value removes a setting. */
@@ -32,8 +33,9 @@ public record ClusterSettings(RestApi api) {
   }
 
   /**
-   * Whether the server has a setting that can't be changed through this API. The request changes
-   * nothing, because it also names a setting that doesn't exist, which the server checks second.
+   * Returns whether the server knows the setting as static, which this API can't change. The
+   * request changes nothing: it also names a setting that doesn't exist, which the server rejects
+   * after it has checked the first.
    */
   public boolean isStatic(String name) {
     RestResponse response =
@@ -42,7 +44,7 @@ public record ClusterSettings(RestApi api) {
             PATH,
             Map.of("transient", Map.of(name, "1"), "persistent", Map.of("upm.dry_run", "1")));
     if (!response.isRefused()) {
-      response.require();
+      response.requireSuccess();
     }
     return refusesAsStatic(response, name);
   }
@@ -54,7 +56,7 @@ public record ClusterSettings(RestApi api) {
             .matches(".*" + Pattern.quote("[" + name + "]") + ", not (dynamically )?update?able.*");
   }
 
-  /** Returns the values in force in a response of the settings API. */
+  /** Returns the effective values in a response of the cluster settings API. */
   public static SortedMap<String, String> merge(JsonValue response) {
     var settings = new TreeMap<String, String>();
     List.of("defaults", "persistent", "transient")

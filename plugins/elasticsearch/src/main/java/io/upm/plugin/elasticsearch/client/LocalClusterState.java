@@ -1,5 +1,6 @@
 package io.upm.plugin.elasticsearch.client;
 
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.EngineVersion;
 
@@ -10,14 +11,15 @@ import io.upm.spi.engine.EngineVersion;
  */
 public record LocalClusterState(String clusterUuid, String master, long version) {
   /**
-   * Never waits for a master. From 9.2 on the API is always local, and deprecates the parameter.
+   * Reads the node's local state without waiting for a master. From 9.2 on the API is always local,
+   * and the parameter {@code local} is deprecated.
    */
   public static LocalClusterState read(RestApi api, EngineVersion version) {
     return read(api, version.atLeast("9.2") ? "" : "&local=true");
   }
 
   /** Returns the cluster's UUID, and fails if the node has no master. */
-  public static String requireCluster(RestApi api) {
+  public static String requireClusterUuid(RestApi api) {
     LocalClusterState state = read(api, "&master_timeout=1s");
     if (!state.hasMaster()) {
       throw PluginException.retryable("The cluster has no elected master.", null);
@@ -32,11 +34,11 @@ public record LocalClusterState(String clusterUuid, String master, long version)
             "/_cluster/state/version,master_node,nodes,blocks?filter_path=cluster_uuid,version,master_node,nodes.*.name,blocks.global"
                 + options);
     if (response.body().contains("state not recovered")) {
-      // Elasticsearch 9 fails with this block, and the other versions list it. The node serves
-      // nothing meanwhile.
+      // While the cluster state is not recovered, Elasticsearch 9 fails the request, and the other
+      // versions list the block. The node serves no requests meanwhile.
       return new LocalClusterState("", "", 0);
     }
-    JsonValue state = response.require();
+    JsonValue state = response.requireSuccess();
     return new LocalClusterState(
         state.text("cluster_uuid"),
         state.text("nodes", state.text("master_node"), "name"),

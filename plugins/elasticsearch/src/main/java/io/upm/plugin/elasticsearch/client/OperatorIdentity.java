@@ -15,12 +15,13 @@ import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 
 /**
- * How UPM logs in: at Elasticsearch as a user of the file realm, and at OpenSearch with an admin
- * certificate. Neither needs the security index, and no client can change either.
+ * The credentials with which UPM logs in: a user of the file realm for Elasticsearch, and an admin
+ * certificate for OpenSearch. Neither needs the security index, and no client can change them.
  *
- * @param line the value of {@link SetGroup#OPERATOR}
+ * @param secret the value of {@link SetGroup#OPERATOR}: the token, the CA certificate, the client
+ *     certificate and its key, separated by commas
  */
-public record OperatorIdentity(Password line) {
+public record OperatorIdentity(Password secret) {
   public static final String USER = SetGroup.OPERATOR_NAME;
 
   public Password token() {
@@ -28,25 +29,25 @@ public record OperatorIdentity(Password line) {
   }
 
   public RestApi connect(String host, int port, List<String> fingerprints) {
-    return new RestApi(host + ":" + port, trust(fingerprints).sockets(clientKeys()))
-        .as(USER, token());
+    return new RestApi(host + ":" + port, trust(fingerprints).socketFactory(clientKeys()))
+        .withBasicAuth(USER, token());
   }
 
   public ServerTrust trust(List<String> fingerprints) {
-    return new ServerTrust(Optional.of(ServerTrust.certificate(decoded(1))), fingerprints);
+    return new ServerTrust(Optional.of(ServerTrust.parseCertificate(decoded(1))), fingerprints);
   }
 
   private javax.net.ssl.KeyManager[] clientKeys() {
     try {
-      // A store of the type PKCS12 would spend most of a request's time on encrypting the key in
-      // memory.
+      // The type is JKS, because PKCS12 would spend most of a request's time on encrypting the key
+      // in memory.
       KeyStore store = KeyStore.getInstance("JKS");
       store.load(null, null);
       store.setKeyEntry(
           USER,
           KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(decoded(3))),
           new char[0],
-          new X509Certificate[] {ServerTrust.certificate(decoded(2))});
+          new X509Certificate[] {ServerTrust.parseCertificate(decoded(2))});
       KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
       keys.init(store, new char[0]);
       return keys.getKeyManagers();
@@ -60,7 +61,7 @@ public record OperatorIdentity(Password line) {
   }
 
   private String part(int index) {
-    String[] parts = line.reveal().split(",", -1);
+    String[] parts = secret.reveal().split(",", -1);
     if (parts.length < 4) {
       throw PluginException.retryable(
           "The Secret with the cluster's certificates is missing or incomplete.", null);

@@ -5,16 +5,18 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Waits for a state of the server that it doesn't announce. */
+/** Polls the server until a condition holds. */
 public final class Polling {
   private Polling() {}
 
-  /** Repeats a check until it finds no obstacle, and throws the last one after the timeout. */
-  public static void until(Duration timeout, Supplier<Optional<String>> obstacle) {
-    long began = System.nanoTime();
-    for (Optional<String> found = obstacle.get(); found.isPresent(); found = obstacle.get()) {
-      if (System.nanoTime() - began > timeout.toNanos()) {
-        throw PluginException.retryable(found.get(), null);
+  /**
+   * Repeats a check until it returns empty. After the timeout, it throws the check's last message.
+   */
+  public static void until(Duration timeout, Supplier<Optional<String>> check) {
+    long startNanos = System.nanoTime();
+    for (Optional<String> failure = check.get(); failure.isPresent(); failure = check.get()) {
+      if (System.nanoTime() - startNanos > timeout.toNanos()) {
+        throw PluginException.retryable(failure.get(), null);
       }
       pause();
     }

@@ -2,6 +2,7 @@ package io.upm.plugin.elasticsearch.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import io.upm.plugin.kit.client.NetworkFailure;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
@@ -32,40 +33,40 @@ public record RestApi(
   private static final int MAX_RESPONSE_BYTES =
       (int) Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 32);
 
-  private static final int CONNECT_MILLIS = 2000;
+  private static final int CONNECT_TIMEOUT_MILLIS = 2000;
 
   public RestApi(String address, Optional<SSLSocketFactory> tls) {
     this(address, tls, Optional.empty(), Duration.ofSeconds(20));
   }
 
   /** Escapes a user's text for one segment of a path. */
-  public static String segment(String text) {
+  public static String encodeSegment(String text) {
     return URLEncoder.encode(text, UTF_8).replace("+", "%20");
   }
 
-  public RestApi as(String user, Password password) {
+  public RestApi withBasicAuth(String user, Password password) {
     String header =
         "Basic "
             + Base64.getEncoder().encodeToString((user + ":" + password.reveal()).getBytes(UTF_8));
     return new RestApi(address, tls, Optional.of(Password.of(header)), timeout);
   }
 
-  public RestApi within(Duration limit) {
+  public RestApi withTimeout(Duration limit) {
     return new RestApi(address, tls, authorization, limit);
   }
 
   public JsonValue get(String path) {
-    return send("GET", path).require();
+    return send("GET", path).requireSuccess();
   }
 
   public JsonValue put(String path, Map<String, ?> body) {
-    return send("PUT", path, body).require();
+    return send("PUT", path, body).requireSuccess();
   }
 
   public void deleteIfExists(String path) {
     RestResponse response = send("DELETE", path);
-    if (!response.isMissing()) {
-      response.require();
+    if (!response.isNotFound()) {
+      response.requireSuccess();
     }
   }
 
@@ -97,12 +98,12 @@ public record RestApi(
     var connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
     if (connection instanceof HttpsURLConnection secure) {
       secure.setSSLSocketFactory(tls.orElseThrow());
-      // ServerTrust has identified the server by then.
+      // ServerTrust has already identified the server by its certificate.
       secure.setHostnameVerifier((_, _) -> true);
     }
     connection.setRequestMethod(method);
     connection.setInstanceFollowRedirects(false);
-    connection.setConnectTimeout(CONNECT_MILLIS);
+    connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
     connection.setReadTimeout(Math.toIntExact(timeout.toMillis()));
     connection.setRequestProperty("Accept", "application/json");
     authorization.ifPresent(

@@ -1,6 +1,7 @@
 package io.upm.plugin.elasticsearch.client;
 
 import com.google.gson.JsonParseException;
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import io.upm.spi.PluginException;
 import java.net.HttpURLConnection;
 import java.util.LinkedHashSet;
@@ -13,17 +14,17 @@ public record RestResponse(int status, String body) {
     return status / 100 == 2;
   }
 
-  public boolean isMissing() {
+  public boolean isNotFound() {
     return status == HttpURLConnection.HTTP_NOT_FOUND;
   }
 
-  /** Whether repeating the request can't help. */
+  /** Returns whether the request itself is wrong, so that a retry can't help. */
   public boolean isRefused() {
-    return status == HttpURLConnection.HTTP_BAD_REQUEST || isMissing();
+    return status == HttpURLConnection.HTTP_BAD_REQUEST || isNotFound();
   }
 
   /** Returns the body of a success, and throws the server's error otherwise. */
-  public JsonValue require() {
+  public JsonValue requireSuccess() {
     if (!succeeded()) {
       String message = "The server answered: " + error();
       throw isRefused() ? PluginException.user(message) : PluginException.retryable(message, null);
@@ -31,7 +32,7 @@ public record RestResponse(int status, String body) {
     return JsonValue.parse(body);
   }
 
-  /** The server's reason, followed by those of its causes. */
+  /** Returns the reason of the server's error, followed by the reasons of its causes. */
   public String error() {
     var reasons = new LinkedHashSet<String>();
     try {

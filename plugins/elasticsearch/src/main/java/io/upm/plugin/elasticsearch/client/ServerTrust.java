@@ -17,14 +17,15 @@ import javax.net.ssl.X509TrustManager;
 
 /**
  * Trusts the certificates that a node's agent has installed, and those that the cluster's CA issued
- * to nodes. Host names play no part, because a user's certificate need not have the Pod's.
+ * to nodes. Host names are not verified, because a user's certificate need not contain the Pod's
+ * name.
  */
-public record ServerTrust(Optional<X509Certificate> authority, List<String> fingerprints)
+public record ServerTrust(Optional<X509Certificate> ca, List<String> fingerprints)
     implements X509TrustManager {
-  /** Stands in place of the fingerprints of a node that has TLS turned off for HTTP. */
+  /** A node that has TLS turned off for HTTP reports this value instead of fingerprints. */
   public static final String PLAIN_HTTP = "none";
 
-  public static X509Certificate certificate(byte[] encoded) {
+  public static X509Certificate parseCertificate(byte[] encoded) {
     try {
       return (X509Certificate)
           CertificateFactory.getInstance("X.509")
@@ -34,13 +35,16 @@ public record ServerTrust(Optional<X509Certificate> authority, List<String> fing
     }
   }
 
-  /** The digest of the public key, whose possession the handshake proves. */
+  /**
+   * Returns the digest of the public key. The handshake proves that the server has the matching
+   * private key.
+   */
   public static String fingerprint(X509Certificate certificate) {
     return HexFormat.of().formatHex(Sha256.of(certificate.getPublicKey().getEncoded()));
   }
 
-  /** Returns the sockets to connect with; empty for plain HTTP. */
-  public Optional<SSLSocketFactory> sockets(javax.net.ssl.KeyManager... keys) {
+  /** Returns the socket factory to connect with, or empty for plain HTTP. */
+  public Optional<SSLSocketFactory> socketFactory(javax.net.ssl.KeyManager... keys) {
     if (fingerprints.contains(PLAIN_HTTP)) {
       return Optional.empty();
     }
@@ -55,17 +59,17 @@ public record ServerTrust(Optional<X509Certificate> authority, List<String> fing
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    if (!fingerprints.contains(fingerprint(chain[0])) && !isOfNode(chain[0])) {
+    if (!fingerprints.contains(fingerprint(chain[0])) && !isNodeCertificate(chain[0])) {
       throw new CertificateException("its certificate doesn't belong to this cluster");
     }
   }
 
-  private boolean isOfNode(X509Certificate certificate) {
-    if (authority.isEmpty()) {
+  private boolean isNodeCertificate(X509Certificate certificate) {
+    if (ca.isEmpty()) {
       return false;
     }
     try {
-      certificate.verify(authority.get().getPublicKey());
+      certificate.verify(ca.get().getPublicKey());
       certificate.checkValidity();
       return certificate.getSubjectX500Principal().getName().equals("CN=" + SetGroup.MEMBER_NAME);
     } catch (GeneralSecurityException e) {

@@ -6,7 +6,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
-/** Digests for fingerprints and derived names. */
+/** Computes the digests for fingerprints and derived names. */
 public final class Sha256 {
   private Sha256() {}
 

@@ -1,4 +1,7 @@
-/** Requests to the REST API, from the agent and from the runtime. */
+/**
+ * Connections to a node's REST API from the agent and the runtime, with their certificates and
+ * credentials, and the responses.
+ */
 @NullMarked
 package io.upm.plugin.elasticsearch.client;
 

@@ -1,8 +1,8 @@
 package io.upm.plugin.elasticsearch.cluster;
 
+import io.upm.plugin.elasticsearch.action.AdmitNode;
 import io.upm.plugin.elasticsearch.client.Sha256;
 import io.upm.plugin.elasticsearch.config.VolumeState;
-import io.upm.plugin.elasticsearch.engine.AdmitNode;
 import io.upm.plugin.elasticsearch.engine.NodeProbe;
 import io.upm.plugin.elasticsearch.engine.StartPermit;
 import io.upm.spi.topology.Decision;
@@ -13,21 +13,28 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Decides which cluster the units belong to, and admits empty volumes. Pure.
+ * Records which cluster the units belong to, bootstraps a new cluster, and admits nodes with empty
+ * volumes. It does no I/O.
  *
- * <p>Only one volume ever gets {@code cluster.initial_master_nodes}, and only if every unit is
- * known to be empty and no cluster is remembered. The other units are admitted without that
- * setting, so they can join a cluster but never form one.
+ * <p>Only one volume ever gets {@code cluster.initial_master_nodes}, and only if every unit has
+ * reported an empty volume and no cluster UUID is recorded. The other units are admitted without
+ * that setting, so they can join a cluster but never form a second one.
  */
 record ClusterBootstrap(ElasticsearchSituation situation) {
-  private static final String FOUNDER = "founder";
+  private static final String BOOTSTRAP_VOLUME = "founder";
 
   Optional<Decision> next() {
-    return rememberJoins().or(this::followNewCluster).or(this::identify).or(this::admit);
+    return recordJoinedUnitSet()
+        .or(this::adoptNewClusterUuid)
+        .or(this::recordClusterUuid)
+        .or(this::admitNode);
   }
 
-  /** Only the agents know the UnitSet's environment. */
-  private Optional<Decision> rememberJoins() {
+  /**
+   * Records the UnitSet that {@code ES_CLUSTER} names. It is read from the agents' facts, because
+   * only the agents know the UnitSet's environment.
+   */
+  private Optional<Decision> recordJoinedUnitSet() {
     Memory memory = situation.memory();
     List<String> names =
         situation.units().stream()
@@ -49,79 +56,85 @@ record ClusterBootstrap(ElasticsearchSituation situation) {
             "The units belong to the cluster of UnitSet %s.".formatted(name)));
   }
 
-  /** A joined set whose volumes have all been replaced has nothing left of its previous cluster. */
-  private Optional<Decision> followNewCluster() {
-    Optional<String> joined = situation.detailOfMasterSet(ElasticsearchSituation.CLUSTER);
-    return joined
+  /**
+   * Adopts the UUID of the joined cluster once all volumes belong to that cluster. Nothing of the
+   * previous cluster is left in this UnitSet then.
+   */
+  private Optional<Decision> adoptNewClusterUuid() {
+    Optional<String> joinedUuid = situation.joinedSetDetail(ElasticsearchSituation.CLUSTER_UUID);
+    return joinedUuid
         .filter(_ ->
             situation.units().stream()
-                .allMatch(
-                    unit -> situation.isForeign(unit) && situation.clusterOf(unit).equals(joined)))
+                .allMatch(unit ->
+                    situation.hasForeignData(unit)
+                        && situation.clusterUuidOf(unit).equals(joinedUuid)))
         .map(uuid ->
             new Decision.Remember(
-                situation.memory().with(ElasticsearchSituation.CLUSTER, uuid),
+                situation.memory().with(ElasticsearchSituation.CLUSTER_UUID, uuid),
                 "All volumes belong to cluster %s now.".formatted(uuid)));
   }
 
-  private Optional<Decision> identify() {
+  private Optional<Decision> recordClusterUuid() {
     Memory memory = situation.memory();
-    if (memory.fact(ElasticsearchSituation.CLUSTER).isPresent()) {
+    if (memory.fact(ElasticsearchSituation.CLUSTER_UUID).isPresent()) {
       return Optional.empty();
     }
-    Optional<String> abandoned = memory.fact(ElasticsearchSituation.RECOVERED_FROM);
-    List<String> found =
+    Optional<String> abandonedUuid = memory.fact(ElasticsearchSituation.RECOVERED_FROM);
+    List<String> uuids =
         situation.units().stream()
-            .map(situation::clusterOf)
-            .filter(uuid -> !uuid.equals(abandoned))
+            .map(situation::clusterUuidOf)
+            .filter(uuid -> !uuid.equals(abandonedUuid))
             .flatMap(Optional::stream)
             .distinct()
             .toList();
-    if (found.size() > 1) {
+    if (uuids.size() > 1) {
       return Optional.of(
           Decision.WaitFor.forUser(
               "the volumes belong to one cluster, but they have the UUIDs "
-                  + String.join(" and ", found),
+                  + String.join(" and ", uuids),
               "Give each unit its own volume back"));
     }
-    if (found.size() == 1) {
+    if (uuids.size() == 1) {
       return Optional.of(
           new Decision.Remember(
-              memory.with(ElasticsearchSituation.CLUSTER, found.getFirst()).without(FOUNDER),
-              "The cluster's UUID is %s.".formatted(found.getFirst())));
+              memory
+                  .with(ElasticsearchSituation.CLUSTER_UUID, uuids.getFirst())
+                  .without(BOOTSTRAP_VOLUME),
+              "The cluster's UUID is %s.".formatted(uuids.getFirst())));
     }
-    return abandoned.isPresent() || memory.fact(ElasticsearchSituation.JOINS).isPresent()
+    return abandonedUuid.isPresent() || memory.fact(ElasticsearchSituation.JOINS).isPresent()
         ? Optional.empty()
-        : chooseFounder();
+        : chooseBootstrapNode();
   }
 
-  private Optional<Decision> chooseFounder() {
-    if (situation.staying().stream().anyMatch(this::isFounder)) {
+  private Optional<Decision> chooseBootstrapNode() {
+    if (situation.stayingUnits().stream().anyMatch(this::isBootstrapNode)) {
       return Optional.empty();
     }
-    Optional<String> unknown =
+    Optional<String> mayHaveData =
         situation.units().stream().filter(unit -> !situation.hasEmptyVolume(unit)).findFirst();
-    if (unknown.isPresent()) {
-      return unknown.map(unit ->
+    if (mayHaveData.isPresent()) {
+      return mayHaveData.map(unit ->
           Decision.WaitFor.forUser(
               "%s reports whether its volume has data".formatted(unit),
               "Check that its Pod starts"));
     }
-    String first = situation.staying().getFirst();
+    String first = situation.stayingUnits().getFirst();
     return Optional.of(
         new Decision.Remember(
-            situation.memory().with(FOUNDER, situation.volume(first).orElseThrow().id()),
+            situation.memory().with(BOOTSTRAP_VOLUME, situation.volume(first).orElseThrow().id()),
             "All volumes are empty, so %s bootstraps the cluster.".formatted(first)));
   }
 
-  private boolean isFounder(String unit) {
+  private boolean isBootstrapNode(String unit) {
     return situation
         .volume(unit)
         .map(VolumeState::id)
-        .filter(id -> situation.memory().fact(FOUNDER).equals(Optional.of(id)))
+        .filter(id -> situation.memory().fact(BOOTSTRAP_VOLUME).equals(Optional.of(id)))
         .isPresent();
   }
 
-  private Optional<Decision> admit() {
+  private Optional<Decision> admitNode() {
     if (hasLostAllVolumes()) {
       return Optional.of(
           Decision.WaitFor.forUser(
@@ -130,39 +143,40 @@ record ClusterBootstrap(ElasticsearchSituation situation) {
                   + situation.spec().unitSet()));
     }
     return situation.spec().members().stream()
-        .flatMap(member -> admit(member).stream())
+        .flatMap(member -> admitNode(member).stream())
         .findFirst();
   }
 
   private boolean hasLostAllVolumes() {
     Memory memory = situation.memory();
-    return memory.fact(FOUNDER).isEmpty()
+    return memory.fact(BOOTSTRAP_VOLUME).isEmpty()
         && memory.fact(ElasticsearchSituation.JOINS).isEmpty()
-        && !new LostQuorum(situation).hasVotersElsewhere()
+        && !new ElasticsearchQuorumRecovery(situation).hasVotersInOtherSets()
         && situation.units().stream()
             .allMatch(
-                unit -> situation.hasEmptyVolume(unit) && situation.clusterOf(unit).isEmpty());
+                unit -> situation.hasEmptyVolume(unit) && situation.clusterUuidOf(unit).isEmpty());
   }
 
-  private Optional<Decision> admit(ElasticsearchMember member) {
+  private Optional<Decision> admitNode(ElasticsearchMember member) {
     Optional<VolumeState> volume = situation.volume(member.name());
-    Optional<StartPermit> given = StartPermit.from(situation.facts(member.name()));
-    boolean founder = isFounder(member.name());
+    Optional<StartPermit> currentPermit = StartPermit.from(situation.facts(member.name()));
+    boolean bootstraps = isBootstrapNode(member.name());
     if (volume.isEmpty()
         || member.zone().isEmpty()
-        || given
-            .filter(old -> old.zone().equals(member.zone().get()) && (old.bootstrap() || !founder))
+        || currentPermit
+            .filter(permit ->
+                permit.zone().equals(member.zone().get()) && (permit.bootstrap() || !bootstraps))
             .isPresent()) {
       return Optional.empty();
     }
-    var parameters = new TreeMap<>(new StartPermit(member.zone().get(), founder).facts());
+    var parameters = new TreeMap<>(new StartPermit(member.zone().get(), bootstraps).facts());
     parameters.put("volume", volume.get().id());
     return Optional.of(
         new Decision.Call(
             member.name(),
-            founder && given.isPresent() ? AdmitNode.WITH_RESTART : AdmitNode.NAME,
+            bootstraps && currentPermit.isPresent() ? AdmitNode.WITH_RESTART : AdmitNode.NAME,
             parameters,
-            "admit-" + Sha256.shortHex(parameters + " after " + given),
-            founder ? "it bootstraps the cluster" : "it joins the cluster"));
+            "admit-" + Sha256.shortHex(parameters + " after " + currentPermit),
+            bootstraps ? "it bootstraps the cluster" : "it joins the cluster"));
   }
 }

@@ -5,25 +5,26 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The nodes and shards of a whole cluster, with those of other UnitSets.
+ * The nodes and shards of the whole cluster, including those of other UnitSets.
  *
- * @param via the unit that was asked
- * @param excluded the units in this set's allocation filter
- * @param activity what the cluster is doing that ends by itself, and that a restart would disturb
- * @param unassigned why a shard is unassigned
- * @param unmoved why a shard can't leave a draining unit
+ * @param queriedUnit the unit from which this state was read
+ * @param allocationExclusions the units that this UnitSet's allocation filter excludes
+ * @param runningOperation describes a running shard recovery or snapshot, which a restart would
+ *     disturb
+ * @param unassignedReason explains why a shard is unassigned
+ * @param drainBlocker explains why a shard can't be relocated from an excluded unit
  */
 record ClusterState(
     String uuid,
-    String via,
+    String queriedUnit,
     String health,
     Set<String> nodes,
     VotingState voting,
     List<ShardCopy> shards,
-    Set<String> excluded,
-    Optional<String> activity,
-    Optional<String> unassigned,
-    Optional<String> unmoved) {
+    Set<String> allocationExclusions,
+    Optional<String> runningOperation,
+    Optional<String> unassignedReason,
+    Optional<String> drainBlocker) {
   List<ShardCopy> shardsOn(String node) {
     return shards.stream().filter(copy -> copy.isOn(node)).toList();
   }

@@ -34,7 +34,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Manages the nodes that one UnitSet contributes to a cluster. */
+/**
+ * The topology manager for the nodes that one UnitSet contributes to a cluster. {@link
+ * ElasticsearchDecide} makes its decisions.
+ */
 public final class ElasticsearchCluster
     implements TopologyManager<ElasticsearchClusterSpec, ElasticsearchObservation> {
   private static final Duration NODE_TIMEOUT = Duration.ofSeconds(4);
@@ -88,18 +91,21 @@ public final class ElasticsearchCluster
                 LocalClusterState.read(
                     connect(nodes, node),
                     EngineVersion.parse(node.fact(NodeProbe.VERSION).orElse("0"))));
-    Map<String, Object> joined =
+    Map<String, Object> joinedSetDetails =
         spec.joins()
             .flatMap(name -> nodes.report(name).value())
             .flatMap(followed -> followed.report().nodes().stream().findFirst())
             .map(NodeReport::details)
             .orElse(Map.of());
     return new ElasticsearchObservation(
-        agents, states, readLayout(spec, nodes, states), joined, nodes.now());
+        agents, states, readClusterState(spec, nodes, states), joinedSetDetails, nodes.now());
   }
 
-  /** Asks a node of the cluster that most units are in, and of those one with the latest state. */
-  private static Reading<ClusterState> readLayout(
+  /**
+   * Reads the cluster state through a node that has an elected master. It picks the cluster that
+   * most units belong to, and in it the node with the highest cluster state version.
+   */
+  private static Reading<ClusterState> readClusterState(
       ElasticsearchClusterSpec spec,
       Nodes nodes,
       Map<String, Reading<LocalClusterState>> readings) {
@@ -109,15 +115,17 @@ public final class ElasticsearchCluster
             .value()
             .filter(LocalClusterState::hasMaster)
             .ifPresent(state -> states.put(unit, state)));
-    Comparator<LocalClusterState> order =
+    Comparator<LocalClusterState> byClusterSizeThenVersion =
         Comparator.comparingLong((LocalClusterState state) ->
                 states.values().stream()
                     .filter(other -> other.clusterUuid().equals(state.clusterUuid()))
                     .count())
             .thenComparingLong(LocalClusterState::version);
-    Optional<String> via =
-        states.entrySet().stream().max(Map.Entry.comparingByValue(order)).map(Map.Entry::getKey);
-    if (via.isEmpty()) {
+    Optional<String> queriedUnit =
+        states.entrySet().stream()
+            .max(Map.Entry.comparingByValue(byClusterSizeThenVersion))
+            .map(Map.Entry::getKey);
+    if (queriedUnit.isEmpty()) {
       boolean answered = readings.values().stream().anyMatch(Reading::known);
       return Reading.unknown(
           nodes.now(),
@@ -128,9 +136,9 @@ public final class ElasticsearchCluster
     try {
       return Reading.of(
           nodes.on(
-              via.get(),
+              queriedUnit.get(),
               CLUSTER_TIMEOUT,
-              node -> new RoutingViewReader(connect(nodes, node), spec).read(node.name())),
+              node -> new ClusterStateReader(connect(nodes, node), spec).read(node.name())),
           nodes.now());
     } catch (PluginException e) {
       return Reading.unknown(nodes.now(), String.valueOf(e.getMessage()));
@@ -181,7 +189,8 @@ public final class ElasticsearchCluster
   }
 
   /**
-   * The runtime removes no unit that the spec names, so a unit stays in it until it is released.
+   * Keeps a scaled-in unit in {@code spec.leaving} until {@link NodeDrain} has released it. The
+   * runtime doesn't remove a unit that the spec names.
    */
   @Override
   public Optional<ElasticsearchClusterSpec> specFor(
@@ -191,16 +200,16 @@ public final class ElasticsearchCluster
     }
     List<ElasticsearchMember> members =
         set.units().stream().map(unit -> ElasticsearchMember.of(unit, set)).toList();
-    Set<String> settled = ElasticsearchSituation.RELEASED.in(memory);
-    settled.addAll(ElasticsearchClusterSpec.names(members));
+    Set<String> stayingOrReleased = ElasticsearchSituation.RELEASED.in(memory);
+    stayingOrReleased.addAll(ElasticsearchClusterSpec.names(members));
     return Optional.of(
         new ElasticsearchClusterSpec(
             set.name(),
             memory.fact(ElasticsearchSituation.JOINS),
             members,
             current.stream()
-                .flatMap(spec -> spec.all().stream())
-                .filter(member -> !settled.contains(member.name()))
+                .flatMap(spec -> spec.allMembers().stream())
+                .filter(member -> !stayingOrReleased.contains(member.name()))
                 .toList(),
             set.restarting(),
             current.filter(ElasticsearchClusterSpec::drain).isPresent(),

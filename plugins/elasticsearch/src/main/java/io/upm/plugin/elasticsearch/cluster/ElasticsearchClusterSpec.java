@@ -52,7 +52,7 @@ public record ElasticsearchClusterSpec(
 
   @Override
   public List<Endpoint> endpoints() {
-    return Participant.endpoints(all());
+    return Participant.endpoints(allMembers());
   }
 
   @Override
@@ -70,13 +70,16 @@ public record ElasticsearchClusterSpec(
     return service.type();
   }
 
-  List<ElasticsearchMember> all() {
+  List<ElasticsearchMember> allMembers() {
     return Stream.concat(members.stream(), leaving.stream()).toList();
   }
 
-  /** The names of the units that must give up their shards and votes. */
-  List<String> draining() {
-    return names(drain ? all() : leaving);
+  /**
+   * Returns the names of the units that must give up their shards and leave the voting
+   * configuration.
+   */
+  List<String> drainingUnits() {
+    return names(drain ? allMembers() : leaving);
   }
 
   static List<String> names(List<ElasticsearchMember> units) {
@@ -87,7 +90,10 @@ public record ElasticsearchClusterSpec(
     return "cluster.routing.allocation.exclude." + ElasticsearchEngine.unitAttribute(unitSet);
   }
 
-  /** A command for advice. {@code upm status} adds the namespace. */
+  /**
+   * Returns a command that sets a field of this spec, for use in a message. {@code upm status} adds
+   * the namespace.
+   */
   String patchCommand(String field, String json) {
     return "kubectl patch elasticsearchcluster %s --type merge -p '{\"spec\":{\"%s\":%s}}'"
         .formatted(unitSet, field, json);

@@ -6,14 +6,28 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Chooses the next step for one UnitSet's nodes. The cluster elects its master and fails shards
- * over by itself. Pure.
+ * Chooses the next step for the nodes of one UnitSet. It does no I/O. There is no failover logic
+ * here, because the cluster elects its master and promotes replica shards by itself.
+ *
+ * <p>The first of these that has something to do decides:
+ *
+ * <ol>
+ *   <li>Cancel the removal of a unit that was added again.
+ *   <li>Continue an accepted recovery from a lost quorum ({@link ElasticsearchQuorumRecovery}).
+ *   <li>Bootstrap the cluster, and admit new nodes ({@link ClusterBootstrap}).
+ *   <li>Track an outage of the joined cluster's masters ({@link MasterOutage}).
+ *   <li>Select the node through which UPM administers the cluster.
+ *   <li>If the cluster state is known, record the voters and drain leaving nodes ({@link
+ *       NodeDrain}).
+ *   <li>Wait for the user if a volume belongs to another cluster.
+ *   <li>If the cluster state is unknown, propose a quorum recovery or wait for a master.
+ * </ol>
  */
 record ElasticsearchDecide(ElasticsearchSituation situation) {
   Optional<Decision> next() {
-    var quorum = new LostQuorum(situation);
+    var quorumRecovery = new ElasticsearchQuorumRecovery(situation);
     return cancelRemovalOfReaddedUnits()
-        .or(quorum::recover)
+        .or(quorumRecovery::continueRecovery)
         .or(new ClusterBootstrap(situation)::next)
         .or(new MasterOutage(situation)::next)
         .or(this::selectAdminNode)
@@ -21,19 +35,19 @@ record ElasticsearchDecide(ElasticsearchSituation situation) {
             situation
                 .clusterState()
                 .flatMap(clusterState ->
-                    quorum
-                        .rememberVoters(clusterState)
+                    quorumRecovery
+                        .recordVoters(clusterState)
                         .or(new NodeDrain(situation, clusterState)::next)))
-        .or(this::foreignData)
+        .or(this::waitIfForeignData)
         .or(() ->
             situation.clusterState().isPresent()
                 ? Optional.empty()
-                : quorum.propose().or(this::awaitMaster));
+                : quorumRecovery.proposeRecovery().or(this::awaitMaster));
   }
 
   private Optional<Decision> cancelRemovalOfReaddedUnits() {
     Set<String> released = ElasticsearchSituation.RELEASED.in(situation.memory());
-    return released.removeIf(situation.staying()::contains)
+    return released.removeIf(situation.stayingUnits()::contains)
         ? Optional.of(
             new Decision.Remember(
                 ElasticsearchSituation.RELEASED.into(situation.memory(), released),
@@ -42,17 +56,18 @@ record ElasticsearchDecide(ElasticsearchSituation situation) {
   }
 
   /**
-   * Selects the node on which declared users are applied, and stores it as the memory's source. The
-   * runtime restarts that node last, so it is the elected master if that is one of these units.
+   * Selects the node on which declared users are applied, and stores it as {@code Memory.source}.
+   * The runtime restarts that node last, so the elected master is preferred if it is in this
+   * UnitSet.
    */
   private Optional<Decision> selectAdminNode() {
     Optional<String> current = situation.memory().source();
     Optional<String> master =
         situation.clusterState().map(clusterState -> clusterState.voting().master());
-    return Stream.of(master.stream(), current.stream(), situation.staying().stream())
+    return Stream.of(master.stream(), current.stream(), situation.stayingUnits().stream())
         .flatMap(names -> names)
         .filter(unit ->
-            situation.staying().contains(unit)
+            situation.stayingUnits().contains(unit)
                 && situation.isReady(unit)
                 && !situation.spec().restarting().equals(Optional.of(unit)))
         .findFirst()
@@ -65,28 +80,32 @@ record ElasticsearchDecide(ElasticsearchSituation situation) {
                     : "UPM administers the cluster through %s.".formatted(unit)));
   }
 
-  private Optional<Decision> foreignData() {
-    Optional<String> own = situation.memory().fact(ElasticsearchSituation.CLUSTER);
-    Optional<String> joined = situation.detailOfMasterSet(ElasticsearchSituation.CLUSTER);
-    if (own.isPresent() && joined.isPresent() && !own.equals(joined)) {
+  private Optional<Decision> waitIfForeignData() {
+    Optional<String> recordedUuid = situation.memory().fact(ElasticsearchSituation.CLUSTER_UUID);
+    Optional<String> joinedUuid = situation.joinedSetDetail(ElasticsearchSituation.CLUSTER_UUID);
+    if (recordedUuid.isPresent() && joinedUuid.isPresent() && !recordedUuid.equals(joinedUuid)) {
       return Optional.of(
           Decision.WaitFor.forUser(
               "UnitSet %s runs cluster %s, which these volumes belong to; currently it runs %s"
-                  .formatted(situation.spec().joins().orElse(""), own.get(), joined.get()),
+                  .formatted(
+                      situation.spec().joins().orElse(""), recordedUuid.get(), joinedUuid.get()),
               "Keep these volumes. Give that UnitSet its previous volumes, or restore a backup into new UnitSets. Only empty volumes can join the new cluster"));
     }
     return situation.units().stream()
-        .filter(situation::isForeign)
+        .filter(situation::hasForeignData)
         .findFirst()
         .map(unit ->
             Decision.WaitFor.forUser(
                 "%s gets a volume of cluster %s. Its current volume belongs to cluster %s"
-                    .formatted(unit, own.orElseThrow(), situation.clusterOf(unit).orElseThrow()),
+                    .formatted(
+                        unit,
+                        recordedUuid.orElseThrow(),
+                        situation.clusterUuidOf(unit).orElseThrow()),
                 "Give the unit its own volume back, or an empty one"));
   }
 
   private String adviceOnJoining(String set) {
-    if (new MasterOutage(situation).isUnderWay()) {
+    if (new MasterOutage(situation).isOngoing()) {
       return "UnitSet %s has no elected master, and restarts of this set wait for one. Check it with: upm status %s"
           .formatted(set, set);
     }

@@ -7,9 +7,11 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * What one reconcile has read.
+ * What one reconciliation has read from the agents and the nodes.
  *
- * @param joined the details that the topology of {@code spec.joins} reports about the cluster
+ * @param agents the health that each unit's agent reports
+ * @param states the cluster state that each node has applied locally
+ * @param joined the status details of the ElasticsearchCluster that {@code spec.joins} names
  */
 public record ElasticsearchObservation(
     Map<String, Health> agents,

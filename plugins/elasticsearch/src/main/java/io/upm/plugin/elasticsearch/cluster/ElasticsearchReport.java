@@ -11,18 +11,20 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Reports the units' roles, and routes clients to those that serve the remembered cluster. Pure.
+ * Reports the units' roles and readiness, and routes clients to the ready units of the recorded
+ * cluster. It does no I/O.
  */
 record ElasticsearchReport(ElasticsearchSituation situation) {
   static final List<String> ROLES = List.of("Master", "MasterEligible", "Member", "None");
 
   /**
-   * The detail with a node's number of shards, which is only there while the cluster has a master.
+   * The status detail with a node's number of shards. It is only present while the cluster has an
+   * elected master, which {@link MasterOutage} relies on.
    */
   static final String SHARDS = "shards";
 
   TopologyReport report() {
-    List<NodeReport> nodes = situation.units().stream().map(this::node).toList();
+    List<NodeReport> nodes = situation.units().stream().map(this::nodeReport).toList();
     Optional<String> problem =
         new ElasticsearchDecide(situation)
             .next()
@@ -60,26 +62,31 @@ record ElasticsearchReport(ElasticsearchSituation situation) {
                 clusterState.nodes().size(),
                 clusterState.nodes().size() == 1 ? "node" : "nodes",
                 clusterState.voting().master())
-        + clusterState.unassigned().or(clusterState::activity).map("; "::concat).orElse("")
+        + clusterState
+            .unassignedReason()
+            .or(clusterState::runningOperation)
+            .map("; "::concat)
+            .orElse("")
         + (situation.spec().drain()
             ? ". This UnitSet has no shard and no vote, so it can be deleted"
             : "");
   }
 
-  private NodeReport node(String unit) {
+  private NodeReport nodeReport(String unit) {
     Optional<String> problem = problem(unit);
-    // A server keeps running while its agent is upgraded.
+    // A server keeps running while its agent is upgraded, so a unit whose agent doesn't answer
+    // keeps its clients.
     boolean serves =
         situation.belongsToRecordedCluster(unit)
-            && situation.agent(unit).map(Health::ready).orElse(true)
-            && situation.staying().contains(unit);
+            && situation.agentHealth(unit).map(Health::ready).orElse(true)
+            && situation.stayingUnits().contains(unit);
     var details = new HashMap<String, Object>();
     details.put(NodeReport.NEEDED, new RestartGuard(situation).restartBlocker(unit).orElse(""));
     situation
         .clusterState()
         .ifPresent(clusterState -> details.put(SHARDS, clusterState.shardsOn(unit).size()));
     for (String fact :
-        List.of(ElasticsearchSituation.CLUSTER, ElasticsearchSituation.RECOVERED_FROM)) {
+        List.of(ElasticsearchSituation.CLUSTER_UUID, ElasticsearchSituation.RECOVERED_FROM)) {
       situation.memory().fact(fact).ifPresent(uuid -> details.put(fact, uuid));
     }
     return new NodeReport(
@@ -101,20 +108,20 @@ record ElasticsearchReport(ElasticsearchSituation situation) {
         .map(voting ->
             voting.master().equals(unit)
                 ? "Master"
-                : voting.eligible().contains(unit) ? "MasterEligible" : "Member")
+                : voting.masterEligible().contains(unit) ? "MasterEligible" : "Member")
         .orElse("None");
   }
 
   private Optional<String> problem(String unit) {
-    if (!situation.staying().contains(unit)) {
+    if (!situation.stayingUnits().contains(unit)) {
       return Optional.of("The node is leaving");
     }
-    if (situation.isForeign(unit)) {
+    if (situation.hasForeignData(unit)) {
       return Optional.of("The volume belongs to another cluster");
     }
     if (!situation.isReady(unit)) {
       return situation
-          .agent(unit)
+          .agentHealth(unit)
           .map(Health::reason)
           .filter(reason -> !reason.isEmpty())
           .or(() -> Optional.of("The agent reports no ready node"));

@@ -11,41 +11,48 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A spec, an observation and the memory together. Pure. */
+/**
+ * Combines the spec, the observation and the memory, and answers the questions that the decisions
+ * ask about them. It does no I/O.
+ */
 record ElasticsearchSituation(
     ElasticsearchClusterSpec spec, ElasticsearchObservation observed, Memory memory) {
-  /** Once this fact is remembered, no cluster is bootstrapped again. */
-  static final String CLUSTER = "clusterUuid";
+  /**
+   * The fact with the UUID of the units' cluster. While it is recorded, no cluster is bootstrapped.
+   */
+  static final String CLUSTER_UUID = "clusterUuid";
 
-  /** The UUID of the cluster that was given up after it had lost its quorum. */
+  /** The fact with the UUID of the cluster that was abandoned after it had lost its quorum. */
   static final String RECOVERED_FROM = "recoveredFrom";
 
   static final String JOINS = "joins";
 
-  /** The units whose Pods may be removed. */
+  /** The fact with the drained units, whose Pods the runtime may remove. */
   static final NamesFact RELEASED = new NamesFact("released");
 
   List<String> units() {
-    return ElasticsearchClusterSpec.names(spec.all());
+    return ElasticsearchClusterSpec.names(spec.allMembers());
   }
 
-  List<String> staying() {
+  List<String> stayingUnits() {
     return ElasticsearchClusterSpec.names(spec.members());
   }
 
-  Optional<Health> agent(String unit) {
+  Optional<Health> agentHealth(String unit) {
     return Optional.ofNullable(observed.agents().get(unit));
   }
 
   Map<String, String> facts(String unit) {
-    return agent(unit).map(Health::facts).orElse(Map.of());
+    return agentHealth(unit).map(Health::facts).orElse(Map.of());
   }
 
   Optional<VolumeState> volume(String unit) {
     return VolumeState.from(facts(unit));
   }
 
-  /** False if the agent hasn't reported the volume, because an unknown volume may hold data. */
+  /**
+   * Returns false if the agent hasn't reported the volume, because an unknown volume may hold data.
+   */
   boolean hasEmptyVolume(String unit) {
     return volume(unit).filter(VolumeState::isEmpty).isPresent();
   }
@@ -56,40 +63,46 @@ record ElasticsearchSituation(
         .filter(LocalClusterState::hasMaster);
   }
 
-  Optional<String> clusterOf(String unit) {
+  Optional<String> clusterUuidOf(String unit) {
     return stateWithMaster(unit)
         .map(LocalClusterState::clusterUuid)
-        .or(() -> volume(unit).map(VolumeState::cluster))
+        .or(() -> volume(unit).map(VolumeState::clusterUuid))
         .filter(uuid -> !uuid.isEmpty());
   }
 
   boolean belongsToRecordedCluster(String unit) {
-    return clusterOf(unit).isPresent() && clusterOf(unit).equals(memory.fact(CLUSTER));
+    return clusterUuidOf(unit).isPresent() && clusterUuidOf(unit).equals(memory.fact(CLUSTER_UUID));
   }
 
-  boolean isForeign(String unit) {
-    return memory.fact(CLUSTER).isPresent()
-        && clusterOf(unit).isPresent()
+  boolean hasForeignData(String unit) {
+    return memory.fact(CLUSTER_UUID).isPresent()
+        && clusterUuidOf(unit).isPresent()
         && !belongsToRecordedCluster(unit);
   }
 
   boolean isReady(String unit) {
-    return agent(unit).filter(Health::ready).isPresent() && belongsToRecordedCluster(unit);
+    return agentHealth(unit).filter(Health::ready).isPresent() && belongsToRecordedCluster(unit);
   }
 
-  /** Empty if no master could be read, or if the state isn't that of the recorded cluster. */
+  /**
+   * Returns the cluster state. It is empty if it couldn't be read, or if it isn't that of the
+   * recorded cluster.
+   */
   Optional<ClusterState> clusterState() {
     return observed
         .clusterState()
         .value()
-        .filter(clusterState -> memory.fact(CLUSTER).equals(Optional.of(clusterState.uuid())));
+        .filter(clusterState -> memory.fact(CLUSTER_UUID).equals(Optional.of(clusterState.uuid())));
   }
 
-  Optional<String> detailOfMasterSet(String name) {
+  Optional<String> joinedSetDetail(String name) {
     return Optional.ofNullable(observed.joined().get(name)).map(Object::toString);
   }
 
-  /** For what ends by itself. It is checked again after a few seconds. */
+  /**
+   * Waits for a condition that needs no action by the user, and checks it again after a few
+   * seconds.
+   */
   Decision waitBriefly(String predicate, String advice) {
     return new Decision.WaitFor(predicate, observed.now().plusSeconds(5), advice);
   }

@@ -8,69 +8,78 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Tracks an outage of the masters for a set that joins their cluster. Pure.
+ * Blocks restarts in a UnitSet that joins another set's cluster while that cluster has no elected
+ * master. It does no I/O.
  *
- * <p>All its nodes are unready meanwhile, and for some seconds after the election. A rollout would
- * take them for broken and restart them at once, so they get a grace period to rejoin.
+ * <p>All nodes are unready during such an outage, and for some seconds after the election. A
+ * rollout would treat them as broken and restart them at once, so they get a grace period to
+ * rejoin.
  */
 record MasterOutage(ElasticsearchSituation situation) {
   static final Duration REJOIN_GRACE = Duration.ofMinutes(1);
 
-  /** Its value is {@link #OPEN} while there is no master, and then the end of the grace period. */
-  private static final String FACT = "rejoinUntil";
+  /**
+   * The value of this fact is {@link #NO_MASTER} during the outage, and afterwards the end of the
+   * grace period.
+   */
+  private static final String REJOIN_DEADLINE = "rejoinUntil";
 
-  private static final String OPEN = "open";
+  private static final String NO_MASTER = "open";
 
   Optional<Decision> next() {
     Memory memory = situation.memory();
-    Optional<String> until = memory.fact(FACT);
-    boolean open = until.equals(Optional.of(OPEN));
-    if (isUnderWay()) {
-      return open
+    Optional<String> deadline = memory.fact(REJOIN_DEADLINE);
+    boolean outageRecorded = deadline.equals(Optional.of(NO_MASTER));
+    if (isOngoing()) {
+      return outageRecorded
           ? Optional.empty()
-          : remember(memory.with(FACT, OPEN), "The cluster has no elected master.");
+          : remember(memory.with(REJOIN_DEADLINE, NO_MASTER), "The cluster has no elected master.");
     }
     Instant now = situation.observed().now();
-    if (open) {
+    if (outageRecorded) {
       return remember(
-          memory.with(FACT, now.plus(REJOIN_GRACE).toString()),
+          memory.with(REJOIN_DEADLINE, now.plus(REJOIN_GRACE).toString()),
           "The cluster has elected a master, and the nodes rejoin it.");
     }
-    return until
+    return deadline
         .map(Instant::parse)
         .filter(end -> haveAllRejoined() || now.isAfter(end))
-        .flatMap(_ -> remember(memory.without(FACT), "The outage of the masters is over."));
+        .flatMap(
+            _ -> remember(memory.without(REJOIN_DEADLINE), "The outage of the masters is over."));
   }
 
-  /** Restarting a voter may restore the quorum, so its restart is never held. */
+  /**
+   * Returns why the unit must not restart now. A voter is never blocked here, because its restart
+   * may restore the quorum.
+   */
   Optional<String> restartBlocker(String unit) {
     if (!situation.belongsToRecordedCluster(unit)
-        || situation.agent(unit).filter(Health::alive).isEmpty()
-        || new LostQuorum(situation).wasVoter(unit)) {
+        || situation.agentHealth(unit).filter(Health::alive).isEmpty()
+        || new ElasticsearchQuorumRecovery(situation).wasVoter(unit)) {
       return Optional.empty();
     }
-    return isUnderWay()
+    return isOngoing()
         ? situation.spec().joins().map("UnitSet %s has no elected master"::formatted)
         : situation
             .memory()
-            .fact(FACT)
+            .fact(REJOIN_DEADLINE)
             .map(_ -> "the nodes are rejoining the cluster after an election");
   }
 
-  boolean isUnderWay() {
-    Optional<String> cluster = situation.detailOfMasterSet(ElasticsearchSituation.CLUSTER);
+  boolean isOngoing() {
+    Optional<String> cluster = situation.joinedSetDetail(ElasticsearchSituation.CLUSTER_UUID);
     return situation.clusterState().isEmpty()
-        && situation.detailOfMasterSet(ElasticsearchReport.SHARDS).isEmpty()
+        && situation.joinedSetDetail(ElasticsearchReport.SHARDS).isEmpty()
         && cluster.isPresent()
-        && cluster.equals(situation.memory().fact(ElasticsearchSituation.CLUSTER));
+        && cluster.equals(situation.memory().fact(ElasticsearchSituation.CLUSTER_UUID));
   }
 
   private boolean haveAllRejoined() {
-    return situation.staying().stream().allMatch(situation::isReady)
+    return situation.stayingUnits().stream().allMatch(situation::isReady)
         && situation
             .clusterState()
             .filter(clusterState ->
-                clusterState.nodes().containsAll(situation.staying())
+                clusterState.nodes().containsAll(situation.stayingUnits())
                     && clusterState.health().equals("green"))
             .isPresent();
   }

@@ -10,30 +10,33 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Takes shards and then votes from the units that leave, and releases them. Pure.
+ * Drains the units that leave the cluster. It does no I/O.
  *
- * <p>Both kinds of exclusion are computed from the spec each time, so a reverted scale-in undoes
+ * <p>An allocation filter first moves their shards to other nodes. Then they are excluded from the
+ * voting configuration. Finally they are released, which lets the runtime remove their Pods.
+ *
+ * <p>Both kinds of exclusion are computed from the spec each time, so reverting a scale-in undoes
  * them. A released unit stays in the allocation filter, because its Pod runs a little longer.
  */
 record NodeDrain(ElasticsearchSituation situation, ClusterState clusterState) {
   Optional<Decision> next() {
-    return updateFilter()
+    return updateAllocationFilter()
         .or(this::clearVotingExclusions)
-        .or(this::awaitShards)
+        .or(this::awaitShardRelocation)
         .or(this::excludeAbsentVoters)
         .or(this::excludeVoters)
-        .or(this::release);
+        .or(this::releaseDrainedUnits);
   }
 
-  private SortedSet<String> unwanted() {
+  private SortedSet<String> unitsToExclude() {
     SortedSet<String> names = ElasticsearchSituation.RELEASED.in(situation.memory());
-    names.addAll(situation.spec().draining());
+    names.addAll(situation.spec().drainingUnits());
     return names;
   }
 
-  private Optional<Decision> updateFilter() {
-    Set<String> names = unwanted();
-    return names.equals(clusterState.excluded())
+  private Optional<Decision> updateAllocationFilter() {
+    Set<String> names = unitsToExclude();
+    return names.equals(clusterState.allocationExclusions())
         ? Optional.empty()
         : perform(
             ElasticsearchSteps.EXCLUDE_SHARDS,
@@ -43,16 +46,20 @@ record NodeDrain(ElasticsearchSituation situation, ClusterState clusterState) {
                 : "No shard may stay on %s.".formatted(String.join(", ", names)));
   }
 
-  /** The API clears only the whole list. A set that still needs its entries adds them again. */
+  /**
+   * Clears the voting exclusions if they name a unit that stays, or if all excluded nodes have
+   * left. The API can only clear the whole list, so a UnitSet that still needs its entries adds
+   * them again.
+   */
   private Optional<Decision> clearVotingExclusions() {
     Set<String> exclusions = clusterState.voting().exclusions();
-    Set<String> unwanted = unwanted();
-    boolean returned =
-        situation.staying().stream()
-            .anyMatch(unit -> exclusions.contains(unit) && !unwanted.contains(unit));
-    boolean gone =
+    Set<String> toExclude = unitsToExclude();
+    boolean stayingUnitExcluded =
+        situation.stayingUnits().stream()
+            .anyMatch(unit -> exclusions.contains(unit) && !toExclude.contains(unit));
+    boolean allExcludedNodesLeft =
         !exclusions.isEmpty() && exclusions.stream().noneMatch(clusterState.nodes()::contains);
-    return returned || gone
+    return stayingUnitExcluded || allExcludedNodesLeft
         ? perform(
             ElasticsearchSteps.CLEAR_VOTING_EXCLUSIONS,
             exclusions,
@@ -60,25 +67,27 @@ record NodeDrain(ElasticsearchSituation situation, ClusterState clusterState) {
         : Optional.empty();
   }
 
-  private Optional<Decision> awaitShards() {
-    String undo = situation.spec().drain() ? "set spec.drain back to false" : "set spec.units back";
-    List<String> draining = situation.spec().draining();
-    List<String> holding =
+  private Optional<Decision> awaitShardRelocation() {
+    String howToCancel =
+        situation.spec().drain() ? "set spec.drain back to false" : "set spec.units back";
+    List<String> draining = situation.spec().drainingUnits();
+    List<String> withShards =
         draining.stream().filter(unit -> !clusterState.shardsOn(unit).isEmpty()).toList();
-    if (!holding.isEmpty()) {
+    if (!withShards.isEmpty()) {
       String progress =
           "the shards have moved off %s (%s left)"
               .formatted(
-                  String.join(", ", holding),
-                  holding.stream().mapToInt(unit -> clusterState.shardsOn(unit).size()).sum());
+                  String.join(", ", withShards),
+                  withShards.stream().mapToInt(unit -> clusterState.shardsOn(unit).size()).sum());
       return Optional.of(
           clusterState
-              .unmoved()
+              .drainBlocker()
               .<Decision>map(reason ->
                   Decision.WaitFor.forUser(
                       progress + ": " + reason,
-                      "Change that index's replicas or allocation rules, add capacity, or " + undo))
-              .orElseGet(() -> situation.waitBriefly(progress, "To cancel, " + undo)));
+                      "Change that index's replicas or allocation rules, add capacity, or "
+                          + howToCancel))
+              .orElseGet(() -> situation.waitBriefly(progress, "To cancel, " + howToCancel)));
     }
     return draining.stream()
         .filter(this::mayHaveData)
@@ -89,9 +98,9 @@ record NodeDrain(ElasticsearchSituation situation, ClusterState clusterState) {
                 .<Decision>map(copy ->
                     Decision.WaitFor.forUser(
                         "%s is assigned again, because the volume of %s may have a copy"
-                            .formatted(copy.shard(), unit),
+                            .formatted(copy.shardName(), unit),
                         "Start the missing nodes, restore or delete that index, lower its replicas, or "
-                            + undo)))
+                            + howToCancel)))
         .findFirst();
   }
 
@@ -99,14 +108,18 @@ record NodeDrain(ElasticsearchSituation situation, ClusterState clusterState) {
     return !situation.hasEmptyVolume(unit);
   }
 
-  /** A cluster keeps three voters even if one is gone, and knows an absent one only by its id. */
+  /**
+   * Excludes the absent voters if a leaving voter is down. Elasticsearch doesn't shrink the voting
+   * configuration below three nodes by itself, and knows an absent node only by its id.
+   */
   private Optional<Decision> excludeAbsentVoters() {
     var absent = new TreeSet<>(clusterState.voting().voters());
     absent.removeAll(clusterState.nodes());
     boolean leavesWhileAbsent =
-        unwanted().stream()
+        unitsToExclude().stream()
             .anyMatch(unit ->
-                !clusterState.nodes().contains(unit) && new LostQuorum(situation).wasVoter(unit));
+                !clusterState.nodes().contains(unit)
+                    && new ElasticsearchQuorumRecovery(situation).wasVoter(unit));
     return leavesWhileAbsent && !absent.isEmpty()
         ? perform(
             ElasticsearchSteps.EXCLUDE_ABSENT_VOTERS,
@@ -117,12 +130,13 @@ record NodeDrain(ElasticsearchSituation situation, ClusterState clusterState) {
 
   private Optional<Decision> excludeVoters() {
     VotingState voting = clusterState.voting();
-    Set<String> leaving = unwanted();
-    leaving.removeIf(unit -> !voting.eligible().contains(unit) && !voting.voters().contains(unit));
+    Set<String> leaving = unitsToExclude();
+    leaving.removeIf(
+        unit -> !voting.masterEligible().contains(unit) && !voting.voters().contains(unit));
     if (leaving.isEmpty()) {
       return Optional.empty();
     }
-    if (leaving.containsAll(voting.eligible())) {
+    if (leaving.containsAll(voting.masterEligible())) {
       return Optional.of(
           Decision.WaitFor.forUser(
               "a master-eligible node that stays has joined the cluster",
@@ -143,7 +157,7 @@ record NodeDrain(ElasticsearchSituation situation, ClusterState clusterState) {
                 "Check that the other master-eligible units are ready"));
   }
 
-  private Optional<Decision> release() {
+  private Optional<Decision> releaseDrainedUnits() {
     Set<String> released = ElasticsearchSituation.RELEASED.in(situation.memory());
     List<String> leaving = ElasticsearchClusterSpec.names(situation.spec().leaving());
     return released.addAll(leaving)
@@ -159,7 +173,7 @@ record NodeDrain(ElasticsearchSituation situation, ClusterState clusterState) {
         new Decision.Perform(
             new Step(
                 kind,
-                clusterState.via(),
+                clusterState.queriedUnit(),
                 Map.of(
                     "cluster",
                     clusterState.uuid(),

@@ -6,40 +6,45 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Says why the cluster can't spare a node now. Pure.
+ * Decides whether a node can be restarted without making shards or the master quorum unavailable.
+ * It does no I/O.
  *
- * <p>It waits for the health that the cluster can reach, not for green: a replica that never fitted
- * on a node holds up nothing. A node that is not in the cluster is never needed.
+ * <p>It doesn't require green health: a replica shard that could never be allocated blocks no
+ * restart. A node that is not in the cluster can restart, except during a {@link MasterOutage}.
  */
 record RestartGuard(ElasticsearchSituation situation) {
   Optional<String> restartBlocker(String unit) {
-    if (situation.spec().allowUnavailableShards() && !situation.spec().draining().contains(unit)) {
+    if (situation.spec().allowUnavailableShards()
+        && !situation.spec().drainingUnits().contains(unit)) {
       return Optional.empty();
     }
-    return new MasterOutage(situation).restartBlocker(unit).or(() -> forCluster(unit));
+    return new MasterOutage(situation).restartBlocker(unit).or(() -> clusterBlocker(unit));
   }
 
-  private Optional<String> forCluster(String unit) {
-    Optional<ClusterState> known = situation.clusterState();
-    if (known.isEmpty()) {
+  private Optional<String> clusterBlocker(String unit) {
+    Optional<ClusterState> observedState = situation.clusterState();
+    if (observedState.isEmpty()) {
       boolean mayServe = situation.isReady(unit) || situation.stateWithMaster(unit).isPresent();
       return mayServe && situation.units().size() > 1
           ? Optional.of("the state of the cluster is unknown. If that lasts, " + howToOverride())
           : Optional.empty();
     }
-    ClusterState clusterState = known.get();
+    ClusterState clusterState = observedState.get();
     if (!clusterState.nodes().contains(unit)) {
       return Optional.empty();
     }
-    return forQuorum(clusterState, unit)
+    return quorumBlocker(clusterState, unit)
         .or(() ->
             clusterState.shardsOn(unit).isEmpty()
                 ? Optional.empty()
-                : forShards(clusterState, unit));
+                : shardBlocker(clusterState, unit));
   }
 
-  /** A sole voter restarts at once, because waiting can't help. */
-  private static Optional<String> forQuorum(ClusterState clusterState, String unit) {
+  /**
+   * Blocks a voter's restart if another voter is absent and the rest would be no majority. If all
+   * voters are present, waiting can't help, so even a sole voter may restart.
+   */
+  private static Optional<String> quorumBlocker(ClusterState clusterState, String unit) {
     Set<String> voters = clusterState.voting().voters();
     long present = voters.stream().filter(clusterState.nodes()::contains).count();
     return voters.contains(unit) && present < voters.size() && (present - 1) * 2 <= voters.size()
@@ -48,20 +53,20 @@ record RestartGuard(ElasticsearchSituation situation) {
         : Optional.empty();
   }
 
-  private Optional<String> forShards(ClusterState clusterState, String unit) {
-    if (situation.spec().draining().contains(unit)) {
+  private Optional<String> shardBlocker(ClusterState clusterState, String unit) {
+    if (situation.spec().drainingUnits().contains(unit)) {
       return Optional.of("its shards are being moved to other nodes");
     }
 
     return clusterState
-        .activity()
+        .runningOperation()
         .or(() ->
             onlyActiveCopy(clusterState, unit)
                 .map(copy ->
                     "it has the only active copy of %s%s. If the replica can't come back, %s"
                         .formatted(
-                            copy.shard(),
-                            clusterState.unassigned().map(", and "::concat).orElse(""),
+                            copy.shardName(),
+                            clusterState.unassignedReason().map(", and "::concat).orElse(""),
                             howToOverride())));
   }
 
@@ -72,20 +77,20 @@ record RestartGuard(ElasticsearchSituation situation) {
   }
 
   private static Optional<ShardCopy> onlyActiveCopy(ClusterState clusterState, String unit) {
-    Set<String> degraded =
+    Set<String> atRisk =
         clusterState.shards().stream()
             .filter(ShardCopy::isMissing)
-            .map(ShardCopy::shard)
+            .map(ShardCopy::shardName)
             .collect(Collectors.toCollection(HashSet::new));
-    if (degraded.isEmpty()) {
+    if (atRisk.isEmpty()) {
       return Optional.empty();
     }
     clusterState.shards().stream()
         .filter(copy -> copy.isActive() && !copy.node().equals(unit))
-        .map(ShardCopy::shard)
-        .forEach(degraded::remove);
+        .map(ShardCopy::shardName)
+        .forEach(atRisk::remove);
     return clusterState.shardsOn(unit).stream()
-        .filter(copy -> copy.isActive() && degraded.contains(copy.shard()))
+        .filter(copy -> copy.isActive() && atRisk.contains(copy.shardName()))
         .findFirst();
   }
 }

@@ -4,8 +4,8 @@ package io.upm.plugin.elasticsearch.cluster;
  * One copy of a shard in the routing table.
  *
  * @param node the name of its node; empty if it is unassigned
- * @param target the name of the node that it is relocating to, if any
- * @param reason why it is not active, as the server names it
+ * @param relocatingNode the name of the node that it is relocating to; empty if there is none
+ * @param unassignedReason the server's {@code unassigned_info.reason}
  */
 record ShardCopy(
     String index,
@@ -13,25 +13,29 @@ record ShardCopy(
     boolean primary,
     String state,
     String node,
-    String target,
-    String reason) {
+    String relocatingNode,
+    String unassignedReason) {
   boolean isActive() {
     return state.equals("STARTED") || state.equals("RELOCATING");
   }
 
   boolean isOn(String name) {
-    return node.equals(name) || target.equals(name);
+    return node.equals(name) || relocatingNode.equals(name);
   }
 
-  /** Whether it had data and is not active. A replica that never fitted anywhere is not missing. */
+  /**
+   * Returns whether this copy once had data and is not active now. A replica that was never
+   * allocated is not missing.
+   */
   boolean isMissing() {
     return !isActive()
         && (primary
-            ? !reason.equals("INDEX_CREATED")
-            : reason.matches("NODE_LEFT|NODE_RESTARTING|ALLOCATION_FAILED|PRIMARY_FAILED"));
+            ? !unassignedReason.equals("INDEX_CREATED")
+            : unassignedReason.matches(
+                "NODE_LEFT|NODE_RESTARTING|ALLOCATION_FAILED|PRIMARY_FAILED"));
   }
 
-  String shard() {
+  String shardName() {
     return "shard %s of index %s".formatted(number, index);
   }
 }

@@ -3,9 +3,11 @@ package io.upm.plugin.elasticsearch.cluster;
 import java.util.Set;
 
 /**
- * The master-eligible nodes of a cluster, by name.
+ * The elected master, the master-eligible nodes and the voting configuration of a cluster, by node
+ * name.
  *
- * @param voters the committed voting configuration; a voter that has left appears by its id
+ * @param voters the committed voting configuration; a voter that has left appears by its node id
+ * @param exclusions the voting configuration exclusions
  */
 record VotingState(
-    String master, Set<String> eligible, Set<String> voters, Set<String> exclusions) {}
+    String master, Set<String> masterEligible, Set<String> voters, Set<String> exclusions) {}

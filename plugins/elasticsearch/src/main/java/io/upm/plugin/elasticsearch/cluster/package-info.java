@@ -1,4 +1,7 @@
-/** The topology kind ElasticsearchCluster. */
+/**
+ * Manages an {@code ElasticsearchCluster}: bootstrap, node drain, safe restarts, and recovery from
+ * a lost quorum.
+ */
 @NullMarked
 package io.upm.plugin.elasticsearch.cluster;
 

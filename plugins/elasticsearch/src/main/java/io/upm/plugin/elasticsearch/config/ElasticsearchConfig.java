@@ -3,8 +3,6 @@ package io.upm.plugin.elasticsearch.config;
 import io.upm.plugin.elasticsearch.Distribution;
 import io.upm.plugin.elasticsearch.ElasticsearchEngine;
 import io.upm.plugin.elasticsearch.NodeMode;
-import io.upm.plugin.elasticsearch.client.JsonValue;
-import io.upm.plugin.elasticsearch.client.OperatorIdentity;
 import io.upm.plugin.kit.ParameterTable;
 import io.upm.plugin.kit.config.ConfigCheck;
 import io.upm.plugin.kit.config.NormalValues;
@@ -14,6 +12,7 @@ import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.SetGroup;
 import io.upm.spi.instance.Instance;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,8 +25,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Checks and renders the parameters and the heap size. {@link ServerSettings} adds the rest at each
- * start.
+ * Checks and renders the parameters and the heap size. {@link ServerSettings} adds the other
+ * settings at each start.
  */
 public final class ElasticsearchConfig implements ConfigRenderer {
   public static final ParameterCatalog PARAMETERS =
@@ -39,17 +38,20 @@ public final class ElasticsearchConfig implements ConfigRenderer {
 
   private static final String PARAMETERS_FILE = "parameters.json";
 
-  /** For the agent and the server's launcher. */
+  /** This much memory is left for the agent and the server's launcher. */
   private static final long RESERVED_MIB = 256;
 
-  /** Above this, Java may lose compressed pointers. */
+  /** With a larger heap, the JVM may not use compressed object pointers. */
   private static final long MAX_HEAP_MIB = 30 * 1024;
 
   public static SortedMap<String, String> read(Path configuration) {
     return FlatFile.read(configuration.resolve(PARAMETERS_FILE));
   }
 
-  /** UPM passes YAML's booleans as ON and OFF, and the server reads only true and false. */
+  /**
+   * Converts a value to the server's spelling. UPM passes YAML's booleans as ON and OFF, but the
+   * server accepts only true and false.
+   */
   public static String serverValue(String name, String value) {
     String text = value.strip();
     if (name.startsWith("logger.")) {
@@ -62,20 +64,23 @@ public final class ElasticsearchConfig implements ConfigRenderer {
   public List<Problem> check(ConfigInput input) {
     Instance instance = input.instance();
     String admin = instance.user(ElasticsearchEngine.ADMIN);
-    String named = ElasticsearchEngine.namedCluster(instance.settings());
+    String configuredCluster = ElasticsearchEngine.configuredCluster(instance.settings());
     NodeMode mode = NodeMode.of(instance.mode());
-    boolean joins = !named.isEmpty() && !named.equals(instance.identity().set());
+    boolean joins =
+        !configuredCluster.isEmpty() && !configuredCluster.equals(instance.identity().set());
     return new ConfigCheck(input, ElasticsearchEngine.DESCRIPTOR.minimum())
         .parameters(PARAMETERS, _ -> checkParameters(input, mode))
         .require(
-            admin.matches(USER_NAME) && !admin.equals(OperatorIdentity.USER),
+            admin.matches(USER_NAME) && !admin.equals(SetGroup.OPERATOR_NAME),
             "spec.env.ADM_USER",
             admin,
-            USER_NAME_WORDS + ", but not " + OperatorIdentity.USER)
+            USER_NAME_WORDS + ", but not " + SetGroup.OPERATOR_NAME)
         .require(
-            joins ? named.matches(ElasticsearchEngine.SET_NAME) : mode.isMasterEligible(),
+            joins
+                ? configuredCluster.matches(ElasticsearchEngine.SET_NAME)
+                : mode.isMasterEligible(),
             "spec.env." + ElasticsearchEngine.CLUSTER_VARIABLE,
-            named,
+            configuredCluster,
             "the name of the UnitSet in this namespace that has the cluster's master-eligible nodes")
         .problems();
   }
@@ -123,7 +128,7 @@ public final class ElasticsearchConfig implements ConfigRenderer {
   private static List<String> modeWarnings(Instance instance) {
     NodeMode mode = NodeMode.of(instance.mode());
     if (mode == NodeMode.STANDALONE
-        && !ElasticsearchEngine.namedCluster(instance.settings()).isEmpty()) {
+        && !ElasticsearchEngine.configuredCluster(instance.settings()).isEmpty()) {
       return List.of(
           "spec.env.ES_CLUSTER has no effect without spec.topology.mode: this node forms a cluster of its own");
     }
@@ -154,7 +159,8 @@ public final class ElasticsearchConfig implements ConfigRenderer {
   }
 
   /**
-   * A parameter can't be a YAML list, so users quote one. The server wants commas, or strict JSON.
+   * Converts {@code [a, b]} to {@code a,b}. A parameter can't be a YAML list, so users write one as
+   * a string. The server accepts only comma-separated values or strict JSON.
    */
   private static String withoutBrackets(String value) {
     String text = value.strip();

@@ -1,7 +1,6 @@
 package io.upm.plugin.elasticsearch.config;
 
 import com.google.gson.JsonParseException;
-import io.upm.plugin.elasticsearch.client.JsonValue;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.spi.PluginException;
@@ -11,11 +10,14 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads and writes files with one JSON object of texts. Only the engine's user can read them. */
+/**
+ * Reads and writes text files, and files with one JSON object of strings. Only the engine's user
+ * can read them.
+ */
 public final class FlatFile {
   private FlatFile() {}
 
-  /** A missing file is empty. */
+  /** Returns an empty map if the file doesn't exist. */
   public static SortedMap<String, String> read(Path file) {
     try {
       return JsonValue.parse(readText(file)).flatten();
@@ -34,7 +36,10 @@ public final class FlatFile {
     writeText(file, JsonValue.write(new TreeMap<>(values)));
   }
 
-  /** Leaves a file alone that has the text, because the server reloads changed files. */
+  /**
+   * Writes the file only if its content differs, because the server reloads a file that was
+   * modified.
+   */
   public static synchronized void writeText(Path file, String text) {
     FileWork.run("File %s can't be written".formatted(file), () -> OwnerOnly.update(file, text));
   }

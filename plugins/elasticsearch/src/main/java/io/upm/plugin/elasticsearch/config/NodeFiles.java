@@ -14,33 +14,36 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Where a node's files are. */
+/** Locates a node's files and programs. */
 public record NodeFiles(Instance instance) {
   public Distribution distribution() {
     return Distribution.of(instance.version());
   }
 
-  /** The server's {@code path.data}. */
+  /** Returns the server's {@code path.data}. */
   public Path data() {
     return instance.layout().data().resolve("data");
   }
 
-  /** A file of the plugin on the data volume. */
+  /** Returns a file in which the plugin keeps state on the data volume. */
   public Path state(String name) {
     return instance.layout().data().resolve("node-state").resolve(name);
   }
 
-  /** A file that lasts as long as the container. */
+  /** Returns a file that lasts as long as the container. */
   public Path run(String name) {
     return instance.layout().run().resolve(name);
   }
 
-  /** A file in the server's configuration directory, outside of which it may read nothing. */
+  /**
+   * Returns a file in the server's configuration directory. The server may not read configuration
+   * files from elsewhere.
+   */
   public Path config(String name) {
     return run("server-config").resolve(name);
   }
 
-  /** The settings that the server was started with. */
+  /** Returns the file with the settings that the server was started with. */
   public Path serverSettings() {
     return config(distribution().program() + ".yml");
   }
@@ -51,7 +54,7 @@ public record NodeFiles(Instance instance) {
   }
 
   /** Returns the files of a mounted Secret or ConfigMap in base64, by name. */
-  public SortedMap<String, String> mounted(String volume) {
+  public SortedMap<String, String> readMountedFiles(String volume) {
     var values = new TreeMap<String, String>();
     Path folder = instance.layout().volumes().get(volume);
     if (folder != null) {
@@ -82,7 +85,7 @@ public record NodeFiles(Instance instance) {
             configuration.toString(),
             prefix + "_TMPDIR",
             run("tmp").toString(),
-            // The launcher stays in memory beside the server, and needs no optimising compiler.
+            // The launcher stays in memory while the server runs, and needs no optimizing compiler.
             "CLI_JAVA_OPTS",
             "-XX:TieredStopAtLevel=1 " + instance.settings().getOrDefault("CLI_JAVA_OPTS", "")),
         instance.layout().run());

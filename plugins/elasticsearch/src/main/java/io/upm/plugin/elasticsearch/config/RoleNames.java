@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Checks the parameter {@code node.roles}. Pure. */
+/** Checks the parameter {@code node.roles}. */
 final class RoleNames {
-  /** OpenSearch also accepts roles that users invent. */
-  private static final List<String> OF_ELASTICSEARCH =
+  /** Only Elasticsearch's roles are checked, because OpenSearch also accepts custom roles. */
+  private static final List<String> ELASTICSEARCH_ROLES =
       List.of(
           "master",
           "voting_only",
@@ -28,14 +28,14 @@ final class RoleNames {
 
   private RoleNames() {}
 
-  /** Returns what is allowed instead; empty if the roles fit the unit. */
+  /** Returns what is allowed instead, or empty if the roles are valid for the unit. */
   static Optional<String> refusal(String value, Instance instance) {
     List<String> roles =
         Stream.of(value.split("\\W+", -1)).filter(role -> !role.isEmpty()).toList();
     NodeMode mode = NodeMode.of(instance.mode());
     String master = Distribution.of(instance.version()).masterRole();
-    if (!Distribution.isOpenSearch(instance) && !OF_ELASTICSEARCH.containsAll(roles)) {
-      return Optional.of("a list of " + String.join(", ", OF_ELASTICSEARCH));
+    if (!Distribution.isOpenSearch(instance) && !ELASTICSEARCH_ROLES.containsAll(roles)) {
+      return Optional.of("a list of " + String.join(", ", ELASTICSEARCH_ROLES));
     }
     if (roles.contains(master) != mode.isMasterEligible()) {
       return Optional.of(

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Computes the contents of {@code elasticsearch.yml} or {@code opensearch.yml}. Pure. */
+/** Computes the contents of {@code elasticsearch.yml} or {@code opensearch.yml}. It does no I/O. */
 public final class ServerSettings {
   public static final String ROLES = "node.roles";
   public static final String ALLOW_MMAP = "node.store.allow_mmap";
@@ -30,15 +30,19 @@ public final class ServerSettings {
   private ServerSettings() {}
 
   /**
-   * What is only known when a node starts.
+   * The inputs that are only known when a node starts.
    *
-   * @param roles empty for all
-   * @param bootstraps whether this node starts a new cluster
-   * @param canMap whether the kernel allows enough memory maps
+   * @param roles the value of {@code node.roles}; empty for all roles
+   * @param bootstraps whether this node bootstraps a new cluster
+   * @param allowMmap whether {@code vm.max_map_count} is high enough for mmap
    * @param hostName the Pod's name in the certificate, which sniffing clients connect to
    */
   public record StartConditions(
-      String zone, String roles, boolean bootstraps, boolean canMap, Optional<String> hostName) {}
+      String zone,
+      String roles,
+      boolean bootstraps,
+      boolean allowMmap,
+      Optional<String> hostName) {}
 
   public static Map<String, Object> of(
       Instance instance, StartConditions conditions, Map<String, String> parameters) {
@@ -60,7 +64,7 @@ public final class ServerSettings {
     settings.put(
         "transport.port", ElasticsearchEngine.port(instance, ElasticsearchEngine.TRANSPORT));
     settings.put("action.destructive_requires_name", true);
-    settings.put(ALLOW_MMAP, conditions.canMap());
+    settings.put(ALLOW_MMAP, conditions.allowMmap());
 
     mode.tier().ifPresent(tier -> settings.put("node.attr.temp", tier));
     if (conditions.bootstraps()) {
@@ -72,7 +76,8 @@ public final class ServerSettings {
         settings.merge(
             name,
             value,
-            (own, _) -> own instanceof List<?> trusted ? extend(trusted, name, value) : value));
+            (own, _) ->
+                own instanceof List<?> trusted ? appendToList(trusted, name, value) : value));
     settings.put(ROLES, conditions.roles());
     settings.remove(ROLES, "");
     settings.merge(
@@ -80,15 +85,15 @@ public final class ServerSettings {
         seedHosts(instance),
         (given, own) -> own + "," + given.toString().replaceAll("^\\[\"|\"]$|[\"\\s]", ""));
     if (mode == NodeMode.STANDALONE) {
-      // A test restore has the original's parameters, but must find no other node.
+      // A test restore has the original's parameters, but must not discover the original's nodes.
       settings.put(SEED_HOSTS, seedHosts(instance));
     }
     return settings;
   }
 
   /**
-   * The roles that the spec asks for; empty for all, which a test restore needs whatever its
-   * parameters say.
+   * Returns the desired value of {@code node.roles}, or an empty string for all roles. A standalone
+   * node always gets all roles, because a test restore needs them whatever its parameters say.
    */
   public static String roles(Instance instance, Map<String, String> parameters) {
     NodeMode mode = NodeMode.of(instance.mode());
@@ -99,10 +104,10 @@ public final class ServerSettings {
   }
 
   /**
-   * A parameter adds to a list that UPM needs. A distinguished name has commas, so several need a
-   * JSON list.
+   * Appends a parameter's values to a list setting whose entries UPM needs. A distinguished name
+   * contains commas, so several of them must be written as a JSON list.
    */
-  private static List<?> extend(List<?> own, String name, String value) {
+  private static List<?> appendToList(List<?> own, String name, String value) {
     Stream<String> added =
         value.startsWith("[")
             ? QUOTED.matcher(value).results().map(item -> item.group(1))
@@ -137,12 +142,15 @@ public final class ServerSettings {
               "tls/" + layer + ".key",
               prefix + "certificate",
               "tls/" + layer + ".crt"));
-      // HTTP needs it too, for UPM's own certificate where client certificates are required.
+      // The HTTP layer needs the CA too, to verify UPM's certificate if client certificates are
+      // required.
       settings.put(prefix + "certificate_authorities", List.of("tls/ca.crt"));
     }
-    // Nodes connect by IP address, and the CA signs only for this cluster.
+    // Host names are not verified: nodes connect by IP address, and the CA signs only for this
+    // cluster.
     settings.put("xpack.security.transport.ssl.verification_mode", "certificate");
-    // Without the reserved realm, the user elastic can have a password in each of the other two.
+    // With the reserved realm disabled, the user elastic can have one password in the file realm
+    // and another in the native realm.
     settings.put("xpack.security.authc.reserved_realm.enabled", false);
     settings.put("xpack.security.authc.realms.file.default_file.order", -100);
     settings.put("xpack.security.authc.realms.native.default_native.order", -99);

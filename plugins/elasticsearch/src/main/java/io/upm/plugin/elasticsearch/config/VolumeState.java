@@ -6,14 +6,16 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What the agent has learnt about a data volume. The topology reads it from the agent's facts.
+ * What the agent has recorded about a data volume. The topology manager reads it from the agent's
+ * facts.
  *
- * @param id a random name, so that a decision about one volume never applies to its replacement
- * @param cluster the UUID of the cluster that it has joined; empty before that
- * @param version the version that has last run with it
- * @param stateVersion that of the last cluster state that the agent saw, to compare survivors
+ * @param id a random id, so that a decision about one volume never applies to its replacement
+ * @param clusterUuid the UUID of the cluster that the node has joined; empty before that
+ * @param version the server version that last ran with this volume
+ * @param stateVersion the last cluster state version that the agent saw, by which a quorum recovery
+ *     chooses among the surviving nodes
  */
-public record VolumeState(String id, String cluster, String version, long stateVersion) {
+public record VolumeState(String id, String clusterUuid, String version, long stateVersion) {
   private static final String FILE = "volume.json";
 
   public static Optional<VolumeState> read(Instance instance) {
@@ -36,7 +38,7 @@ public record VolumeState(String id, String cluster, String version, long stateV
     }
   }
 
-  /** Whether it has never been part of a cluster. */
+  /** Returns whether the volume has never been part of a cluster. */
   public boolean isEmpty() {
     return version.isEmpty();
   }
@@ -46,7 +48,7 @@ public record VolumeState(String id, String cluster, String version, long stateV
         "volume",
         id,
         "clusterUuid",
-        cluster,
+        clusterUuid,
         "dataVersion",
         version,
         "stateVersion",
@@ -54,7 +56,7 @@ public record VolumeState(String id, String cluster, String version, long stateV
   }
 
   public VolumeState withStateVersion(long value) {
-    return new VolumeState(id, cluster, version, value);
+    return new VolumeState(id, clusterUuid, version, value);
   }
 
   public void write(Instance instance) {

@@ -1,4 +1,4 @@
-/** Parameters, and the settings that a node starts with. */
+/** Parameters, the settings that a node starts with, and its files. */
 @NullMarked
 package io.upm.plugin.elasticsearch.config;
 

@@ -1,43 +1,48 @@
 package io.upm.plugin.elasticsearch.engine;
 
+import io.upm.plugin.elasticsearch.account.AdminPassword;
 import io.upm.plugin.elasticsearch.backup.PendingRestore;
 import io.upm.plugin.elasticsearch.client.ClusterSettings;
 import io.upm.plugin.elasticsearch.client.LocalClusterState;
 import io.upm.plugin.elasticsearch.client.RestApi;
 import io.upm.plugin.elasticsearch.config.FlatFile;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
-import io.upm.plugin.elasticsearch.security.AdminPassword;
 import io.upm.spi.instance.Accounts;
 import java.nio.file.Files;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Does what a new cluster needs before it serves: the restore, if there is one, and the
- * administrator. The master's agent does it, and then marks the cluster, which the other agents
- * wait for.
+ * Prepares a new cluster before it serves clients: it runs the pending restore, if there is one,
+ * and sets up the administrator. The elected master's agent does that, and then sets a cluster
+ * setting that the other agents wait for.
  */
 record ClusterSetup(NodeFiles files, RestApi api, Accounts accounts) {
-  /** Its value is the cluster's UUID, because a restore brings the mark of the original cluster. */
-  private static final String MARK = "cluster.metadata.upm.initialized";
+  /**
+   * The value is the cluster's UUID and not a flag, because a restore also restores this setting
+   * from the original cluster.
+   */
+  private static final String INITIALIZED_SETTING = "cluster.metadata.upm.initialized";
 
-  private static final String DONE = "cluster-initialized";
+  private static final String INITIALIZED_FILE = "cluster-initialized";
 
   boolean isDone() {
-    return Files.exists(files.state(DONE));
+    return Files.exists(files.state(INITIALIZED_FILE));
   }
 
-  /** Takes the next step, and returns what the cluster waits for. */
+  /**
+   * Takes the next step of the setup. Returns what it waits for, or empty if the setup is complete.
+   */
   Optional<String> advance(LocalClusterState state, Map<String, String> settings) {
-    if (!state.clusterUuid().equals(settings.get(MARK))) {
-      Optional<String> awaited = isDone() ? Optional.empty() : setUp(state);
-      if (awaited.isPresent()) {
-        return awaited;
+    if (!state.clusterUuid().equals(settings.get(INITIALIZED_SETTING))) {
+      Optional<String> waitReason = isDone() ? Optional.empty() : setUp(state);
+      if (waitReason.isPresent()) {
+        return waitReason;
       }
-      new ClusterSettings(api).set(MARK, state.clusterUuid());
+      new ClusterSettings(api).set(INITIALIZED_SETTING, state.clusterUuid());
     }
     new PendingRestore(files).discard();
-    FlatFile.writeText(files.state(DONE), "true");
+    FlatFile.writeText(files.state(INITIALIZED_FILE), "true");
     return Optional.empty();
   }
 
@@ -45,10 +50,10 @@ record ClusterSetup(NodeFiles files, RestApi api, Accounts accounts) {
     if (!state.master().equals(files.instance().identity().unit())) {
       return Optional.of("%s is setting up the cluster".formatted(state.master()));
     }
-    Optional<String> awaited = new PendingRestore(files).advance();
-    if (awaited.isEmpty()) {
+    Optional<String> waitReason = new PendingRestore(files).advance();
+    if (waitReason.isEmpty()) {
       new AdminPassword(accounts).setUpCluster(files.instance(), api);
     }
-    return awaited;
+    return waitReason;
   }
 }

@@ -1,9 +1,10 @@
 package io.upm.plugin.elasticsearch.engine;
 
+import io.upm.plugin.elasticsearch.account.AdminPassword;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
 import io.upm.plugin.elasticsearch.config.VolumeState;
-import io.upm.plugin.elasticsearch.health.ElasticsearchMetrics;
-import io.upm.plugin.elasticsearch.security.AdminPassword;
+import io.upm.plugin.elasticsearch.live.DynamicSettings;
+import io.upm.plugin.elasticsearch.metric.ElasticsearchMetrics;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
@@ -19,7 +20,8 @@ import java.util.Optional;
 
 /**
  * Starts, stops and probes a node. A volume that was admitted once starts without the runtime, so a
- * cluster comes back by itself after the loss of all Pods. An empty volume waits for the topology.
+ * cluster comes back by itself after the loss of all Pods. An empty volume waits until the topology
+ * manager admits it.
  */
 public final class ElasticsearchLifecycle implements EngineLifecycle {
   private final DynamicSettings parameters = new DynamicSettings();
@@ -47,13 +49,15 @@ public final class ElasticsearchLifecycle implements EngineLifecycle {
   @Override
   public Optional<Health> awaits(Instance instance) {
     var files = new NodeFiles(instance);
-    return new ServerLaunch(files).obstacle().map(reason -> NodeProbe.down(files, reason));
+    return new ElasticsearchStart(files)
+        .startBlocker()
+        .map(reason -> NodeProbe.down(files, reason));
   }
 
   @Override
   public ProcessSpec start(Instance instance) {
     var files = new NodeFiles(instance);
-    new ServerLaunch(files).writeConfiguration();
+    new ElasticsearchStart(files).writeConfiguration();
     maintenance.prepareStart(files);
     return files.command("", files.config(""), List.of());
   }

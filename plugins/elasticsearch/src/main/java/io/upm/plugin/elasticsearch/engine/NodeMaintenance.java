@@ -1,20 +1,21 @@
 package io.upm.plugin.elasticsearch.engine;
 
 import io.upm.plugin.elasticsearch.Distribution;
+import io.upm.plugin.elasticsearch.account.AdminPassword;
+import io.upm.plugin.elasticsearch.account.FileRealm;
 import io.upm.plugin.elasticsearch.client.ClusterHealth;
 import io.upm.plugin.elasticsearch.client.ClusterSettings;
-import io.upm.plugin.elasticsearch.client.JsonValue;
 import io.upm.plugin.elasticsearch.client.LocalClusterState;
+import io.upm.plugin.elasticsearch.client.LocalServer;
+import io.upm.plugin.elasticsearch.client.NodeCertificates;
 import io.upm.plugin.elasticsearch.client.RestApi;
+import io.upm.plugin.elasticsearch.client.SharedSecrets;
 import io.upm.plugin.elasticsearch.config.FlatFile;
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
-import io.upm.plugin.elasticsearch.security.AdminPassword;
-import io.upm.plugin.elasticsearch.security.FileRealm;
-import io.upm.plugin.elasticsearch.security.LocalServer;
-import io.upm.plugin.elasticsearch.security.NodeCertificates;
-import io.upm.plugin.elasticsearch.security.NodeKeystore;
-import io.upm.plugin.elasticsearch.security.OpenSearchUsers;
-import io.upm.plugin.elasticsearch.security.SharedSecrets;
+import io.upm.plugin.elasticsearch.live.DynamicSettings;
+import io.upm.plugin.elasticsearch.live.NodeKeystore;
+import io.upm.plugin.elasticsearch.provision.OpenSearchUsers;
 import io.upm.plugin.kit.FileWork;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
@@ -29,16 +30,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a running node's certificates, users, keystore and settings current, and finds out when it
- * may serve. It runs beside the probes, which must not wait for a master or a tool.
+ * Keeps a running node's certificates, users, keystore and settings up to date, and determines when
+ * the node may serve clients. It runs in the background, because a probe must not wait for a master
+ * or for a command line tool.
  */
 final class NodeMaintenance implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final Duration FILES_INTERVAL = Duration.ofSeconds(10);
 
   /**
-   * Exists from the moment that the running server first serves, so a new plugin version knows it
-   * too.
+   * This file is created when the running server first becomes ready. It is a file so that the
+   * state survives an upgrade of the plugin.
    */
   private static final String SERVING = "serving";
 
@@ -46,11 +48,11 @@ final class NodeMaintenance implements AutoCloseable {
   private final NodeKeystore keystore;
   private final DynamicSettings parameters;
   private final Map<String, String> facts = new ConcurrentHashMap<>();
-  private volatile String awaited = "The node is starting";
-  private volatile long syncedVersion = -1;
-  private volatile Instant filesDue = Instant.MIN;
-  private Instant due = Instant.MIN;
-  private @Nullable Thread running;
+  private volatile String notReadyReason = "The node is starting";
+  private volatile long syncedStateVersion = -1;
+  private volatile Instant nextFileUpdate = Instant.MIN;
+  private Instant nextRun = Instant.MIN;
+  private @Nullable Thread worker;
   private boolean closed;
 
   NodeMaintenance(AgentContext context, DynamicSettings parameters) {
@@ -62,15 +64,15 @@ final class NodeMaintenance implements AutoCloseable {
   void prepareStart(NodeFiles files) {
     FileWork.run(
         "The last run's files can't be removed", () -> Files.deleteIfExists(files.run(SERVING)));
-    syncedVersion = -1;
-    awaited = "The node is starting";
+    syncedStateVersion = -1;
+    notReadyReason = "The node is starting";
     installFiles(files);
     keystore.prepareStart(files);
   }
 
-  /** Returns what a node with a master waits for before it serves. */
-  Optional<String> awaited(NodeFiles files) {
-    return Files.exists(files.run(SERVING)) ? Optional.empty() : Optional.of(awaited);
+  /** Returns why a node that has a master is not ready yet, or empty if it is ready. */
+  Optional<String> notReadyReason(NodeFiles files) {
+    return Files.exists(files.run(SERVING)) ? Optional.empty() : Optional.of(notReadyReason);
   }
 
   Map<String, String> facts() {
@@ -79,57 +81,58 @@ final class NodeMaintenance implements AutoCloseable {
 
   synchronized void startIfDue(NodeFiles files, RestApi api, Optional<LocalClusterState> state) {
     Instant now = context.clock().instant();
-    if (!closed && !now.isBefore(due) && (running == null || !running.isAlive())) {
-      due = now.plus(INTERVAL);
-      running = Thread.ofVirtual().name("node-maintenance").start(() -> run(files, api, state));
+    if (!closed && !now.isBefore(nextRun) && (worker == null || !worker.isAlive())) {
+      nextRun = now.plus(INTERVAL);
+      worker = Thread.ofVirtual().name("node-maintenance").start(() -> run(files, api, state));
     }
   }
 
   private void run(NodeFiles files, RestApi api, Optional<LocalClusterState> state) {
     try {
-      if (context.clock().instant().isAfter(filesDue)) {
+      if (context.clock().instant().isAfter(nextFileUpdate)) {
         installFiles(files);
-        if (awaited(files).isEmpty() && state.filter(LocalClusterState::hasMaster).isPresent()) {
-          new AdminPassword(context.accounts()).restoreIfRefused(files.instance(), api);
+        if (notReadyReason(files).isEmpty()
+            && state.filter(LocalClusterState::hasMaster).isPresent()) {
+          new AdminPassword(context.accounts()).resetIfLoginFails(files.instance(), api);
         }
       }
       state
           .filter(LocalClusterState::hasMaster)
-          .ifPresent(joined -> followCluster(files, api, joined));
+          .ifPresent(joined -> syncWithCluster(files, api, joined));
     } catch (PluginException e) {
-      awaited = String.valueOf(e.getMessage());
+      notReadyReason = String.valueOf(e.getMessage());
     }
   }
 
   private void installFiles(NodeFiles files) {
-    filesDue = context.clock().instant().plus(FILES_INTERVAL);
+    nextFileUpdate = context.clock().instant().plus(FILES_INTERVAL);
     new NodeCertificates(files).install();
     new FileRealm(files).install();
   }
 
-  private void followCluster(NodeFiles files, RestApi api, LocalClusterState state) {
+  private void syncWithCluster(NodeFiles files, RestApi api, LocalClusterState state) {
     var setup = new ClusterSetup(files, api, context.accounts());
-    boolean serving = awaited(files).isEmpty();
-    advise("secureSettings", () -> keystore.refresh(files, api));
+    boolean serving = notReadyReason(files).isEmpty();
+    runAndRecordAdvice("secureSettings", () -> keystore.refresh(files, api));
     if (setup.isDone()) {
       applyParameters(files);
     }
-    if (serving && state.version() == syncedVersion) {
+    if (serving && state.version() == syncedStateVersion) {
       return;
     }
     JsonValue health = api.get("/_cluster/health?local=true");
-    // A changed fact has the runtime check at once which units it may restart.
+    // When this fact changes, the runtime checks at once which units it may restart.
     facts.put("health", health.text("status"));
     Map<String, String> settings = new ClusterSettings(api).read();
     storeSharedSecrets(setup, settings);
-    Optional<String> obstacle = setup.advance(state, settings);
-    syncedVersion = state.version();
+    Optional<String> setupWaitReason = setup.advance(state, settings);
+    syncedStateVersion = state.version();
     if (!serving) {
-      obstacle
-          .or(() -> recovery(health))
-          .or(() -> securityPlugin(files, api))
+      setupWaitReason
+          .or(() -> awaitReplicaRecovery(health))
+          .or(() -> awaitSecurityPlugin(files, api))
           .ifPresentOrElse(
-              reason -> awaited = reason,
+              reason -> notReadyReason = reason,
               () -> {
                 applyParameters(files);
                 FlatFile.writeText(files.run(SERVING), "true");
@@ -138,7 +141,7 @@ final class NodeMaintenance implements AutoCloseable {
   }
 
   private void applyParameters(NodeFiles files) {
-    advise(
+    runAndRecordAdvice(
         "parameters",
         () -> {
           parameters.reconcile(files);
@@ -152,32 +155,38 @@ final class NodeMaintenance implements AutoCloseable {
         new SharedSecrets(
             new ClusterSettings(setup.api()), new LocalServer(files).identity().token());
     var credentials = shared.decode(SharedSecrets.KEYSTORE, settings);
-    // A restore of the global state removes the very credentials that it needs.
+    // A restore of the global state removes the repository's credentials from the cluster settings
+    // while it still needs them. So they are kept until the setup is complete.
     if (setup.isDone() || !credentials.isEmpty()) {
-      NodeKeystore.storeShared(files, credentials.values());
+      NodeKeystore.storeRepositoryCredentials(files, credentials.values());
     }
     var realm = new FileRealm(files);
-    realm.storeRotating(shared.decodeOrKeep(SharedSecrets.USER, settings, realm.rotating()));
+    realm.storeRotatingUsers(
+        shared.decodeOrKeep(SharedSecrets.USER, settings, realm.rotatingUsers()));
   }
 
   /**
-   * The disruption budget counts ready Pods, so a restarted node is ready when its replicas are
-   * back. A red cluster needs every node that it can get, as after a restart of all.
+   * Keeps a restarted node unready while replica shards are recovering, because the
+   * PodDisruptionBudget counts ready Pods. This doesn't apply to a red cluster, which needs every
+   * node, for example after a full cluster restart.
    */
-  private static Optional<String> recovery(JsonValue health) {
+  private static Optional<String> awaitReplicaRecovery(JsonValue health) {
     boolean recovering =
         health.text("status").equals("yellow") && ClusterHealth.isRecovering(health);
     return recovering ? Optional.of("Replica shards are recovering") : Optional.empty();
   }
 
-  private static Optional<String> securityPlugin(NodeFiles files, RestApi api) {
+  private static Optional<String> awaitSecurityPlugin(NodeFiles files, RestApi api) {
     return Distribution.isOpenSearch(files.instance())
         ? new OpenSearchUsers(api).notReadyReason()
         : Optional.empty();
   }
 
-  /** A failure that passes by itself leaves the advice as it was. */
-  private void advise(String topic, Supplier<Optional<String>> task) {
+  /**
+   * Runs the task, and stores its advice or its user error as a fact. A transient failure leaves
+   * the previous advice unchanged.
+   */
+  private void runAndRecordAdvice(String topic, Supplier<Optional<String>> task) {
     String fact = Health.ADVICE + topic;
     try {
       task.get().ifPresentOrElse(advice -> facts.put(fact, advice), () -> facts.remove(fact));
@@ -191,8 +200,8 @@ final class NodeMaintenance implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    if (running != null) {
-      running.interrupt();
+    if (worker != null) {
+      worker.interrupt();
     }
   }
 }

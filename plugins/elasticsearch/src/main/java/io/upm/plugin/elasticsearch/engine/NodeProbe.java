@@ -2,6 +2,7 @@ package io.upm.plugin.elasticsearch.engine;
 
 import io.upm.plugin.elasticsearch.ElasticsearchEngine;
 import io.upm.plugin.elasticsearch.client.LocalClusterState;
+import io.upm.plugin.elasticsearch.client.LocalServer;
 import io.upm.plugin.elasticsearch.client.OperatorIdentity;
 import io.upm.plugin.elasticsearch.client.RestApi;
 import io.upm.plugin.elasticsearch.config.ElasticsearchConfig;
@@ -9,9 +10,7 @@ import io.upm.plugin.elasticsearch.config.FlatFile;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
 import io.upm.plugin.elasticsearch.config.ServerSettings;
 import io.upm.plugin.elasticsearch.config.VolumeState;
-import io.upm.plugin.elasticsearch.health.MemoryMaps;
-import io.upm.plugin.elasticsearch.health.NodeAudit;
-import io.upm.plugin.elasticsearch.security.LocalServer;
+import io.upm.plugin.elasticsearch.metric.NodeAudit;
 import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.spi.PluginException;
@@ -39,17 +38,20 @@ public final class NodeProbe implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofMillis(2900);
 
-  /** Requests wait through an election, so it must not take all nodes out of their Service. */
+  /**
+   * A node stays ready for this long without a master. Requests wait during an election, so an
+   * election must not remove all nodes from their Service.
+   */
   private static final Duration ELECTION_GRACE = Duration.ofSeconds(15);
 
   private final InstantSource clock;
   private final NodeMaintenance maintenance;
   private final PeriodicAdvice audit;
-  private volatile Instant lastMaster = Instant.MIN;
-  private volatile @Nullable KeptApi kept;
+  private volatile Instant lastSeenMaster = Instant.MIN;
+  private volatile @Nullable CachedClient cachedClient;
 
-  /** The JDK reuses a connection only for the same socket factory. */
-  private record KeptApi(OperatorIdentity identity, List<String> fingerprints, RestApi api) {}
+  /** The client is cached, because the JDK reuses a connection only for the same socket factory. */
+  private record CachedClient(OperatorIdentity identity, List<String> fingerprints, RestApi api) {}
 
   NodeProbe(InstantSource clock, NodeMaintenance maintenance) {
     this.clock = clock;
@@ -63,7 +65,8 @@ public final class NodeProbe implements AutoCloseable {
       RestApi api = connect(new LocalServer(files));
       try {
         state =
-            Optional.of(LocalClusterState.read(api.within(TIMEOUT), files.instance().version()));
+            Optional.of(
+                LocalClusterState.read(api.withTimeout(TIMEOUT), files.instance().version()));
       } finally {
         maintenance.startIfDue(files, api, state);
       }
@@ -83,31 +86,32 @@ public final class NodeProbe implements AutoCloseable {
     facts.putAll(maintenance.facts());
     facts.put("master", state.master());
     if (state.hasMaster()) {
-      lastMaster = clock.instant();
-      // The version changes all the time, and only matters without a master.
+      lastSeenMaster = clock.instant();
+      // The cluster state version is reported as 0, because it changes all the time and only
+      // matters when there is no master.
       VolumeState.read(instance)
           .ifPresent(volume ->
               facts.putAll(recordCluster(instance, volume, state).withStateVersion(0).facts()));
     }
     NodeRoles.of(files).advice().ifPresent(advice -> facts.put(Health.ADVICE + "roles", advice));
     zoneAdvice(files).ifPresent(advice -> facts.put(Health.ADVICE + "zone", advice));
-    MemoryMaps.ofThisNode()
+    MaxMapCount.ofThisNode()
         .advice(ElasticsearchConfig.read(instance.layout().config()))
         .ifPresent(advice -> facts.put(Health.ADVICE + "mmap", advice));
     String reason =
-        lastMaster.plus(ELECTION_GRACE).isBefore(clock.instant())
-            ? withoutMaster(files)
-            : maintenance.awaited(files).orElse("");
+        lastSeenMaster.plus(ELECTION_GRACE).isBefore(clock.instant())
+            ? noMasterMessage(files)
+            : maintenance.notReadyReason(files).orElse("");
     boolean master = state.master().equals(instance.identity().unit());
     Health health =
         LastGoodCertificate.advise(
             instance,
             new Health(true, reason.isEmpty(), master ? "master" : "", reason, facts, Map.of()));
     var check = new NodeAudit(api);
-    return audit.addTo(health, master ? check::ofNodeAndCluster : check::ofNode);
+    return audit.addTo(health, master ? check::nodeAndClusterAdvice : check::nodeAdvice);
   }
 
-  private static String withoutMaster(NodeFiles files) {
+  private static String noMasterMessage(NodeFiles files) {
     return "The node has not found an elected master"
         + FlatFile.read(files.serverSettings()).entrySet().stream()
             .filter(setting -> setting.getKey().matches("gateway\\.recover_after_\\w*nodes"))
@@ -144,7 +148,7 @@ public final class NodeProbe implements AutoCloseable {
   private static Map<String, String> facts(NodeFiles files) {
     var facts = new HashMap<String, String>();
     VolumeState.read(files.instance()).ifPresent(volume -> facts.putAll(volume.facts()));
-    StartPermit.read(files.instance()).ifPresent(admission -> facts.putAll(admission.facts()));
+    StartPermit.read(files.instance()).ifPresent(permit -> facts.putAll(permit.facts()));
     facts.put(VERSION, files.instance().version().toString());
     facts.put(CLUSTER_NAME, ElasticsearchEngine.clusterName(files.instance()));
     facts.put(CERTIFICATES, String.join(",", new LocalServer(files).fingerprints()));
@@ -152,12 +156,12 @@ public final class NodeProbe implements AutoCloseable {
   }
 
   private RestApi connect(LocalServer server) {
-    KeptApi last = kept;
+    CachedClient last = cachedClient;
     if (last == null
         || !last.identity().equals(server.identity())
         || !last.fingerprints().equals(server.fingerprints())) {
-      last = new KeptApi(server.identity(), server.fingerprints(), server.connect());
-      kept = last;
+      last = new CachedClient(server.identity(), server.fingerprints(), server.connect());
+      cachedClient = last;
     }
     return last.api();
   }

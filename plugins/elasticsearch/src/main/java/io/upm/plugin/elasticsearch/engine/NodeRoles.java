@@ -14,13 +14,14 @@ import java.util.stream.Stream;
 
 /**
  * Keeps a node from starting without a role that its volume needs. The server refuses to start with
- * shards and no data role, and a voter without the master role would cost its cluster a vote.
+ * shards but without a data role, and a voter without the master role would cost its cluster a
+ * vote.
  *
- * @param desired the value of {@code node.roles} by the mode and the parameters; empty for all
- *     roles
+ * @param desired the value of {@code node.roles} that follows from the mode and the parameters;
+ *     empty for all roles
  */
 record NodeRoles(NodeFiles files, String desired) {
-  private static final String STARTED = "roles";
+  private static final String STARTED_ROLES_FILE = "roles";
 
   /** In 7.17 and OpenSearch, a shard is at nodes/0/indices/UUID/NUMBER. */
   private static final int SHARD_DEPTH = 5;
@@ -33,17 +34,17 @@ record NodeRoles(NodeFiles files, String desired) {
   }
 
   /** Returns the roles to start with, and records them. */
-  String choose() {
-    String chosen = obstacle().isPresent() ? started() : desired;
-    FlatFile.writeText(files.state(STARTED), chosen);
+  String chooseForStart() {
+    String chosen = changeBlocker().isPresent() ? startedRoles() : desired;
+    FlatFile.writeText(files.state(STARTED_ROLES_FILE), chosen);
     return chosen;
   }
 
   Optional<String> advice() {
-    if (started().equals(desired)) {
+    if (startedRoles().equals(desired)) {
       return Optional.empty();
     }
-    return obstacle()
+    return changeBlocker()
         .map(
             "The node keeps its previous roles, because %s. Set spec.topology.mode and node.roles back"
                 ::formatted)
@@ -53,35 +54,38 @@ record NodeRoles(NodeFiles files, String desired) {
                     + files.instance().identity().set()));
   }
 
-  private Optional<String> obstacle() {
+  private Optional<String> changeBlocker() {
     if (VolumeState.read(files.instance()).filter(volume -> !volume.isEmpty()).isEmpty()) {
       return Optional.empty();
     }
     String master = files.distribution().masterRole();
-    if (removes(master)) {
+    if (removesRole(master)) {
       return Optional.of("it is master-eligible");
     }
-    return removes("data") && (!desired.contains(master) || hasShards())
+    return removesRole("data") && (!desired.contains(master) || hasShards())
         ? Optional.of("its volume has index data")
         : Optional.empty();
   }
 
-  private boolean removes(String role) {
-    return (started().isEmpty() || started().contains(role))
+  private boolean removesRole(String role) {
+    return (startedRoles().isEmpty() || startedRoles().contains(role))
         && !desired.isEmpty()
         && !desired.contains(role);
   }
 
-  /** Before the first start, there is nothing to keep. */
-  private String started() {
-    return Files.exists(files.state(STARTED)) ? FlatFile.readText(files.state(STARTED)) : desired;
+  /** Returns the roles of the last start, or the desired ones before the first start. */
+  private String startedRoles() {
+    return Files.exists(files.state(STARTED_ROLES_FILE))
+        ? FlatFile.readText(files.state(STARTED_ROLES_FILE))
+        : desired;
   }
 
   private boolean hasShards() {
     try (Stream<Path> paths = Files.walk(files.data(), SHARD_DEPTH)) {
       return paths.anyMatch(path -> path.toString().matches(".*/indices/[^/]+/\\d+"));
     } catch (IOException | UncheckedIOException e) {
-      // The server is deleting one.
+      // The walk fails if the server deletes a shard meanwhile. Assuming that shards remain is
+      // safe.
       return true;
     }
   }

@@ -8,23 +8,30 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The topology's permission for a volume to start a node.
+ * The topology manager's permission to start a node on a volume.
  *
- * @param bootstrap whether it starts the cluster, as long as it has not been part of one
+ * @param bootstrap whether the node bootstraps the cluster; this applies only while the volume is
+ *     empty
  */
 public record StartPermit(String zone, boolean bootstrap) {
-  /** Zone awareness allocates nothing to a node without the attribute. */
+  /**
+   * The zone of a node without one. Allocation awareness assigns no shards to a node that lacks the
+   * attribute.
+   */
   public static final String NO_ZONE = "none";
 
   private static final String FILE = "admission.json";
 
-  /** A standalone node has no topology, and a volume that had one keeps its admission. */
+  /**
+   * Reads the permit from the volume. The first unit of a standalone UnitSet has no topology
+   * manager, so it always gets a permit, with the stored zone if there is one.
+   */
   static Optional<StartPermit> read(Instance instance) {
-    Optional<StartPermit> given = from(FlatFile.read(new NodeFiles(instance).state(FILE)));
+    Optional<StartPermit> stored = from(FlatFile.read(new NodeFiles(instance).state(FILE)));
     if (NodeMode.of(instance.mode()) == NodeMode.STANDALONE && instance.identity().ordinal() == 0) {
-      return Optional.of(new StartPermit(given.map(StartPermit::zone).orElse(NO_ZONE), true));
+      return Optional.of(new StartPermit(stored.map(StartPermit::zone).orElse(NO_ZONE), true));
     }
-    return given;
+    return stored;
   }
 
   public static Optional<StartPermit> from(Map<String, String> facts) {
@@ -36,7 +43,7 @@ public record StartPermit(String zone, boolean bootstrap) {
     return Map.of("zone", zone, "bootstrap", String.valueOf(bootstrap));
   }
 
-  void write(Instance instance) {
+  public void write(Instance instance) {
     FlatFile.write(new NodeFiles(instance).state(FILE), facts());
   }
 }

@@ -1,4 +1,4 @@
-/** What the agent does for one node. */
+/** The node's lifecycle in the agent: initialize, start, stop and probe. */
 @NullMarked
 package io.upm.plugin.elasticsearch.engine;
 

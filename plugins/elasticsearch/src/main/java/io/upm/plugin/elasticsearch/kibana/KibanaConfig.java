@@ -2,8 +2,8 @@ package io.upm.plugin.elasticsearch.kibana;
 
 import com.google.gson.JsonParseException;
 import io.upm.plugin.elasticsearch.ElasticsearchEngine;
-import io.upm.plugin.elasticsearch.client.JsonValue;
 import io.upm.plugin.elasticsearch.config.ElasticsearchConfig;
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
 import io.upm.plugin.kit.config.ConfigCheck;
 import io.upm.spi.Problem;
@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Describes Kibana, and renders the settings that hold no secret. Pure. */
+/** Describes Kibana to UPM, and renders the settings that contain no secret. */
 public final class KibanaConfig implements ConfigRenderer {
   static final String FILE = "kibana.yml";
   static final String TLS = "server.ssl.enabled";
@@ -38,7 +38,7 @@ public final class KibanaConfig implements ConfigRenderer {
           "Not a user: the key for sessions, reports and saved objects. Keep it with your backups.");
 
   private static final String IMAGE = "docker.elastic.co/kibana/kibana:{version}";
-  private static final String OWNED =
+  private static final String MANAGED_BY_UPM =
       "server\\.(host|port|ssl\\.(key|certificate))|path\\.data|pid\\.file|elasticsearch\\.(username|password|serviceAccountToken)|xpack\\.\\w+\\.encryptionKey";
 
   public static final EngineDescriptor DESCRIPTOR =
@@ -61,13 +61,13 @@ public final class KibanaConfig implements ConfigRenderer {
 
   @Override
   public List<Problem> check(ConfigInput input) {
-    String cluster = ElasticsearchEngine.namedCluster(input.instance().settings());
+    String cluster = ElasticsearchEngine.configuredCluster(input.instance().settings());
     return new ConfigCheck(input, DESCRIPTOR.minimum())
         .parameters(
             PARAMETERS,
             given ->
                 given.keySet().stream()
-                    .filter(name -> name.matches(OWNED))
+                    .filter(name -> name.matches(MANAGED_BY_UPM))
                     .sorted()
                     .map(name ->
                         new Problem("spec.parameters", name, "leave it out, as UPM sets it"))
@@ -103,22 +103,22 @@ public final class KibanaConfig implements ConfigRenderer {
                 files.data().toString(),
                 "elasticsearch.ssl.certificateAuthorities",
                 List.of(files.config("tls/ca.crt").toString()),
-                // A standalone node has no other Service.
+                // Kibana uses the headless Service, because a standalone node has no other.
                 "elasticsearch.hosts",
                 List.of(
                     "https://%s-headless-svc.%s.svc:%s"
                         .formatted(
-                            ElasticsearchEngine.namedCluster(instance.settings()),
+                            ElasticsearchEngine.configuredCluster(instance.settings()),
                             instance.identity().namespace(),
                             ElasticsearchEngine.HTTP.number()))));
     input
         .parameters()
         .forEach((name, value) ->
-            settings.put(name, typed(ElasticsearchConfig.serverValue(name, value))));
+            settings.put(name, typedValue(ElasticsearchConfig.serverValue(name, value))));
     return List.of(new ConfigFile(FILE, JsonValue.write(settings), false));
   }
 
-  private static Object typed(String value) {
+  private static Object typedValue(String value) {
     try {
       return value.matches("true|false|-?\\d{1,15}|[\\[{].*")
           ? JsonValue.parse(value).element()

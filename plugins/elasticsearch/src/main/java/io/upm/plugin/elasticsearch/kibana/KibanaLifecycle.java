@@ -3,15 +3,15 @@ package io.upm.plugin.elasticsearch.kibana;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.upm.plugin.elasticsearch.ElasticsearchEngine;
-import io.upm.plugin.elasticsearch.client.JsonValue;
+import io.upm.plugin.elasticsearch.account.FileRealm;
+import io.upm.plugin.elasticsearch.client.NodeCertificates;
 import io.upm.plugin.elasticsearch.client.RestApi;
 import io.upm.plugin.elasticsearch.client.RestResponse;
 import io.upm.plugin.elasticsearch.client.ServerTrust;
 import io.upm.plugin.elasticsearch.client.Sha256;
 import io.upm.plugin.elasticsearch.config.FlatFile;
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
-import io.upm.plugin.elasticsearch.security.FileRealm;
-import io.upm.plugin.elasticsearch.security.NodeCertificates;
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
@@ -77,7 +77,7 @@ public record KibanaLifecycle(Accounts accounts) implements EngineLifecycle {
           "xpack.%s.encryptionKey".formatted(feature), Sha256.hex(feature + " " + secret.reveal()));
     }
     files
-        .mounted("secure-settings")
+        .readMountedFiles("secure-settings")
         .forEach((name, value) ->
             settings.put(name, new String(Base64.getDecoder().decode(value), UTF_8).strip()));
     FlatFile.write(files.config(KibanaConfig.FILE), settings);
@@ -114,13 +114,13 @@ public record KibanaLifecycle(Accounts accounts) implements EngineLifecycle {
       RestResponse response =
           new RestApi(
                   "127.0.0.1:" + ElasticsearchEngine.port(instance, KibanaConfig.HTTP),
-                  new ServerTrust(Optional.empty(), trusted).sockets())
-              .within(Duration.ofSeconds(2))
+                  new ServerTrust(Optional.empty(), trusted).socketFactory())
+              .withTimeout(Duration.ofSeconds(2))
               .send("GET", base + "/api/status");
       if (response.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
         return Health.notReady(
             "Kibana is starting, or can't use the cluster of UnitSet "
-                + ElasticsearchEngine.namedCluster(instance.settings()));
+                + ElasticsearchEngine.configuredCluster(instance.settings()));
       }
       var ready = new Health(true, true, "", "", Map.of(), Map.of());
       return certificates(files).equals(FlatFile.readText(files.run("started-certificates")))

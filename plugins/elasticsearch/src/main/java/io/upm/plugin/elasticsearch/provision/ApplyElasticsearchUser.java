@@ -1,10 +1,7 @@
 package io.upm.plugin.elasticsearch.provision;
 
 import io.upm.plugin.elasticsearch.Distribution;
-import io.upm.plugin.elasticsearch.security.ElasticsearchUser;
-import io.upm.plugin.elasticsearch.security.LocalServer;
-import io.upm.plugin.elasticsearch.security.NativeUsers;
-import io.upm.plugin.elasticsearch.security.OpenSearchUsers;
+import io.upm.plugin.elasticsearch.client.LocalServer;
 import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.spi.Password;
 import io.upm.spi.action.ActionContext;

@@ -2,11 +2,8 @@ package io.upm.plugin.elasticsearch.provision;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.elasticsearch.Distribution;
+import io.upm.plugin.elasticsearch.client.LocalServer;
 import io.upm.plugin.elasticsearch.config.ElasticsearchConfig;
-import io.upm.plugin.elasticsearch.security.ElasticsearchUser;
-import io.upm.plugin.elasticsearch.security.LocalServer;
-import io.upm.plugin.elasticsearch.security.NativeUsers;
-import io.upm.plugin.elasticsearch.security.OpenSearchUsers;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;

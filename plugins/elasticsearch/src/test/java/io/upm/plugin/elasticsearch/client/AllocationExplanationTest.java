@@ -2,6 +2,7 @@ package io.upm.plugin.elasticsearch.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import org.junit.jupiter.api.Test;
 
 class AllocationExplanationTest {

@@ -29,7 +29,7 @@ class ElasticsearchDecideTest {
     model.units = 2;
     model.settle();
     assertThat(model.volumes).containsOnlyKeys("es-0", "es-1");
-    assertThat(model.needed(1)).isEmpty();
+    assertThat(model.restartBlocker(1)).isEmpty();
   }
 
   @Test
@@ -44,7 +44,7 @@ class ElasticsearchDecideTest {
   }
 
   @Test
-  void silentUnitThatMayHaveDataPreventsABootstrap() {
+  void unreachableUnitThatMayHaveDataPreventsABootstrap() {
     SimulatedNodeSet model = formed(3);
     model.memory = Memory.EMPTY;
     List.of("es-0", "es-1").forEach(model::loseVolume);
@@ -84,7 +84,7 @@ class ElasticsearchDecideTest {
   void lostQuorumIsRecoveredFromTheLatestStateAndOnlyWithConsent() {
     SimulatedNodeSet model = formed(5);
     model.volumes.compute(
-        "es-4", (_, old) -> new VolumeState(old.id(), old.cluster(), old.version(), 9));
+        "es-4", (_, old) -> new VolumeState(old.id(), old.clusterUuid(), old.version(), 9));
     List.of("es-0", "es-1", "es-2").forEach(model::loseVolume);
     model.down.add("es-4");
     assertThat(model.settle().toString()).doesNotContain("acceptDataLoss");
@@ -117,31 +117,31 @@ class ElasticsearchDecideTest {
   void yellowSingleNodeMayRestart() {
     SimulatedNodeSet model = formed(1);
     assertThat(model.report().message()).contains("yellow");
-    assertThat(model.needed(0)).isEmpty();
+    assertThat(model.restartBlocker(0)).isEmpty();
   }
 
   @Test
   void restartWaitsForTheQuorumButNotForAMissingNode() {
     SimulatedNodeSet model = formed(3);
     model.down.add("es-2");
-    assertThat(model.needed(0)).contains("no quorum");
-    assertThat(model.needed(2)).isEmpty();
+    assertThat(model.restartBlocker(0)).contains("no quorum");
+    assertThat(model.restartBlocker(2)).isEmpty();
   }
 
   @Test
   void restartWaitsForRecoveriesAndForTheOnlyCopy() {
     SimulatedNodeSet model = formed(5);
     model.activity = Optional.of("shards are recovering");
-    assertThat(model.needed(0)).isEqualTo("shards are recovering");
+    assertThat(model.restartBlocker(0)).isEqualTo("shards are recovering");
     model.activity = Optional.empty();
     model.down.add("es-1");
-    assertThat(model.needed(0)).contains("only active copy of shard 0 of index logs");
-    assertThat(model.needed(4)).isEmpty();
+    assertThat(model.restartBlocker(0)).contains("only active copy of shard 0 of index logs");
+    assertThat(model.restartBlocker(4)).isEmpty();
   }
 
   /** The model fails if a unit is removed with a copy or a vote. */
   @Test
-  void randomScalingAndOutagesLoseNothingAndHeal() {
+  void randomScalingAndOutagesLoseNoDataAndConverge() {
     for (int seed = 0; seed < Integer.getInteger("upm.simulation.histories", 300); seed++) {
       var random = new Random(seed);
       assertThatCode(() -> runHistory(random)).as("seed %d", seed).doesNotThrowAnyException();

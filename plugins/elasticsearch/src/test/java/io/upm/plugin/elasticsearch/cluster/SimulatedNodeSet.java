@@ -2,10 +2,10 @@ package io.upm.plugin.elasticsearch.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.plugin.elasticsearch.action.AdmitNode;
+import io.upm.plugin.elasticsearch.action.RecoverNode;
 import io.upm.plugin.elasticsearch.client.LocalClusterState;
 import io.upm.plugin.elasticsearch.config.VolumeState;
-import io.upm.plugin.elasticsearch.engine.AdmitNode;
-import io.upm.plugin.elasticsearch.engine.RecoverNode;
 import io.upm.plugin.elasticsearch.engine.StartPermit;
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.spi.instance.Health;
@@ -96,7 +96,7 @@ final class SimulatedNodeSet {
     return manager.report(spec(), observe(), memory);
   }
 
-  String needed(int ordinal) {
+  String restartBlocker(int ordinal) {
     return (String) report().nodes().get(ordinal).details().get(NodeReport.NEEDED);
   }
 
@@ -105,7 +105,7 @@ final class SimulatedNodeSet {
    * needed.
    */
   void removeReleased() {
-    List<String> named = ElasticsearchClusterSpec.names(spec().all());
+    List<String> named = ElasticsearchClusterSpec.names(spec().allMembers());
     for (String unit : List.copyOf(volumes.keySet())) {
       if (!named.contains(unit) && (!nodes().contains(unit) || report().ready())) {
         assertThat(copies).as("the units with a copy").doesNotContain(unit);
@@ -129,7 +129,9 @@ final class SimulatedNodeSet {
     if (!hasQuorum()) {
       return;
     }
-    running().stream().filter(unit -> volumes.get(unit).cluster().isEmpty()).forEach(this::join);
+    running().stream()
+        .filter(unit -> volumes.get(unit).clusterUuid().isEmpty())
+        .forEach(this::join);
     List<String> eligible =
         nodes().stream().filter(unit -> !votingExclusions.contains(unit)).toList();
     if (!eligible.isEmpty()
@@ -205,7 +207,7 @@ final class SimulatedNodeSet {
 
   private List<String> nodes() {
     return hasQuorum()
-        ? running().stream().filter(unit -> volumes.get(unit).cluster().equals(uuid)).toList()
+        ? running().stream().filter(unit -> volumes.get(unit).clusterUuid().equals(uuid)).toList()
         : List.of();
   }
 
@@ -263,12 +265,12 @@ final class SimulatedNodeSet {
         states,
         nodes.isEmpty()
             ? Reading.unknown(Instant.EPOCH, "No master")
-            : Reading.of(routing(nodes, master), Instant.EPOCH),
+            : Reading.of(clusterState(nodes, master), Instant.EPOCH),
         Map.of(),
         Instant.EPOCH);
   }
 
-  private ClusterState routing(List<String> nodes, String master) {
+  private ClusterState clusterState(List<String> nodes, String master) {
     List<String> active = copies.stream().filter(nodes::contains).toList();
     List<ShardCopy> shards =
         IntStream.range(0, 2)

@@ -3,7 +3,6 @@ package io.upm.plugin.elasticsearch.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.elasticsearch.SampleNode;
-import io.upm.plugin.elasticsearch.client.JsonValue;
 import io.upm.spi.config.ConfigInput;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +32,8 @@ class ElasticsearchConfigTest {
           node.roles | [ master, data ] | node.roles | master,data
           node.attr.rack | a", "path.data": "/x | node.attr.rack | a", "path.data": "/x
           """)
-  void rendersWhatPeopleType(String name, String value, String setting, String expected) {
+  void normalizesCommonSpellingsOfValues(
+      String name, String value, String setting, String expected) {
     assertThat(new ElasticsearchConfig().check(input(name, value))).isEmpty();
     assertThat(
             JsonValue.parse(
@@ -88,7 +88,7 @@ class ElasticsearchConfigTest {
   }
 
   @Test
-  void foundingSetMustBeElectable() {
+  void bootstrappingSetMustNotBeVotingOnly() {
     assertThat(new ElasticsearchConfig().check(input("node.roles", "master,voting_only")))
         .singleElement()
         .asString()
@@ -97,7 +97,7 @@ class ElasticsearchConfigTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"files/a.crt, files/b.crt", "[\"files/a.crt\", \"files/b.crt\"]"})
-  void remoteClustersAreTrustedBesideTheOwnNodes(String value) {
+  void remoteClustersAreTrustedInAdditionToLocalNodes(String value) {
     String name = "xpack.security.transport.ssl.certificate_authorities";
     var conditions = new ServerSettings.StartConditions("a", "", false, true, Optional.empty());
 

@@ -1,0 +1,53 @@
+package io.upm.plugin.elasticsearch.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.plugin.elasticsearch.SampleNode;
+import io.upm.plugin.elasticsearch.config.NodeFiles;
+import io.upm.plugin.elasticsearch.config.VolumeState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ElasticsearchStartTest {
+  @TempDir private Path root;
+
+  @Test
+  void nodeKeepsItsDataRoleUntilItsShardsAreGone() throws IOException {
+    var files = new NodeFiles(SampleNode.at(root, "cluster", Map.of()));
+    new ElasticsearchStart(files).writeConfiguration();
+    new VolumeState("id", "uuid", "9.5.3", 1).write(files.instance());
+    Path shard = Files.createDirectories(files.data().resolve("nodes/0/indices/uuid/0"));
+
+    var master = new NodeRoles(files, "master");
+    assertThat(master.chooseForStart()).isEmpty();
+    assertThat(master.advice().orElseThrow()).contains("has index data");
+    assertThat(new NodeRoles(files, "data").chooseForStart()).isEmpty();
+
+    Files.delete(shard);
+    assertThat(master.advice().orElseThrow()).contains("upm restart");
+    assertThat(master.chooseForStart()).isEqualTo("master");
+    assertThat(master.advice()).isEmpty();
+  }
+
+  @Test
+  void nodeBootstrapsOnlyUntilItHasJoinedAndRefusesADowngrade() {
+    var files = new NodeFiles(SampleNode.at(root, "cluster", Map.of()));
+    var launch = new ElasticsearchStart(files);
+    assertThat(launch.startBlocker()).as("an empty volume may be initialized").isEmpty();
+    VolumeState.createIfMissing(files.instance());
+    assertThat(launch.startBlocker().orElseThrow()).contains("admits it");
+
+    new StartPermit("a", true).write(files.instance());
+    launch.writeConfiguration();
+    assertThat(files.serverSettings()).content().contains("initial_master_nodes");
+
+    new VolumeState("id", "uuid", "9.6.0", 1).write(files.instance());
+    launch.writeConfiguration();
+    assertThat(files.serverSettings()).content().doesNotContain("initial_master_nodes");
+    assertThat(launch.startBlocker().orElseThrow()).contains("Set spec.version to 9.6.0");
+  }
+}
