@@ -1,9 +1,8 @@
 package io.upm.cli.author;
 
+import io.upm.cli.author.Assembler.Assembled;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
-import io.upm.runtime.plugin.Assembler;
-import io.upm.runtime.plugin.Assembler.Assembled;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

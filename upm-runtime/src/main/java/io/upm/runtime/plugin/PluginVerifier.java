@@ -21,14 +21,14 @@ import java.util.Optional;
  * Fetches a build into the cache and verifies, in this order, its digest, signature, archive, id
  * and version, that it loads, and its TCK report. Active plugins are not affected.
  */
-final class PluginVerifier {
+public final class PluginVerifier {
   private final PluginCache cache;
   private final Fetcher fetcher;
   private final SignatureVerifier signatures;
   private final PluginLoadCheck loadCheck;
   private final TckRule tck;
 
-  PluginVerifier(
+  public PluginVerifier(
       PluginCache cache,
       Fetcher fetcher,
       SignatureVerifier signatures,
@@ -47,7 +47,7 @@ final class PluginVerifier {
    * @throws IOException if a retry may succeed
    * @throws PluginRejectedException if it cannot
    */
-  VerifiedBuild run(DesiredBuild desired, Fetcher.Progress progress)
+  public VerifiedBuild run(DesiredBuild desired, Fetcher.Progress progress)
       throws IOException, PluginRejectedException, InterruptedException {
     Optional<Path> cached =
         desired.digest().isPresent() ? cache.find(desired.digest().get()) : Optional.empty();

@@ -10,4 +10,5 @@ import java.util.Optional;
  * @param findings the result of its load check; empty if the check was skipped
  * @param signedBy name of the key that signed it; empty if it is unsigned
  */
-record VerifiedBuild(PluginArchive archive, Optional<Result> findings, Optional<String> signedBy) {}
+public record VerifiedBuild(
+    PluginArchive archive, Optional<Result> findings, Optional<String> signedBy) {}

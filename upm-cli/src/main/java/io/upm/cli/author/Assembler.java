@@ -1,4 +1,4 @@
-package io.upm.runtime.plugin;
+package io.upm.cli.author;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -7,6 +7,8 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.runtime.engine.PluginLoadCheck;
+import io.upm.runtime.plugin.PluginVerifier;
+import io.upm.runtime.plugin.VerifiedBuild;
 import io.upm.runtime.plugin.source.Credentials;
 import io.upm.runtime.plugin.source.DesiredBuild;
 import io.upm.runtime.plugin.source.OciLayout;
@@ -37,9 +39,9 @@ import org.jspecify.annotations.Nullable;
  * a lock file with versions, sources and digests. The output is reproducible. No plugin code is
  * run.
  */
-public final class Assembler {
+final class Assembler {
   /** The name of the lock file in an assembly. */
-  public static final String LOCK = "upm.lock";
+  static final String LOCK = "upm.lock";
 
   private static final JsonMapper JSON = new JsonMapper();
   private static final int LOCK_VERSION = 1;
@@ -51,7 +53,7 @@ public final class Assembler {
    * @param dockerConfig text of a Docker configuration file with credentials for registries and web
    *     servers; {@code {}} for none
    */
-  public Assembler(String dockerConfig, InstantSource clock) {
+  Assembler(String dockerConfig, InstantSource clock) {
     this.dockerConfig = dockerConfig;
     this.clock = clock;
   }
@@ -63,11 +65,11 @@ public final class Assembler {
    * @param digest SHA-256, as {@code sha256:…}
    * @param signedBy name of the trusted key that signed it; empty for none
    */
-  public record Assembled(
+  record Assembled(
       String id, String version, String source, String digest, long bytes, String signedBy) {}
 
   /** Thrown when the assembly fails. The message is one sentence that says why. */
-  public static final class Failure extends Exception {
+  static final class Failure extends Exception {
     private static final long serialVersionUID = 1L;
 
     Failure(String sentence) {
@@ -95,7 +97,7 @@ public final class Assembler {
    * @param out a directory that is missing, empty, or holds a previous assembly, which is replaced
    *     completely on success
    */
-  public List<Assembled> assemble(String file, Optional<String> locked, Path out)
+  List<Assembled> assemble(String file, Optional<String> locked, Path out)
       throws Failure, InterruptedException {
     AssemblyFile assemblyFile = parse(file);
     Map<String, String> digests = digests(locked);

@@ -1,4 +1,4 @@
-package io.upm.runtime.plugin;
+package io.upm.cli.author;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;

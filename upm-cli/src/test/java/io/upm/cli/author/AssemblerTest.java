@@ -1,11 +1,11 @@
-package io.upm.runtime.plugin;
+package io.upm.cli.author;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.upm.runtime.plugin.Assembler.Failure;
+import io.upm.cli.author.Assembler.Failure;
 import io.upm.runtime.plugin.source.PluginCache;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -131,7 +131,7 @@ class AssemblerTest {
   }
 
   @Test
-  void whatIsWrongIsSaidInOneSentence() {
+  void whatIsWrongIsReportedInOneMessage() {
     refuses("{}", "plugins is missing");
     refuses("plugins: [{id: A}]", "plugins[0].id: \"A\" is not allowed: a lower-case letter");
     refuses("plugins: [{id: a, version: x}]", "plugins[0].version: \"x\" is not allowed: such as");
