@@ -22,6 +22,24 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("side-by-side")
 @Tag("redis")
+@FollowsHints({
+  "SERVICE_ACCOUNT",
+  "REFUSED",
+  "PRIORITY",
+  "POD_SECURITY",
+  "LIMIT_RANGE",
+  "QUOTA",
+  "STORAGE_CLASS",
+  "NODE_AFFINITY",
+  "INSUFFICIENT_RESOURCES",
+  "POD_AFFINITY",
+  "CERT_MANAGER",
+  "MISSING",
+  "KEY_OF_VOLUME",
+  "SPEC",
+  "IMAGE",
+  "KEY"
+})
 class AdviceIT {
   private Cluster cluster;
   private Advised upm;

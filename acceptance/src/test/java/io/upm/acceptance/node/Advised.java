@@ -43,7 +43,7 @@ final class Advised {
     }
   }
 
-  /** Only for a test that goes on to follow it: {@link FollowedAdviceTest} counts these calls. */
+  /** A test that goes on to follow the hint also names it in {@link FollowsHints}. */
   static Told remedy(String name, String cause) {
     return new Told(name, cause);
   }

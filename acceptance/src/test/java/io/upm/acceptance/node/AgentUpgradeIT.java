@@ -26,6 +26,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@FollowsHints("AGENT_IMAGE")
 class AgentUpgradeIT {
   private static final String SET = "agents";
   private static final String ENGINE = "mysql";

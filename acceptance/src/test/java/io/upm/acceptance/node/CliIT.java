@@ -168,6 +168,7 @@ class CliIT {
 
   @Test
   @Order(5)
+  @FollowsHints({"UNFENCE", "START"})
   void stopsAndStartsAnEngineInItsPodAndHasAnotherTakeOverAsAdvised() throws SQLException {
     Map<String, String> pods = podUids();
     var advised = new Advised(cluster);

@@ -2,36 +2,38 @@ package io.upm.acceptance.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.constantpool.StringEntry;
+import java.lang.reflect.AnnotatedElement;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Whoever adds advice to {@code upm status} adds a test that follows it on a node, or says here why
- * there is none. That a test which names a piece really gets it, {@link Advised} sees to.
+ * Each hint of {@code upm status} needs a test that follows it on a node, marked with {@link
+ * FollowsHints}, or a reason here why there is none. {@link Advised} checks that the test really
+ * gets the hint.
  */
 class FollowedAdviceTest {
-  private static final Path TESTS = Path.of("src/test/java/io/upm/acceptance/node");
-  private static final List<Path> CHOOSERS =
-      List.of(
-          Path.of("../upm-view/src/main/java/io/upm/view/advice/HintSelector.java"),
-          Path.of("../upm-view/src/main/java/io/upm/view/advice/ProblemFinder.java"),
-          Path.of("../upm-view/src/main/java/io/upm/view/advice/RootCauseFilter.java"),
-          Path.of("../upm-view/src/main/java/io/upm/view/status/StatusAssembly.java"),
-          Path.of("../upm-cli/src/main/java/io/upm/cli/text/StatusText.java"));
-  private static final Pattern FOLLOWED = Pattern.compile("\\bremedy\\(\\s*\"(\\w+)\"");
+  private static final Pattern COMMAND = Pattern.compile("\\b(kubectl|upm) [a-z-]");
 
   /** The scenario suite finds advice by its command. Scenario 2 follows this one. */
   private static final Set<String> FOLLOWED_BY_SCENARIOS = Set.of("RETRY_RESTORE");
 
   private static final Set<String> NOT_FOLLOWED =
       Set.of(
-          // They say where to look when the cause isn't known, and mend nothing.
+          // They say where to look when the cause isn't known, and fix nothing.
           "WAIT",
           "WAIT_FOR_ENGINE",
           "WAIT_FOR_TOPOLOGY",
@@ -41,30 +43,59 @@ class FollowedAdviceTest {
           "RUNTIME");
 
   @Test
-  void eachPieceIsFollowedOrListedHere() throws IOException {
+  void eachHintIsFollowedOrListedHere() throws IOException {
     var followed = new TreeSet<>(FOLLOWED_BY_SCENARIOS);
-    try (var tests = Files.newDirectoryStream(TESTS, "*IT.java")) {
-      for (Path test : tests) {
-        FOLLOWED
-            .matcher(Files.readString(test))
-            .results()
-            .forEach(one -> followed.add(one.group(1)));
+    for (JavaClass test : new ClassFileImporter().importPackagesOf(FollowsHints.class)) {
+      List<String> hints = declaredHints(test.reflect());
+      if (!hints.isEmpty()) {
+        assertThat(stringConstants(test.reflect()))
+            .as("%s must use the hints that it declares", test.getSimpleName())
+            .containsAll(hints);
+        followed.addAll(hints);
       }
     }
 
     assertThat(Remedies.names())
         .containsAll(followed)
         .filteredOn(name -> !followed.contains(name))
-        .as("advice that no test follows")
+        .as("hints that no test declares with @FollowsHints")
         .containsExactlyInAnyOrderElementsOf(NOT_FOLLOWED);
   }
 
-  @Test
-  void whatChoosesAdviceHasNoneOfItsOwn() throws IOException {
-    for (Path source : CHOOSERS) {
-      assertThat(Files.readString(source))
-          .as("%s", source)
-          .doesNotContainPattern("\"[^\"\\n]*\\b(kubectl|upm) [a-z-]");
+  /** A command that is not a constant of {@code Hint} would escape the test above. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "io.upm.view.advice.HintSelector",
+        "io.upm.view.advice.ProblemFinder",
+        "io.upm.view.advice.RootCauseFilter",
+        "io.upm.view.status.StatusAssembly",
+        "io.upm.cli.text.StatusText"
+      })
+  void classesThatSelectHintsContainNoCommands(Class<?> selector) throws IOException {
+    assertThat(stringConstants(selector)).noneMatch(COMMAND.asPredicate());
+  }
+
+  private static List<String> declaredHints(Class<?> test) {
+    return Stream.<AnnotatedElement>concat(Stream.of(test), Stream.of(test.getDeclaredMethods()))
+        .flatMap(element -> Stream.of(element.getAnnotationsByType(FollowsHints.class)))
+        .flatMap(annotation -> Stream.of(annotation.value()))
+        .toList();
+  }
+
+  /** Returns the strings in the code of a class and its nested classes, without annotations. */
+  private static Set<String> stringConstants(Class<?> type) throws IOException {
+    var strings = new TreeSet<String>();
+    for (Class<?> member : type.getNestMembers()) {
+      String file = "/" + member.getName().replace('.', '/') + ".class";
+      try (InputStream in = Objects.requireNonNull(member.getResourceAsStream(file), file)) {
+        for (PoolEntry entry : ClassFile.of().parse(in.readAllBytes()).constantPool()) {
+          if (entry instanceof StringEntry string) {
+            strings.add(string.stringValue());
+          }
+        }
+      }
     }
+    return strings;
   }
 }

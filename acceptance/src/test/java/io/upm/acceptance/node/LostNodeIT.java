@@ -23,6 +23,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@FollowsHints("NODE")
 class LostNodeIT {
   private static final String SET = "lost";
   private static final int UNITS = 3;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("base-image")
 @Tag("docs")
 @Tag("scenarios")
+@FollowsHints("INSTALL")
 class NewPluginIT {
   private static final String REGISTRY = "registry.example.com";
   private static final String SET = "first";

@@ -69,6 +69,7 @@ class RedisPluginUpgradeIT {
 
   @Test
   @Order(2)
+  @FollowsHints("ROLLBACK")
   void oneThatFailsIsRolledBackAsAdvised() {
     var upm = new Advised(cluster);
     exchange.plugin().wantForGood(FAULTY);

@@ -29,6 +29,26 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("side-by-side")
 @Tag("redis")
+@FollowsHints({
+  "RESUME",
+  "PARAMETERS",
+  "RESTART_SET",
+  "FIXED_SIZE",
+  "DRIFT",
+  "KEEP_VOLUME",
+  "BACKUPS",
+  "VOLUME_OWNER",
+  "FULL",
+  "PASSWORDS",
+  "START",
+  "LOGS",
+  "MEMORY",
+  "REVERT",
+  "SWITCHOVER",
+  "NEW_CLAIM",
+  "STORAGE_CLASS",
+  "SCHEDULE"
+})
 class RunningAdviceIT {
   private static final String USER = "1000680000";
   private static final String MANIFEST = "/DATA_MOUNT/redis/appendonlydir/appendonly.aof.manifest";

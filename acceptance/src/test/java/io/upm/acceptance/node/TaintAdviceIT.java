@@ -12,6 +12,7 @@ class TaintAdviceIT {
   private static final String TAINT = "acceptance=reserved:NoSchedule";
 
   @Test
+  @FollowsHints({"TAINT", "RESTART"})
   void aTaintIsFoundAndAnOlderPodIsReplacedAsAdvised() {
     try (var cluster = Cluster.inNamespace("acceptance-advice-taint")) {
       var upm = new Advised(cluster);
