@@ -165,7 +165,7 @@ class CrdsTest {
         keys.forEach(items.withArrayProperty("x-kubernetes-list-map-keys")::add);
       }
     });
-    FormerFields.keep(kind, properties);
+    LegacyOperatorFields.keep(kind, properties);
     if (kind == UnitSet.class) {
       removeType(properties.at("/spec/properties/version"));
       // The generator finds the rule of a record component twice: on the field and on the accessor.

@@ -37,7 +37,7 @@ class UpmCliTest {
         "completion fish   | expected one of [BASH, ZSH]",
         "pause x --kubeconfig /nowhere | --kubeconfig: file /nowhere doesn't exist or is not readable",
       })
-  void wrongUseIsToldInASentence(String arguments, String expected) {
+  void wrongUseIsReportedInOneMessage(String arguments, String expected) {
     int code = execute(arguments.split(" "));
 
     assertThat(code).isEqualTo(2);
@@ -45,7 +45,7 @@ class UpmCliTest {
   }
 
   @Test
-  void anUnreachableClusterIsToldInASentence() {
+  void anUnreachableClusterIsReportedInOneMessage() {
     System.setProperty("kubernetes.auth.tryKubeConfig", "false");
     System.setProperty("kubernetes.master", "http://127.0.0.1:1");
     try {

@@ -74,7 +74,7 @@ class PluginCommandsIT extends TwoVersions {
   }
 
   @Test
-  void lookAtAZipBeforeItIsInstalled() throws Exception {
+  void inspectAZipBeforeItIsInstalled() throws Exception {
     assertThat(run("verify", scene.file("1.1.0").toString())).isZero();
     assertThat(out.toString()).contains("version   1.1.0", "digest    sha256:", ">=0.1.0 & <0.2.0");
     Path broken = root.resolve("broken.zip");

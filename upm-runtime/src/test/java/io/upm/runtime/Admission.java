@@ -29,7 +29,7 @@ final class Admission implements AutoCloseable {
 
   Admission(TestCluster cluster) {
     this.cluster = cluster;
-    var certificate = new ServingCertificate(cluster.authority(), Clock.systemUTC(), "localhost");
+    var certificate = new ServingCertificate(cluster.ca(), Clock.systemUTC(), "localhost");
     var review =
         new AdmissionValidator(
             TestManifests.SERIALIZATION,
@@ -112,8 +112,7 @@ final class Admission implements AutoCloseable {
   private void register() {
     String authority =
         Base64.getEncoder()
-            .encodeToString(
-                cluster.authority().caCertificatePem().getBytes(StandardCharsets.US_ASCII));
+            .encodeToString(cluster.ca().caCertificatePem().getBytes(StandardCharsets.US_ASCII));
     cluster
         .client()
         .resource(

@@ -16,7 +16,7 @@ import io.upm.api.BackupStatus;
 import io.upm.api.Conditions;
 import io.upm.api.GrpcCall;
 import io.upm.api.Names;
-import io.upm.runtime.testing.PretendedOperation;
+import io.upm.runtime.testing.SimulatedOperation;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -189,7 +189,7 @@ class BackupSchedulesIT {
     return call.require();
   }
 
-  private PretendedOperation operation(GrpcCall call) {
+  private SimulatedOperation operation(GrpcCall call) {
     String id = call.getMetadata().getUid() + "-1";
     return await()
         .atMost(SOON)

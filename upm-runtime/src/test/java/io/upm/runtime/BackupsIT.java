@@ -15,7 +15,7 @@ import io.upm.api.BackupStatus;
 import io.upm.api.BackupStatus.Phase;
 import io.upm.api.Conditions;
 import io.upm.api.GrpcCall;
-import io.upm.runtime.testing.PretendedOperation;
+import io.upm.runtime.testing.SimulatedOperation;
 import io.upm.runtime.topology.NodeFitness;
 import java.io.IOException;
 import java.util.Map;
@@ -83,7 +83,7 @@ class BackupsIT {
     make("whole", "unit: solo-0, parameters: {shelf: top, how: slow}, secretRef: {name: keys}");
     GrpcCall call = awaitCall("whole", "");
     assertThat(call.getSpec().targetUnit()).isEqualTo("solo-0");
-    PretendedOperation operation = awaitOperation(call);
+    SimulatedOperation operation = awaitOperation(call);
     assertThat(operation.order().action()).isEqualTo("copy");
     assertThat(operation.order().secrets()).containsKey("access");
     awaitPhase("whole", Phase.RUNNING);
@@ -121,7 +121,7 @@ class BackupsIT {
   }
 
   @Test
-  void whatIsBadIsSaidInOneSentence() {
+  void whatIsBadIsReportedInOneMessage() {
     make("polished", "unit: solo-0, action: polish");
     assertThat(awaitPhase("polished", Phase.FAILED).message())
         .isEqualTo("spec.action: \"polish\" is not allowed: a backup action: copy");
@@ -203,7 +203,7 @@ class BackupsIT {
     return call.require();
   }
 
-  private PretendedOperation awaitOperation(GrpcCall call) {
+  private SimulatedOperation awaitOperation(GrpcCall call) {
     String id = call.getMetadata().getUid() + "-1";
     return await()
         .atMost(SOON)

@@ -223,7 +223,7 @@ class CanaryIT {
 
   @Test
   @Order(6)
-  void isRefusedInOneSentenceWhenItMakesNoSense() {
+  void isRefusedWithOneMessageWhenItMakesNoSense() {
     String before = scene.live().getMetadata().getResourceVersion();
     assertRefused(new RolloutSpec(null, 0, Map.of(), null, null), "spec.rollout.percent", "1");
     assertRefused(new RolloutSpec(null, 100, Map.of(), null, null), "spec.rollout.percent", "99");

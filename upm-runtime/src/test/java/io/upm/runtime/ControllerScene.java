@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.upm.api.Conditions;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
-import io.upm.runtime.testing.PretendedAgents;
+import io.upm.runtime.testing.SimulatedAgents;
 import io.upm.runtime.testing.TestCluster;
 import java.io.IOException;
 import java.time.Duration;
@@ -52,7 +52,7 @@ final class ControllerScene implements AutoCloseable {
 
   /** Another process takes over, and finds agents as they are. */
   void restartBesideAgents() {
-    PretendedAgents agents = runtime.agents();
+    SimulatedAgents agents = runtime.agents();
     runtime.close();
     agents.close();
     runtime = new RunningControllers(cluster, agents);

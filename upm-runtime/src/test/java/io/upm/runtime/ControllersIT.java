@@ -52,7 +52,7 @@ class ControllersIT extends WithControllers {
   }
 
   @Test
-  void scalesOutAndInAndKeepsTheClaims() {
+  void scalesOutAndInAndKeepsThePvcs() {
     scene.cluster().apply("db");
     scene.awaitReady("db", 3);
 
@@ -70,7 +70,7 @@ class ControllersIT extends WithControllers {
   }
 
   @Test
-  void takesTheMarkOfAToolOffClaimsAndReplacesNoPodForIt() {
+  void takesTheMarkOfAToolOffPvcsAndReplacesNoPodForIt() {
     scene.cluster().apply("db");
     scene.awaitReady("db", 3);
     Map<String, String> pods = scene.uids();
@@ -142,7 +142,7 @@ class ControllersIT extends WithControllers {
   }
 
   @Test
-  void deletesClaimsOfRemovedUnitsWhenAskedTo() {
+  void deletesPvcsOfRemovedUnitsWhenAskedTo() {
     String policy = "spec/persistentVolumeClaimRetentionPolicy={whenScaled: Delete}";
     scene.cluster().apply("db", policy);
     scene.awaitReady("db", 3);
@@ -156,7 +156,7 @@ class ControllersIT extends WithControllers {
   }
 
   @Test
-  void leavesNothingButTheClaims() {
+  void leavesNothingButThePvcs() {
     scene.cluster().apply("db", "spec/externalService={}", "spec/unitService={}");
     scene.awaitReady("db", 3);
 

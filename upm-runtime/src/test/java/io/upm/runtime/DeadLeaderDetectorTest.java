@@ -29,7 +29,7 @@ class DeadLeaderDetectorTest {
   }
 
   @Test
-  void itIsNotWhenItsHolderLives() {
+  void itIsNotWhenItsHolderRuns() {
     assertThat(DeadLeaderDetector.isHeldByDeadProcess(lease("a", "10:00:05"), pod("a", RUNS, RUNS)))
         .isFalse();
     assertThat(

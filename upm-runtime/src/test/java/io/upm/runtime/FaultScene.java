@@ -14,7 +14,7 @@ import io.upm.api.Conditions;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.runtime.lease.LeaseElection;
-import io.upm.runtime.testing.Mortality;
+import io.upm.runtime.testing.CrashInjector;
 import io.upm.runtime.testing.TestCluster;
 import java.io.IOException;
 import java.time.Duration;
@@ -63,10 +63,10 @@ final class FaultScene implements AutoCloseable {
   }
 
   void start() {
-    start(new Mortality(Integer.MAX_VALUE, false));
+    start(new CrashInjector(Integer.MAX_VALUE, false));
   }
 
-  void start(Mortality mortality) {
+  void start(CrashInjector mortality) {
     lost.set(false);
     runtime =
         new RunningControllers(
@@ -165,7 +165,7 @@ final class FaultScene implements AutoCloseable {
               .extracting(volume -> volume.getPersistentVolumeClaim().getClaimName())
               .containsExactly(pod.getMetadata().getName() + "-data");
         });
-    checkClaims();
+    checkPvcs();
     assertThat(children()).allSatisfy(FaultScene::isNotEnding);
   }
 
@@ -182,7 +182,7 @@ final class FaultScene implements AutoCloseable {
   }
 
   /** A volume claim that was there once is the same one ever after. */
-  void checkClaims() {
+  void checkPvcs() {
     var found = new TreeMap<String, String>();
     cluster
         .all(PersistentVolumeClaim.class)
@@ -207,7 +207,7 @@ final class FaultScene implements AutoCloseable {
           assertThat(names(UnitSet.class)).isEmpty();
           assertThat(children())
               .allSatisfy(object -> assertThat(object).isInstanceOf(PersistentVolumeClaim.class));
-          checkClaims();
+          checkPvcs();
         });
   }
 

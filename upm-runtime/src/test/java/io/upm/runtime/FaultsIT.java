@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.upm.api.Unit;
 import io.upm.runtime.testing.ControlPlane;
-import io.upm.runtime.testing.Mortality;
+import io.upm.runtime.testing.CrashInjector;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -87,7 +87,7 @@ class FaultsIT {
 
   @Test
   void anotherProcessTakesOverFromOneThatDied() throws Exception {
-    var mortality = new Mortality(4, false);
+    var mortality = new CrashInjector(4, false);
     scene.start(mortality);
     apply(2, "1.2.3");
     assertThat(mortality.awaitDeath(FaultScene.SOON)).isTrue();

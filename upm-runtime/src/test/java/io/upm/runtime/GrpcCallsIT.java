@@ -18,7 +18,7 @@ import io.upm.api.GrpcCallStatus.Phase;
 import io.upm.api.GrpcCallStatus.Result;
 import io.upm.api.Names;
 import io.upm.api.Unit;
-import io.upm.runtime.testing.PretendedOperation;
+import io.upm.runtime.testing.SimulatedOperation;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
@@ -63,7 +63,7 @@ class GrpcCallsIT {
     scene.cluster().secret("keys", "access");
     make("shine", "secretRef: {name: keys}, parameters: {cloth: soft}");
 
-    PretendedOperation operation = awaitOperation("shine", 1);
+    SimulatedOperation operation = awaitOperation("shine", 1);
     assertThat(operation.order().action()).isEqualTo("polish");
     assertThat(operation.order().parameters()).isEqualTo("{\"cloth\":\"soft\"}");
     assertThat(operation.order().secrets())
@@ -92,7 +92,7 @@ class GrpcCallsIT {
   @Test
   void oneAfterTheOtherTheOldestFirst() {
     make("first", "");
-    PretendedOperation first = awaitOperation("first", 1);
+    SimulatedOperation first = awaitOperation("first", 1);
     make("second", "");
 
     await()
@@ -143,7 +143,7 @@ class GrpcCallsIT {
     make("tries", "retries: 1");
     awaitOperation("tries", 1).fail("no cloth", true);
 
-    PretendedOperation again = awaitOperation("tries", 2);
+    SimulatedOperation again = awaitOperation("tries", 2);
     again.fail("no cloth at all", true);
 
     GrpcCallStatus last = awaitPhase("tries", Phase.FAILED);
@@ -156,7 +156,7 @@ class GrpcCallsIT {
   @Test
   void isCancelledWhenTheUserWantsThatOrItsTimeIsOver() {
     make("unwanted", "");
-    PretendedOperation unwanted = awaitOperation("unwanted", 1);
+    SimulatedOperation unwanted = awaitOperation("unwanted", 1);
 
     patch("unwanted", "{\"spec\":{\"cancel\":true}}");
 
@@ -192,7 +192,7 @@ class GrpcCallsIT {
   }
 
   @Test
-  void whatIsBadFailsInOneSentenceAndWhatHasBegunCannotBecomeAnother() {
+  void whatIsBadFailsWithOneMessageAndWhatHasBegunCannotBecomeAnother() {
     make("bad", "action: sing");
     assertThat(awaitPhase("bad", Phase.FAILED).message())
         .isEqualTo("spec.action: \"sing\" is not allowed: one of copy, inspect, polish, shred");
@@ -260,14 +260,14 @@ class GrpcCallsIT {
     return status == null ? null : status.message();
   }
 
-  private Optional<PretendedOperation> operation(String call, int attempt) {
+  private Optional<SimulatedOperation> operation(String call, int attempt) {
     return scene
         .runtime()
         .agents()
         .operation(call(call).require().getMetadata().getUid() + "-" + attempt);
   }
 
-  private PretendedOperation awaitOperation(String call, int attempt) {
+  private SimulatedOperation awaitOperation(String call, int attempt) {
     await()
         .atMost(SOON)
         .untilAsserted(

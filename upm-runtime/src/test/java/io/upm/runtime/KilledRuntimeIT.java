@@ -2,7 +2,7 @@ package io.upm.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.runtime.testing.Mortality;
+import io.upm.runtime.testing.CrashInjector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -104,7 +104,7 @@ class KilledRuntimeIT {
     edit.run();
     int deaths = 3 + random.nextInt(3);
     for (int i = 0; i < deaths; i++) {
-      var mortality = new Mortality(1 + random.nextInt(9), random.nextBoolean());
+      var mortality = new CrashInjector(1 + random.nextInt(9), random.nextBoolean());
       scene.start(mortality);
       if (mortality.awaitDeath(FaultScene.NOTHING_LEFT_TO_DO)) {
         kills.incrementAndGet();

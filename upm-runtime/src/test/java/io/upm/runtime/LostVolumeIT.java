@@ -25,12 +25,12 @@ class LostVolumeIT extends WithControllers {
     scene.cluster().apply("db");
     scene.awaitReady("db", 3);
     Map<String, String> pods = scene.uids();
-    String had = dataClaim("db-2");
-    assertThat(had).isEqualTo(claim("db-2").get().getMetadata().getUid());
+    String had = dataPvc("db-2");
+    assertThat(had).isEqualTo(pvc("db-2").get().getMetadata().getUid());
 
     // As Kubernetes does for a Pod that has a node.
-    claim("db-2").edit(live -> held(live, true));
-    claim("db-2").delete();
+    pvc("db-2").edit(live -> held(live, true));
+    pvc("db-2").delete();
     scene.cluster().apply("db", "spec/version='1.2.4'");
 
     awaitCondition("db-2", "VolumesKept", "PVC db-2-data is being deleted");
@@ -43,7 +43,7 @@ class LostVolumeIT extends WithControllers {
                 .endsWith("kubectl delete pod db-2"));
     assertThat(scene.same("db-2", pods)).isTrue();
     empty("db-2");
-    claim("db-2").edit(live -> held(live, false));
+    pvc("db-2").edit(live -> held(live, false));
 
     awaitCondition(
         "db-2",
@@ -54,14 +54,14 @@ class LostVolumeIT extends WithControllers {
         "db-2",
         "Ready",
         "the unit's data is missing: the volume of PVC db-2-data is new (created ");
-    assertThat(dataClaim("db-2")).isEqualTo(had);
+    assertThat(dataPvc("db-2")).isEqualTo(had);
 
     giveUp("db-2", had);
 
     scene.awaitReady("db", 3);
     await()
         .atMost(SOON)
-        .until(() -> dataClaim("db-2").equals(claim("db-2").get().getMetadata().getUid()));
+        .until(() -> dataPvc("db-2").equals(pvc("db-2").get().getMetadata().getUid()));
     assertThat(scene.cluster().get(Pod.class, "db-2").getMetadata().getAnnotations())
         .doesNotContainKey(Names.ANNOTATION_GIVEN_UP);
   }
@@ -70,20 +70,20 @@ class LostVolumeIT extends WithControllers {
   void goesOnWithAVolumeThatHasData() {
     scene.cluster().apply("db", "spec/units=1");
     scene.awaitReady("db", 1);
-    String had = dataClaim("db-0");
+    String had = dataPvc("db-0");
 
-    claim("db-0").delete();
+    pvc("db-0").delete();
     scene.cluster().client().resource(scene.cluster().get(Pod.class, "db-0")).delete();
 
-    await().atMost(SOON).until(() -> !dataClaim("db-0").equals(had));
+    await().atMost(SOON).until(() -> !dataPvc("db-0").equals(had));
     scene.awaitReady("db", 1);
   }
 
   @Test
-  void asksAsWellWhenTheDiskBelowTheClaimIsAnother() {
+  void asksAsWellWhenTheDiskBelowThePvcIsAnother() {
     scene.cluster().apply("db", "spec/units=1");
     scene.awaitReady("db", 1);
-    String had = dataClaim("db-0");
+    String had = dataPvc("db-0");
 
     empty("db-0");
     scene.cluster().client().resource(scene.cluster().get(Pod.class, "db-0")).delete();
@@ -95,7 +95,7 @@ class LostVolumeIT extends WithControllers {
             + " is now empty");
     giveUp("db-0", had);
     scene.awaitReady("db", 1);
-    await().atMost(SOON).until(() -> dataClaim("db-0").equals(had + "/2"));
+    await().atMost(SOON).until(() -> dataPvc("db-0").equals(had + "/2"));
   }
 
   private void empty(String unit) {
@@ -120,11 +120,11 @@ class LostVolumeIT extends WithControllers {
             () -> assertThat(scene.condition(Unit.class, unit, type)).startsWith(beginning));
   }
 
-  private String dataClaim(String unit) {
+  private String dataPvc(String unit) {
     return String.valueOf(scene.cluster().get(Unit.class, unit).getStatus().dataClaim());
   }
 
-  private Resource<PersistentVolumeClaim> claim(String unit) {
+  private Resource<PersistentVolumeClaim> pvc(String unit) {
     return scene
         .cluster()
         .client()

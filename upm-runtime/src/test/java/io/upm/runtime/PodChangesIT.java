@@ -279,7 +279,8 @@ class PodChangesIT extends WithControllers {
         .alias("the policy holds")
         .atMost(SOON)
         .untilAsserted(() ->
-            assertThat(trial().getMetadata().getAnnotations()).containsEntry("injected", "true"));
+            assertThat(dryRunPod().getMetadata().getAnnotations())
+                .containsEntry("injected", "true"));
   }
 
   /** {@code v1} from Kubernetes 1.36 on. */
@@ -290,7 +291,7 @@ class PodChangesIT extends WithControllers {
         : "v1beta1";
   }
 
-  private Pod trial() {
+  private Pod dryRunPod() {
     return scene
         .cluster()
         .client()

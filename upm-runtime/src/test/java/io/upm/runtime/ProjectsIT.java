@@ -256,7 +256,7 @@ class ProjectsIT {
   }
 
   @Test
-  void sayWhatTheAuthorityNeeds() {
+  void sayWhatTheCaNeeds() {
     make(
         new ProjectSpec(new ProjectSpec.AuthoritySpec(true, "Team A", "team-ca", null, null, null)),
         Map.of());

@@ -19,7 +19,7 @@ import io.upm.api.GrpcCall;
 import io.upm.api.ProvisionStatus;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
-import io.upm.runtime.testing.PretendedOperation;
+import io.upm.runtime.testing.SimulatedOperation;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,7 @@ class ProvisionIT {
   @Test
   void aUserIsGivenOnceFollowsItsSecretAndStaysWhenItsObjectGoes() {
     makeUser("app", "host: 10.%, grants: [{database: shelf, privileges: [READ]}]");
-    PretendedOperation invited = awaitOperation(awaitCall(DatabaseUser.class, "app", ""));
+    SimulatedOperation invited = awaitOperation(awaitCall(DatabaseUser.class, "app", ""));
     assertThat(invited.order().action()).isEqualTo("invite");
     assertThat(invited.order().secrets()).containsKey("app");
     invited.succeed("it is invited", Map.of("account", "app@10.%"));
@@ -105,7 +105,7 @@ class ProvisionIT {
     GrpcCall drop = awaitCall(Database.class, "shelf", "-drop");
     assertThat(drop.getSpec().action()).isEqualTo("unshelve");
     assertThat(drop.getSpec().parameterTree().toString()).isEqualTo("{\"name\":\"shelf\"}");
-    PretendedOperation operation = awaitOperation(drop);
+    SimulatedOperation operation = awaitOperation(drop);
     assertThat(object(Database.class, "shelf").get()).as("it waits for that").isNotNull();
     operation.succeed("it is gone", Map.of());
 
@@ -162,7 +162,7 @@ class ProvisionIT {
   }
 
   @Test
-  void whatCannotBeIsSaidInOneSentence() {
+  void whatCannotBeIsReportedInOneMessage() {
     makeDatabase("first", "name: page");
     awaitOperation(awaitCall(Database.class, "first", "")).succeed("it is there", Map.of());
     awaitReason(Database.class, "first", "Applied");
@@ -371,7 +371,7 @@ class ProvisionIT {
         .untilAsserted(() -> assertThat(calls(kind, name)).as("those that are over").isEmpty());
   }
 
-  private PretendedOperation awaitOperation(GrpcCall call) {
+  private SimulatedOperation awaitOperation(GrpcCall call) {
     String id = call.getMetadata().getUid() + "-1";
     return await()
         .atMost(SOON)

@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.GrpcCall;
 import io.upm.api.Unit;
 import io.upm.runtime.agent.UnitKey;
-import io.upm.runtime.testing.PretendedOperation;
+import io.upm.runtime.testing.SimulatedOperation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +30,8 @@ class RestoreFromIT extends WithControllers {
   @Test
   void eachUnitBeginsWithItOnce() {
     apply(2, SHELF);
-    PretendedOperation first = awaitOperation("db-0");
-    PretendedOperation second = awaitOperation("db-1");
+    SimulatedOperation first = awaitOperation("db-0");
+    SimulatedOperation second = awaitOperation("db-1");
     assertThat(first.order().action()).isEqualTo("polish");
     assertThat(first.order().parameters()).isEqualTo("{\"source\":\"shelf\"}");
     assertThat(first.order().secrets()).containsOnlyKeys("boss", "replication");
@@ -68,7 +68,7 @@ class RestoreFromIT extends WithControllers {
   }
 
   @Test
-  void aFailureIsToldAndAnotherWishHealsIt() {
+  void aFailureIsReportedAndAnotherRequestFixesIt() {
     apply(1, SHELF);
     awaitOperation("db-0").fail("there is no such backup", false);
 
@@ -84,7 +84,7 @@ class RestoreFromIT extends WithControllers {
     apply(1, ATTIC);
 
     await().atMost(SOON).until(() -> calls().size() == 2);
-    PretendedOperation another = awaitOperation("db-0");
+    SimulatedOperation another = awaitOperation("db-0");
     assertThat(another.order().parameters()).isEqualTo("{\"source\":\"attic\"}");
     another.succeed("restored");
     fill("db-0");
@@ -113,9 +113,9 @@ class RestoreFromIT extends WithControllers {
   }
 
   @Test
-  void anotherWishEndsTheOneBefore() {
+  void anotherRequestEndsThePreviousOne() {
     apply(1, SHELF);
-    PretendedOperation first = awaitOperation("db-0");
+    SimulatedOperation first = awaitOperation("db-0");
 
     apply(1, ATTIC);
 
@@ -137,7 +137,7 @@ class RestoreFromIT extends WithControllers {
 
     scene.cluster().applyUnit("solo-0");
     HasMetadata nightly = nightly();
-    PretendedOperation copying = awaitOperation("solo-0");
+    SimulatedOperation copying = awaitOperation("solo-0");
     await()
         .atMost(SOON)
         .untilAsserted(() ->
@@ -145,7 +145,7 @@ class RestoreFromIT extends WithControllers {
                 .contains("waiting for Backup nightly to finish"));
     copying.succeed("it is copied", Map.of("backup", "s3://shelf/copy/"));
 
-    PretendedOperation operation = awaitOperation("db-0");
+    SimulatedOperation operation = awaitOperation("db-0");
     assertThat(operation.order().action()).isEqualTo("polish");
     assertThat(operation.order().parameters())
         .isEqualTo("{\"shelf\":\"top\",\"source\":\"s3://shelf/copy/\",\"until\":\"noon\"}");
@@ -198,7 +198,7 @@ class RestoreFromIT extends WithControllers {
   }
 
   /** The last one that was begun for a unit. */
-  private PretendedOperation awaitOperation(String unit) {
+  private SimulatedOperation awaitOperation(String unit) {
     await()
         .atMost(SOON)
         .untilAsserted(() ->
@@ -208,7 +208,7 @@ class RestoreFromIT extends WithControllers {
     return operation(unit).orElseThrow();
   }
 
-  private Optional<PretendedOperation> operation(String unit) {
+  private Optional<SimulatedOperation> operation(String unit) {
     List<GrpcCall> open =
         scene.cluster().all(GrpcCall.class).stream()
             .filter(call -> call.getSpec().targetUnit().equals(unit))

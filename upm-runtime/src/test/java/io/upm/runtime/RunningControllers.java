@@ -18,7 +18,7 @@ import io.upm.runtime.project.ProjectReconciler;
 import io.upm.runtime.provision.DatabaseReconciler;
 import io.upm.runtime.provision.DatabaseUserReconciler;
 import io.upm.runtime.testing.AcmeEngine;
-import io.upm.runtime.testing.PretendedAgents;
+import io.upm.runtime.testing.SimulatedAgents;
 import io.upm.runtime.testing.TestCluster;
 import io.upm.runtime.topology.NodeFitness;
 import io.upm.runtime.topology.TopologyObjects;
@@ -42,15 +42,15 @@ final class RunningControllers implements AutoCloseable {
   private final KubernetesClient client;
   private final Controllers controllers;
   private final LeaseElection election;
-  private final PretendedAgents agents;
+  private final SimulatedAgents agents;
   private final AcmeEngine engine = new AcmeEngine();
 
   RunningControllers(TestCluster cluster) {
-    this(cluster, new PretendedAgents());
+    this(cluster, new SimulatedAgents());
   }
 
   /** Beside agents that are there already. */
-  RunningControllers(TestCluster cluster, PretendedAgents agents) {
+  RunningControllers(TestCluster cluster, SimulatedAgents agents) {
     this(cluster, agents, builder -> builder, () -> {});
   }
 
@@ -60,12 +60,12 @@ final class RunningControllers implements AutoCloseable {
    */
   RunningControllers(
       TestCluster cluster, UnaryOperator<KubernetesClientBuilder> settings, Runnable lost) {
-    this(cluster, new PretendedAgents(), settings, lost);
+    this(cluster, new SimulatedAgents(), settings, lost);
   }
 
   private RunningControllers(
       TestCluster cluster,
-      PretendedAgents agents,
+      SimulatedAgents agents,
       UnaryOperator<KubernetesClientBuilder> settings,
       Runnable lost) {
     this.agents = agents;
@@ -73,7 +73,7 @@ final class RunningControllers implements AutoCloseable {
         settings
             .apply(LeanClient.builder().withConfig(cluster.client().getConfiguration()))
             .build();
-    CertificateAuthority authority = cluster.authority();
+    CertificateAuthority authority = cluster.ca();
     var metrics = new RuntimeMetrics(new SimpleMeterRegistry());
     var units =
         new UnitReconciler(
@@ -139,7 +139,7 @@ final class RunningControllers implements AutoCloseable {
     return election;
   }
 
-  PretendedAgents agents() {
+  SimulatedAgents agents() {
     return agents;
   }
 
@@ -170,12 +170,13 @@ final class RunningControllers implements AutoCloseable {
     }
 
     @Override
-    public List<Problem> own(String engine, String namespace, SetView set, OwnerReference owner) {
+    public List<Problem> applyOwned(
+        String engine, String namespace, SetView set, OwnerReference owner) {
       return List.of();
     }
 
     @Override
-    public void disown(String engine, String namespace, String set, String ownerUid) {}
+    public void deleteOwned(String engine, String namespace, String set, String ownerUid) {}
 
     @Override
     public Optional<TopologyState> state(String engine, String namespace, String name) {

@@ -16,7 +16,7 @@ import io.upm.runtime.plugin.PluginSettings;
 import io.upm.runtime.project.ProjectReconciler;
 import io.upm.runtime.provision.DatabaseReconciler;
 import io.upm.runtime.provision.DatabaseUserReconciler;
-import io.upm.runtime.testing.PretendedAgents;
+import io.upm.runtime.testing.SimulatedAgents;
 import io.upm.runtime.testing.TestCluster;
 import io.upm.runtime.unit.AgentImage;
 import io.upm.runtime.unit.UnitReconciler;
@@ -34,7 +34,7 @@ final class RunningPlugins implements AutoCloseable {
   private final InstalledPlugins installed;
   private final Controllers controllers;
   private final LeaseElection election;
-  private final PretendedAgents agents = new PretendedAgents();
+  private final SimulatedAgents agents = new SimulatedAgents();
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
   /**
@@ -68,7 +68,7 @@ final class RunningPlugins implements AutoCloseable {
             RunningControllers.environment(client, "unit", metrics),
             plugins,
             agents,
-            cluster.authority(),
+            cluster.ca(),
             new AgentImage("upm.local/nothing:1", true));
     plugins.setLabelLookup(sets::labels);
     var scope =
@@ -112,7 +112,7 @@ final class RunningPlugins implements AutoCloseable {
     return plugins;
   }
 
-  PretendedAgents agents() {
+  SimulatedAgents agents() {
     return agents;
   }
 

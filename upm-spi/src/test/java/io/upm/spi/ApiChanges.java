@@ -43,25 +43,25 @@ final class ApiChanges {
     options.setIgnoreMissingClasses(true);
     var comparator = new JarArchiveComparator(JarArchiveComparatorOptions.of(options));
     var changes = new ApiChanges();
-    comparator.compare(older, newer).forEach(changes::look);
+    comparator.compare(older, newer).forEach(changes::inspect);
     return List.copyOf(changes.found);
   }
 
-  private void look(JApiClass type) {
+  private void inspect(JApiClass type) {
     String name = type.getFullyQualifiedName();
-    look(name, "", type);
-    look(name, " extends", type.getSuperclass());
+    inspect(name, "", type);
+    inspect(name, " extends", type.getSuperclass());
     for (JApiImplementedInterface one : type.getInterfaces()) {
-      look(name, " implements " + one.getFullyQualifiedName(), one);
+      inspect(name, " implements " + one.getFullyQualifiedName(), one);
     }
     for (JApiField field : type.getFields()) {
-      look(name, "#" + field.getName(), field);
+      inspect(name, "#" + field.getName(), field);
     }
     for (JApiBehavior constructor : type.getConstructors()) {
-      look(name, "#<init>" + parameters(constructor), constructor);
+      inspect(name, "#<init>" + parameters(constructor), constructor);
     }
     for (JApiBehavior method : type.getMethods()) {
-      look(name, "#" + method.getName() + parameters(method), method);
+      inspect(name, "#" + method.getName() + parameters(method), method);
     }
   }
 
@@ -72,7 +72,7 @@ final class ApiChanges {
         .toString();
   }
 
-  private void look(String type, String member, JApiCompatibility part) {
+  private void inspect(String type, String member, JApiCompatibility part) {
     for (JApiCompatibilityChange change : part.getCompatibilityChanges()) {
       boolean breaks = !change.isBinaryCompatible() || !change.isSourceCompatible();
       boolean growth = GROWTH.contains(change.getType()) && IMPLEMENTED_BY_THE_HOST.contains(type);

@@ -36,7 +36,8 @@ class CompatibilityTest {
     try (var files = Files.list(BASELINES)) {
       return files
           .filter(file -> file.toString().endsWith(".jar"))
-          .filter(file -> promise(version(file)).equals(promise(EnginePlugin.SPI_VERSION)))
+          .filter(file ->
+              compatibleSeries(version(file)).equals(compatibleSeries(EnginePlugin.SPI_VERSION)))
           .sorted()
           .toList();
     }
@@ -45,7 +46,9 @@ class CompatibilityTest {
   @Test
   void thereIsAnOlderVersionToCompareWith() throws IOException {
     assertThat(baselines())
-        .as("the jar of the first version of %s in api/", promise(EnginePlugin.SPI_VERSION))
+        .as(
+            "the jar of the first version of %s in api/",
+            compatibleSeries(EnginePlugin.SPI_VERSION))
         .isNotEmpty();
   }
 
@@ -60,7 +63,7 @@ class CompatibilityTest {
     assertThat(breaking)
         .as(
             "changes since %s that break plugins: take them back, or raise %s and say so in CHANGELOG.md",
-            version(baseline), promise(EnginePlugin.SPI_VERSION))
+            version(baseline), compatibleSeries(EnginePlugin.SPI_VERSION))
         .isEmpty();
   }
 
@@ -114,7 +117,7 @@ class CompatibilityTest {
   }
 
   /** Before 1.0 each minor version may break, after it each major one. */
-  private static String promise(String version) {
+  private static String compatibleSeries(String version) {
     String[] numbers = version.split("\\.");
     return numbers[0].equals("0") ? "0." + numbers[1] : numbers[0];
   }

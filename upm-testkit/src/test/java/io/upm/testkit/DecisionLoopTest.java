@@ -34,7 +34,7 @@ class DecisionLoopTest {
       };
 
   @Test
-  void repeatsAStepThatFailedUntilAllIsAsWished() {
+  void repeatsAStepThatFailedUntilAllIsAsDesired() {
     jams = 1;
     loop.settle();
     assertThat(loop.journal()).containsExactly("copy b", "failed: paper jam", "copy b");

@@ -148,14 +148,14 @@ class PluginReloadIT {
         "topologies",
         loaded -> {
           for (TopologyManager<?, ?> manager : loaded.topologies(Clock::systemUTC)) {
-            lookAfter(plugin, manager, instance);
+            manageTopology(plugin, manager, instance);
           }
         });
   }
 
   /** As the runtime does, with the types that only the plugin knows. */
   @SuppressWarnings("unchecked")
-  private static void lookAfter(
+  private static void manageTopology(
       LoadedPlugin plugin, TopologyManager<?, ?> topology, Instance instance) {
     var manager = (TopologyManager<Record, Object>) topology;
     var member =

@@ -51,7 +51,7 @@ class ActionServiceIT {
   }
 
   @Test
-  void aSecondOneWaitsAndAnUnknownActionOrParameterIsRefusedInASentence() throws Exception {
+  void aSecondOneWaitsAndAnUnknownActionOrParameterIsRefusedWithAMessage() throws Exception {
     try (var pod = Pod.ready()) {
       var unused = pod.runtime().actions().begin(order("long", "wait", "flag").build());
 

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.upm.agent.container.Authority;
 import io.upm.agent.container.Caller;
 import io.upm.agent.container.Pod;
+import io.upm.agent.container.RuntimeCa;
 import io.upm.agent.protocol.v1.InventoryRequest;
 import io.upm.agent.protocol.v1.ProcessState;
 import java.net.URI;
@@ -25,7 +25,7 @@ class ConnectionIT {
     try (var pod = new Pod()) {
       pod.container().start();
       pod.await(ProcessState.WAITING);
-      Authority authority = pod.authority();
+      RuntimeCa authority = pod.ca();
       assertThat(codeFor(pod.container().caller(authority.forRuntime()))).isEqualTo(Status.Code.OK);
       assertThat(codeFor(pod.container().caller(authority.forUnit("space", "demo-1"))))
           .isEqualTo(Status.Code.PERMISSION_DENIED);
@@ -33,10 +33,10 @@ class ConnectionIT {
           .as("its own")
           .isEqualTo(Status.Code.PERMISSION_DENIED);
       assertThat(codeFor(pod.container().nameless())).isEqualTo(Status.Code.UNAVAILABLE);
-      Authority stranger = new Authority("stranger");
-      Authority.Pem forged = stranger.forRuntime();
+      RuntimeCa stranger = new RuntimeCa("stranger");
+      RuntimeCa.Pem forged = stranger.forRuntime();
       var pem =
-          new Authority.Pem(forged.certificate(), forged.key(), authority.forRuntime().authority());
+          new RuntimeCa.Pem(forged.certificate(), forged.key(), authority.forRuntime().authority());
       assertThat(codeFor(pod.container().caller(pem))).isEqualTo(Status.Code.UNAVAILABLE);
     }
   }
@@ -45,7 +45,7 @@ class ConnectionIT {
   void changedCertificatesAreUsedWithoutARestart() throws Exception {
     try (var pod = Pod.ready()) {
       String agent = pod.awaitReady().getAgentId();
-      var next = new Authority("next");
+      var next = new RuntimeCa("next");
       pod.container().authorise(next.forUnit("space", "demo-0"));
       await("new authority")
           .atMost(Duration.ofSeconds(20))

@@ -27,7 +27,7 @@ class EngineMetricsIT {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   @Test
-  void theEnginesNumbersStandBesideTheAgents() throws Exception {
+  void theEnginesMetricsAreServedWithTheAgents() throws Exception {
     try (var pod = Pod.ready()) {
       String first = scrape(pod);
       assertThat(first)

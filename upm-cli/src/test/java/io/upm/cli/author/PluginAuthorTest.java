@@ -163,7 +163,7 @@ class PluginAuthorTest {
 
   /** What an earlier version left in target is not this build's. */
   @Test
-  void aRaisedVersionIsBuiltBesideTheFormerOne() throws IOException {
+  void aRaisedVersionIsBuiltNextToThePreviousOne() throws IOException {
     Path project = project("1.0.0");
     assertThat(run("build", project.toString())).as(err.toString()).isZero();
 

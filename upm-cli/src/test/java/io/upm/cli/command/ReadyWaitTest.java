@@ -21,9 +21,9 @@ class ReadyWaitTest {
   private final Poller patience = new Poller(() -> {}, new PrintWriter(progress, true));
 
   @Test
-  void isContentWithTheLookThatFoundAllWell() throws InterruptedException {
+  void returnsTheSnapshotThatWasHealthy() throws InterruptedException {
     Snapshot well = Snapshots.healthy();
-    var looks = looks(Snapshots.crashed(), well, Snapshots.crashed());
+    var looks = snapshots(Snapshots.crashed(), well, Snapshots.crashed());
 
     Snapshot last = ReadyWait.await(patience, Duration.ofMinutes(1), "orders", looks::removeFirst);
 
@@ -44,7 +44,7 @@ class ReadyWaitTest {
             Map.of(),
             RelatedObjects.NONE);
     Snapshot well = Snapshots.healthy();
-    var looks = looks(stirred, stirred, well);
+    var looks = snapshots(stirred, stirred, well);
 
     Snapshot last = ReadyWait.await(patience, Duration.ofMinutes(1), "orders", looks::removeFirst);
 
@@ -56,7 +56,7 @@ class ReadyWaitTest {
   @Test
   void doesNotWaitForAWarningOfTheEngineToEnd() throws InterruptedException {
     Snapshot warned = Snapshots.withEngineWarning();
-    var looks = looks(warned, Snapshots.healthy());
+    var looks = snapshots(warned, Snapshots.healthy());
 
     Snapshot last = ReadyWait.await(patience, Duration.ofMinutes(1), "orders", looks::removeFirst);
 
@@ -67,14 +67,14 @@ class ReadyWaitTest {
   @Test
   void givesWhatItSawLastWhenTheTimeIsOver() throws InterruptedException {
     Snapshot crashed = Snapshots.crashed();
-    var looks = looks(crashed);
+    var looks = snapshots(crashed);
 
     Snapshot last = ReadyWait.await(patience, Duration.ZERO, "orders", looks::removeFirst);
 
     assertThat(last).isSameAs(crashed);
   }
 
-  private static Deque<Snapshot> looks(Snapshot... snapshots) {
+  private static Deque<Snapshot> snapshots(Snapshot... snapshots) {
     return new ArrayDeque<>(List.of(snapshots));
   }
 }

@@ -202,7 +202,7 @@ class RecordCodecTest {
         "{mode: 'rpl_async', source: {host: 'a'}, bounds: ['x']} | spec.bounds[0]: \"x\" is not allowed: a whole number",
         "[] | spec: \"[]\" is not allowed: an object",
       })
-  void refusesWithOneSentence(String tree, String sentence) {
+  void refusesWithOneMessage(String tree, String sentence) {
     assertThat(read(tree).problems()).map(Problem::sentence).containsExactly(sentence);
   }
 

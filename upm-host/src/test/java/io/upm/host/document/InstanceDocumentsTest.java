@@ -78,7 +78,7 @@ class InstanceDocumentsTest {
           {"engine":"e"}} | Unexpected close marker
           {"a":[[[[[[[[[[1]]]]]]]]]]} | it is nested too deeply
           """)
-  void otherTextIsRefusedWithASentence(String text, String sentence) {
+  void otherTextIsRefusedWithAMessage(String text, String sentence) {
     assertThatThrownBy(() -> InstanceDocuments.read(text))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("not an instance document: ")

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Converts agents' protocol messages to the runtime's types. Pure. */
+/** Converts agents' protocol messages to the runtime's types. Has no side effects. */
 final class AgentReportMapper {
   private AgentReportMapper() {}
 

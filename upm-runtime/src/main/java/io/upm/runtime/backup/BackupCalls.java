@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** Builds the GrpcCalls of a Backup. Pure. */
+/** Builds the GrpcCalls of a Backup. Has no side effects. */
 final class BackupCalls {
   private static final int UID_DIGITS = 8;
   private static final int MAX_ATTEMPTS = 3;

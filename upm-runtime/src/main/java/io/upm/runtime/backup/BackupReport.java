@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the status of a Backup. Pure. */
+/** Builds the status of a Backup. Has no side effects. */
 final class BackupReport {
   static final String COMPLETE = "Complete";
   static final String FAILED = "Failed";

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the Unit that runs a backup. Pure. Only ready Units with current data qualify. A replica
- * is preferred, because a backup adds load, and among replicas the highest ordinal, which is least
- * likely to become the primary. A Unit whose last backup of this kind failed comes last, because it
- * may lack something that the backup needs.
+ * Chooses the Unit that runs a backup. Has no side effects. Only ready Units with current data
+ * qualify. A replica is preferred, because a backup adds load, and among replicas the highest
+ * ordinal, which is least likely to become the primary. A Unit whose last backup of this kind
+ * failed comes last, because it may lack something that the backup needs.
  */
 final class BackupUnitSelector {
   private static final Comparator<Candidate> PREFERRED =

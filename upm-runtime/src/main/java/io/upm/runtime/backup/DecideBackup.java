@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Decides the next step for a Backup. Pure.
+ * Decides the next step for a Backup. Has no side effects.
  *
  * <ol>
  *   <li>One call takes the backup. Its name is derived from the Backup's uid, so creating it is

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Decides the next step for a BackupSchedule. Pure.
+ * Decides the next step for a BackupSchedule. Has no side effects.
  *
  * <ol>
  *   <li>A Backup is named after the schedule and its scheduled time, so there is one per time, even

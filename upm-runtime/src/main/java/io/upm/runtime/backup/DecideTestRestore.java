@@ -23,7 +23,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the next step for the test restore of a Backup ({@code status.trial}). Pure.
+ * Decides the next step for the test restore of a Backup ({@code status.trial}). Has no side
+ * effects.
  *
  * <ol>
  *   <li>The status records that an object may exist before it is created. Names are derived from

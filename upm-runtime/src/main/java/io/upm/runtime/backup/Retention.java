@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides which backups of a schedule expire. Pure. The last successful one never does: if backups
- * fail for a long time, or the clock is wrong, an old backup is better than none.
+ * Decides which backups of a schedule expire. Has no side effects. The last successful one never
+ * does: if backups fail for a long time, or the clock is wrong, an old backup is better than none.
  *
  * <p>A backup whose test restore failed, or has not finished, doesn't replace a good one. The rules
  * are applied to the good backups alone and to all backups, and a backup is kept if either keeps

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the status of a BackupSchedule. Pure. */
+/** Builds the status of a BackupSchedule. Has no side effects. */
 final class ScheduleReport {
   static final String READY = ConditionTypes.READY;
   static final String LAST_SUCCEEDED = ConditionTypes.LAST_BACKUP_SUCCEEDED;

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Builds the Backups of a schedule. Pure. The schedule does not own them, so they survive its
- * deletion, and a new schedule of the same name adopts them.
+ * Builds the Backups of a schedule. Has no side effects. The schedule does not own them, so they
+ * survive its deletion, and a new schedule of the same name adopts them.
  */
 final class ScheduledBackups {
   private static final DateTimeFormatter MINUTE =

@@ -27,7 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Builds the objects for the test restore of a Backup. Pure. */
+/** Builds the objects for the test restore of a Backup. Has no side effects. */
 final class TestRestoreObjects {
   private static final int UID_DIGITS = 8;
   private static final int MAX_PREFIX_LENGTH = 34;

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Builds the status of a Backup during its test restore. Pure. */
+/** Builds the status of a Backup during its test restore. Has no side effects. */
 final class TestRestoreReport {
   private TestRestoreReport() {}
 

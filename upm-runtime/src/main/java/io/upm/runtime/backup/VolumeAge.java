@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * Determines since when a set's volumes have existed, so that {@link Retention} notices a set that
- * has restarted on empty ones. Pure.
+ * has restarted on empty ones. Has no side effects.
  *
  * <p>The UnitSet's uid is not suitable: it changes when a set is recreated on its retained PVCs,
  * and stays when a set loses all of them.

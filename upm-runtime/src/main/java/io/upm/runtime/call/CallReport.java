@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the status of a GrpcCall. Pure. */
+/** Builds the status of a GrpcCall. Has no side effects. */
 final class CallReport {
   static final String COMPLETE = "Complete";
   static final String FAILED = "Failed";

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Decides the next step for a GrpcCall. Pure.
+ * Decides the next step for a GrpcCall. Has no side effects.
  *
  * <ol>
  *   <li>The operation id is derived from the call and the attempt, and an agent never runs an id

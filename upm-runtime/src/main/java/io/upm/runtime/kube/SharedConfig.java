@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Parses the ports and parameters in users' ConfigMaps. Malformed ports are ignored. Pure. */
+/**
+ * Parses the ports and parameters in users' ConfigMaps. Malformed ports are ignored. Has no side
+ * effects.
+ */
 public final class SharedConfig {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final YAMLMapper YAML = new YAMLMapper();

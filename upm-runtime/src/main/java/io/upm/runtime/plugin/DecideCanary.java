@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Decides the progress of a canary rollout, in which a build is active for some UnitSets before
- * all. Pure.
+ * all. Has no side effects.
  *
  * <ol>
  *   <li>Only a version that is new to this Plugin gets a canary, and only while another version is

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Decides which build of a plugin becomes active. Pure.
+ * Decides which build of a plugin becomes active. Has no side effects.
  *
  * <ol>
  *   <li>An invalid or suspended spec changes nothing.

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the active version is rolled back to the previous one. Pure.
+ * Decides whether the active version is rolled back to the previous one. Has no side effects.
  *
  * <ol>
  *   <li>Only a version that is new to this Plugin is rolled back. A user who returned to an earlier

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives the builds to fetch from a Plugin's spec and status. Pure.
+ * Derives the builds to fetch from a Plugin's spec and status. Has no side effects.
  *
  * @param minimumPolicy the runtime's signature policy; an object may be stricter
  */

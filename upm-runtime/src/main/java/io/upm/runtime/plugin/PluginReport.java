@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the status of a Plugin. Pure. */
+/** Builds the status of a Plugin. Has no side effects. */
 final class PluginReport {
   static final String READY = ConditionTypes.READY;
   static final String SERVING = "Serving";

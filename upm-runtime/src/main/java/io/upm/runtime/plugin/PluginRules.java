@@ -5,7 +5,7 @@ import io.upm.runtime.plugin.source.PluginSource;
 import io.upm.spi.Problem;
 import java.util.Optional;
 
-/** Validates a Plugin beyond what its CRD checks. Pure. */
+/** Validates a Plugin beyond what its CRD checks. Has no side effects. */
 public final class PluginRules {
   private PluginRules() {}
 

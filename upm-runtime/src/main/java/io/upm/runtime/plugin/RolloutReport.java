@@ -8,7 +8,7 @@ import io.upm.runtime.kube.Events.Note;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the part of a Plugin's status that describes the last rollout. Pure. */
+/** Builds the part of a Plugin's status that describes the last rollout. Has no side effects. */
 final class RolloutReport {
   private RolloutReport() {}
 

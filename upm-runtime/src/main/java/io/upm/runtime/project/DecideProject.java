@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what to do for a Project. Pure. The rules:
+ * Decides what to do for a Project. Has no side effects. The rules:
  *
  * <ol>
  *   <li>An invalid spec changes nothing.

@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the objects of a Project. None has the Project as its owner, so that they outlive it.
- * Pure.
+ * Builds the objects of a Project. None has the Project as its owner, so that they outlive it. Has
+ * no side effects.
  */
 final class ProjectObjects {
   static final String LIFETIME = "87600h";

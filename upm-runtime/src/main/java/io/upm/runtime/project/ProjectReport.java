@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Derives the status of a Project. Pure. */
+/** Derives the status of a Project. Has no side effects. */
 final class ProjectReport {
   static final String READY = ConditionTypes.READY;
 

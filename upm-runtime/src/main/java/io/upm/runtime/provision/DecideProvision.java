@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides the next step for a declared database or user. Pure.
+ * Decides the next step for a declared database or user. Has no side effects.
  *
  * <ol>
  *   <li>The declaration is compared by hash with what was last applied. No call is created while

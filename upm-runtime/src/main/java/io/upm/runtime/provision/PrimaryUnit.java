@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The Unit that accepts a UnitSet's writes. Pure.
+ * The Unit that accepts a UnitSet's writes. Has no side effects.
  *
  * @param unit its name, if it can run a call now
  * @param awaited the awaited state; empty if there is a unit

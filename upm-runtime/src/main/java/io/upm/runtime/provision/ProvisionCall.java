@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A GrpcCall to create. Pure.
+ * A GrpcCall to create. Has no side effects.
  *
  * @param name name of the GrpcCall; stable across crashes of the runtime, and different for any
  *     later work

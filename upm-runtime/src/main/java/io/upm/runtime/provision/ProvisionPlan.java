@@ -22,8 +22,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All decisions for a declared database or user. Pure. If each Unit is provisioned separately, each
- * is decided independently, because what was applied to one says nothing about the others.
+ * All decisions for a declared database or user. Has no side effects. If each Unit is provisioned
+ * separately, each is decided independently, because what was applied to one says nothing about the
+ * others.
  *
  * @param decisions the decisions to act on
  * @param decision their combination, which is reported

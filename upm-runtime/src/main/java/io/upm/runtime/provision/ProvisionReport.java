@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the status of a declared database or user. Pure. */
+/** Builds the status of a declared database or user. Has no side effects. */
 final class ProvisionReport {
   static final String READY = ConditionTypes.READY;
 

@@ -10,7 +10,7 @@ import io.upm.spi.action.ProvisionDescriptor;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Validates a declared database or user against its engine's plugin. Pure. */
+/** Validates a declared database or user against its engine's plugin. Has no side effects. */
 public final class ProvisionRules {
   /**
    * The prefix of an action's parameters in a call. It is mapped back to the declaring object's

@@ -70,14 +70,15 @@ final class AppliedTopologyObjects implements TopologyObjects {
   }
 
   @Override
-  public List<Problem> own(String engine, String namespace, SetView set, OwnerReference owner) {
+  public List<Problem> applyOwned(
+      String engine, String namespace, SetView set, OwnerReference owner) {
     Optional<ManagedTopology> serving =
         catalog.ofEngine(engine, new ObjectKey(namespace, set.name())).stream()
             .filter(topology -> topology.specFor(set, Optional.empty(), Memory.EMPTY).isPresent())
             .findFirst();
     disownOthers(engine, namespace, set.name(), owner.getUid(), serving);
     return serving
-        .map(topology -> own(topology, namespace, set, owner))
+        .map(topology -> applyOwned(topology, namespace, set, owner))
         .orElseGet(() ->
             List.of(
                 new Problem(
@@ -87,7 +88,7 @@ final class AppliedTopologyObjects implements TopologyObjects {
   }
 
   @Override
-  public void disown(String engine, String namespace, String set, String ownerUid) {
+  public void deleteOwned(String engine, String namespace, String set, String ownerUid) {
     disownOthers(engine, namespace, set, ownerUid, Optional.empty());
   }
 
@@ -142,7 +143,7 @@ final class AppliedTopologyObjects implements TopologyObjects {
     }
   }
 
-  private List<Problem> own(
+  private List<Problem> applyOwned(
       ManagedTopology topology, String namespace, SetView set, OwnerReference owner) {
     var key = new ObjectKey(namespace, set.name());
     Optional<TopologyResource> cached = cache.find(topology.kind().name(), key);

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides whether a unit's Pod may be evicted now. Pure. The rules:
+ * Decides whether a unit's Pod may be evicted now. Has no side effects. The rules:
  *
  * <ol>
  *   <li>The primary is switched over before it is evicted. Its successor must be caught up and not

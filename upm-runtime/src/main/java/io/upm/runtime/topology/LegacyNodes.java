@@ -6,7 +6,8 @@ import java.util.function.Predicate;
 
 /**
  * Detects a topology object that refers to databases of the legacy unit-operator. The raw spec is
- * searched, because it may be invalid or be for servers that the plugin doesn't support. Pure.
+ * searched, because it may be invalid or be for servers that the plugin doesn't support. Has no
+ * side effects.
  */
 final class LegacyNodes {
   private LegacyNodes() {}

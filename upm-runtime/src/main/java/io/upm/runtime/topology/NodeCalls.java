@@ -22,7 +22,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Builds the GrpcCalls that run actions in a topology's Pods, and describes their progress. Pure.
+ * Builds the GrpcCalls that run actions in a topology's Pods, and describes their progress. Has no
+ * side effects.
  *
  * @param owner the topology object
  * @param epoch the current epoch of its memory

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether a node has its topology's current data, according to the plugin's report. Pure.
+ * Whether a node has its topology's current data, according to the plugin's report. Has no side
+ * effects.
  *
  * <p>Readiness alone doesn't show that. A fenced replica is ready, because it matches the spec, and
  * a primary that lacks replicas is not. The route does show it: plugins route no clients to a node

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * Reads and changes the preferred primary in a topology's spec, as {@code upm switchover} does. It
- * uses the fields that {@link io.upm.spi.topology.TopologyDescriptor} defines. Pure.
+ * uses the fields that {@link io.upm.spi.topology.TopologyDescriptor} defines. Has no side effects.
  *
  * @param spec the topology object's spec
  * @param epoch the epoch in its status

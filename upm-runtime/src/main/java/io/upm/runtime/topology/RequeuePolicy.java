@@ -78,13 +78,17 @@ final class RequeuePolicy {
   /** Returns the delay after the memory was persisted. */
   Duration afterProgress() {
     failures = 0;
-    return afterConflict();
+    return immediatelyUnlessBursting();
   }
 
   /**
    * Returns the delay after a concurrent change of the object or plugin: none, unless it recurs.
    */
   Duration afterConflict() {
+    return immediatelyUnlessBursting();
+  }
+
+  private Duration immediatelyUnlessBursting() {
     burst++;
     return burst > MAX_BURST ? POLL_INTERVAL : Duration.ZERO;
   }

@@ -7,7 +7,10 @@ import io.upm.spi.topology.Decision;
 import java.time.Instant;
 import java.util.Collection;
 
-/** Turns the result of a reconciliation into a request for the {@link ServiceRouter}. Pure. */
+/**
+ * Turns the result of a reconciliation into a request for the {@link ServiceRouter}. Has no side
+ * effects.
+ */
 record RoutingRequestFactory(ReconcileContext context, ReconcileResult result) {
 
   /**

@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renders the status of a topology object, and decides whether it needs to be written. Pure.
+ * Renders the status of a topology object, and decides whether it needs to be written. Has no side
+ * effects.
  *
  * <p>Values that change all the time must not load the API server. Lag, position, all other numbers
  * in a node's entry, and the deadline of a wait are therefore gauges. They are only written when

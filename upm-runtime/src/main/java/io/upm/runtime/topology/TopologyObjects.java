@@ -19,10 +19,10 @@ public interface TopologyObjects {
    * @param engine the value of {@code spec.type}
    * @return the problems; if there are any, nothing was written
    */
-  List<Problem> own(String engine, String namespace, SetView set, OwnerReference owner);
+  List<Problem> applyOwned(String engine, String namespace, SetView set, OwnerReference owner);
 
-  /** Deletes the object that {@link #own} created, if it exists and this UnitSet owns it. */
-  void disown(String engine, String namespace, String set, String ownerUid);
+  /** Deletes the object that {@link #applyOwned} created, if it exists and this UnitSet owns it. */
+  void deleteOwned(String engine, String namespace, String set, String ownerUid);
 
   /** Returns the state of a UnitSet's topology object, or empty if there is none. */
   Optional<TopologyState> state(String engine, String namespace, String name);

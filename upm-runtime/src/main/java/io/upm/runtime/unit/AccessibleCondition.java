@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * Derives the condition {@code Accessible}, which says whether UPM can query the engine. An engine
  * that runs a long script or has no free connection may refuse all clients, although it is ready.
- * Pure.
+ * Has no side effects.
  */
 final class AccessibleCondition {
   static final String TYPE = "Accessible";

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether to upgrade a Pod's agent in place, while its engine keeps running. Pure.
+ * Decides whether to upgrade a Pod's agent in place, while its engine keeps running. Has no side
+ * effects.
  *
  * <p>An ephemeral container of the new image installs the agent on the volume that the agent runs
  * from (<a

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the PVCs of a Unit. Pure. */
+/** Builds the PVCs of a Unit. Has no side effects. */
 final class ClaimObjects {
   private static final String STORAGE = "storage";
 

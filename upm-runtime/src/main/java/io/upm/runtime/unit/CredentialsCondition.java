@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * Derives the condition {@code CredentialsApplied}, which says whether a Unit's engine accepts the
- * passwords in its Secret. Pure.
+ * passwords in its Secret. Has no side effects.
  */
 final class CredentialsCondition {
   private CredentialsCondition() {}

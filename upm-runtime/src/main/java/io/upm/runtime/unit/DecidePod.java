@@ -26,7 +26,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what to do about a Unit's Pod. Pure. The rules:
+ * Decides what to do about a Unit's Pod. Has no side effects. The rules:
  *
  * <ol>
  *   <li>A live Pod is replaced only if its template hash differs from the Unit's. If only resources

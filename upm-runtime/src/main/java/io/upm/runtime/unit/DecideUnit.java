@@ -30,7 +30,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Decides what to do for a Unit. Pure. The rules:
+ * Decides what to do for a Unit. Has no side effects. The rules:
  *
  * <ol>
  *   <li>{@link DecidePod} decides about the Pod.

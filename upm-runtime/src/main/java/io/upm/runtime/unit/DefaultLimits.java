@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Explains a refused configuration when the container's limits come from the namespace's
- * LimitRange. The agent only sees the limits, so it blames a field that the user never wrote. Pure.
+ * LimitRange. The agent only sees the limits, so it blames a field that the user never wrote. Has
+ * no side effects.
  */
 final class DefaultLimits {
   /** Kubernetes sets this annotation on a Pod to which a LimitRange has added defaults. */

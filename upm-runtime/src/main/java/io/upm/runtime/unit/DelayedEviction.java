@@ -10,7 +10,10 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reports a primary's eviction that is delayed until after a switchover or a deadline. Pure. */
+/**
+ * Reports a primary's eviction that is delayed until after a switchover or a deadline. Has no side
+ * effects.
+ */
 final class DelayedEviction {
   /** The suffix of a topology's role label. The prefix depends on the plugin. */
   private static final String ROLE_LABEL_SUFFIX = ".readonly";

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /**
  * Derives the condition {@code Healthy} from a plugin's warnings about its engine, which may still
- * be ready. Pure.
+ * be ready. Has no side effects.
  */
 public final class EngineAdvice {
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a unit that had data from silently starting on an empty volume. Pure.
+ * Keeps a unit that had data from silently starting on an empty volume. Has no side effects.
  *
  * <p>The empty volume may belong to a new PVC, or to the same PVC with a replaced disk. Only the
  * agent can see whether a volume is empty, so it always gets the flag, which has no effect on a

@@ -5,7 +5,7 @@ import io.upm.runtime.unit.UnitDecision.Awaited;
 import java.util.Optional;
 
 /**
- * Decides what to do about a Pod whose node is lost. Pure. The rules:
+ * Decides what to do about a Pod whose node is lost. Has no side effects. The rules:
  *
  * <ol>
  *   <li>An unreachable node may still be running, and its Pod may still write. Nothing is done, and

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Builds the restore call for the Backup that {@code restoreFrom} names. Pure. */
+/** Builds the restore call for the Backup that {@code restoreFrom} names. Has no side effects. */
 final class NamedBackup {
   private static final String CHOOSE_ANOTHER =
       "name another Backup in spec.restoreFrom of the UnitSet";

@@ -17,8 +17,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Resizes a running Pod in place, and reconfigures its engine for the new resources. Pure. The
- * rules:
+ * Resizes a running Pod in place, and reconfigures its engine for the new resources. Has no side
+ * effects. The rules:
  *
  * <ol>
  *   <li>The Pod is marked as resizing before anything changes, so that a spec that is reverted in

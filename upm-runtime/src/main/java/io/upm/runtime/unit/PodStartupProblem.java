@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Explains why the agent's container isn't running, from the scheduler's or kubelet's messages.
- * That saves the user from checking nodes and networks. Pure.
+ * That saves the user from checking nodes and networks. Has no side effects.
  */
 final class PodStartupProblem {
   /** The reasons for which a container waits during a normal start. */

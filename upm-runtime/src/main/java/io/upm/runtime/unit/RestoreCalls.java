@@ -20,8 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides about the GrpcCalls that restore a Unit's empty data volume. Pure. A call is created only
- * when the agent reports that the volume is empty, so existing data is never overwritten.
+ * Decides about the GrpcCalls that restore a Unit's empty data volume. Has no side effects. A call
+ * is created only when the agent reports that the volume is empty, so existing data is never
+ * overwritten.
  */
 final class RestoreCalls {
   private static final int HASH_LENGTH = 8;

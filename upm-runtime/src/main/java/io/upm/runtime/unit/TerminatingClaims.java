@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 
 /**
  * Protects a Unit's PVCs that someone has deleted. Kubernetes keeps such a PVC only as long as a
- * Pod uses it. Deleting the Pod would delete the data, so that is left to the user. Pure.
+ * Pod uses it. Deleting the Pod would delete the data, so that is left to the user. Has no side
+ * effects.
  */
 final class TerminatingClaims {
   private TerminatingClaims() {}

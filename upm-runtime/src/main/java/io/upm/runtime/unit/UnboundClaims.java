@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds unbound PVCs whose size or StorageClass differs from their template. Pure.
+ * Finds unbound PVCs whose size or StorageClass differs from their template. Has no side effects.
  *
  * <p>Kubernetes doesn't allow changes to an unbound PVC, so it is recreated. That loses no data,
  * because it has no volume. A PVC that someone else created is left alone, because they may have

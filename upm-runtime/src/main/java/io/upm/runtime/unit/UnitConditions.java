@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Derives the conditions of a Unit. Pure. */
+/** Derives the conditions of a Unit. Has no side effects. */
 public final class UnitConditions {
 
   /** The maximum number of items that a message lists. */

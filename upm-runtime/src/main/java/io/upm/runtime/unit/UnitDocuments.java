@@ -26,7 +26,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Builds and reads the instance documents of Units, which configure their agents. Pure. */
+/**
+ * Builds and reads the instance documents of Units, which configure their agents. Has no side
+ * effects.
+ */
 public final class UnitDocuments {
   private UnitDocuments() {}
 

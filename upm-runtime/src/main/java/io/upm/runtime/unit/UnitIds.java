@@ -5,7 +5,7 @@ import io.upm.runtime.unit.pod.PodIds;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Decides which {@link PodIds} a Unit has: those that it started with. Pure. */
+/** Decides which {@link PodIds} a Unit has: those that it started with. Has no side effects. */
 final class UnitIds {
   private UnitIds() {}
 

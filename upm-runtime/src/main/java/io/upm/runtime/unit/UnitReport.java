@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Derives the status of a Unit. Pure. */
+/** Derives the status of a Unit. Has no side effects. */
 final class UnitReport {
   private final UnitView view;
   private final UnitDecision decision;

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
-/** Validates a Unit. Pure. */
+/** Validates a Unit. Has no side effects. */
 public final class UnitRules {
   private UnitRules() {}
 

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * Derives the condition {@code VolumesSized}, which says whether a Unit's volumes have the
- * requested size and enough free space. Pure.
+ * requested size and enough free space. Has no side effects.
  */
 final class VolumeSizeCondition {
   private static final long GIBI = 1L << 30;

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What to do about a set's objects for add-ons, such as cert-manager. Pure.
+ * What to do about a set's objects for add-ons, such as cert-manager. Has no side effects.
  *
  * @param desired the desired objects whose CRDs are installed
  * @param surplus the objects to delete

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a set's objects for cert-manager and the Prometheus operator. Pure. */
+/** Builds a set's objects for cert-manager and the Prometheus operator. Has no side effects. */
 final class AddOnObjects {
   /** Engines read their certificate only at startup, so it must outlast any engine process. */
   private static final String LIFETIME = "87600h";

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what to do for a UnitSet. Pure. The rules:
+ * Decides what to do for a UnitSet. Has no side effects. The rules:
  *
  * <ol>
  *   <li>An invalid spec changes nothing, and all its problems are reported.
@@ -203,7 +203,7 @@ public final class DecideUnitSet {
         outdatedTemplate || outdatedPod || restarts.contains(name),
         UnitState.isReady(unit),
         UnitState.isSettled(unit)
-            && UnitState.isAvailable(unit, plan.spec().minReady(), view.now())
+            && !UnitState.isWithinMinReady(unit, plan.spec().minReady(), view.now())
             && !(unit.getSpec().running() && isPending(name)));
   }
 
@@ -263,8 +263,8 @@ public final class DecideUnitSet {
     SetTopologySpec topology = plan.spec().topology();
     if (topology == null) {
       return view.topology().state().isPresent()
-          ? new TopologyStep.Disown()
-          : new TopologyStep.Leave();
+          ? new TopologyStep.Delete()
+          : new TopologyStep.NoChange();
     }
     int port = plan.ports().stream().filter(one -> one.client()).findFirst().orElseThrow().number();
     String subdomain = Names.headlessService(plan.name());
@@ -293,7 +293,7 @@ public final class DecideUnitSet {
                   backend.name(),
                   new CredentialRef("admin", backend.secret(), backend.user(), key)));
     }
-    return new TopologyStep.Own(steppingDown.map(setView::withRestarting).orElse(setView));
+    return new TopologyStep.Apply(steppingDown.map(setView::withRestarting).orElse(setView));
   }
 
   private static Optional<SecretKeyRef> cipher(@Nullable SecretSpec secret) {

@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Decides about the PodDisruptionBudget that limits evictions to one unit of a set at a time. Pure.
+ * Decides about the PodDisruptionBudget that limits evictions to one unit of a set at a time. Has
+ * no side effects.
  *
  * <p>A single unit gets no budget, because it could never be evicted. Nor does a set that a user's
  * budget selects, because Kubernetes refuses to evict a Pod with two budgets.

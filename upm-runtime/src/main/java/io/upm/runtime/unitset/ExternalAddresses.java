@@ -16,7 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the addresses at which clients outside Kubernetes reach a set's units. Pure. */
+/**
+ * Finds the addresses at which clients outside Kubernetes reach a set's units. Has no side effects.
+ */
 final class ExternalAddresses {
   private final Map<String, Service> services;
   private final Map<String, Unit> units;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Predicts what happens to a UnitSet, by simulating one decision after another and assuming that
- * each changed unit becomes ready. It uses the reconciler's own decisions. Pure.
+ * each changed unit becomes ready. It uses the reconciler's own decisions. Has no side effects.
  */
 public final class Forecast {
   /** More rounds for each unit than any change takes. */

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** A UnitSet and the {@link SetGroup} that its plugin puts it in. Pure. */
+/** A UnitSet and the {@link SetGroup} that its plugin puts it in. Has no side effects. */
 record GroupMembership(UnitSet set, SetGroup group) {
   static Optional<GroupMembership> of(UnitSet set, Engine engine) {
     var variables = new HashMap<String, String>();

@@ -6,7 +6,7 @@ import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import java.util.Optional;
 
 /**
- * Decides whether the Units of a set still get its {@code restoreFrom}. Pure.
+ * Decides whether the Units of a set still get its {@code restoreFrom}. Has no side effects.
  *
  * <p>Once a topology serves the restored data, the backup is outdated. The Units then lose the
  * field, so that one with an empty volume is cloned from the primary, as in any other set. They

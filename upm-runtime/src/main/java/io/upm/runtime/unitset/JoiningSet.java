@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Compares a UnitSet with the one whose cluster it joins, for the admission webhook. Pure. */
+/**
+ * Compares a UnitSet with the one whose cluster it joins, for the admission webhook. Has no side
+ * effects.
+ */
 public final class JoiningSet {
   private final GroupMembership own;
   private final Engine engine;

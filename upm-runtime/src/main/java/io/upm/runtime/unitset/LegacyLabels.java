@@ -18,7 +18,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What manifests written for unit-operator imply outside their spec. Pure.
+ * What manifests written for unit-operator imply outside their spec. Has no side effects.
  *
  * @param mode the mode from the label, if the set has had that label since it was created. The mode
  *     stays if the label is removed. A set that runs without one never gets one later, because an

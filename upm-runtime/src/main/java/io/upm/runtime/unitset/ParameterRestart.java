@@ -21,7 +21,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Decides which units to restart for parameters that only take effect at startup. Pure. The rules:
+ * Decides which units to restart for parameters that only take effect at startup. Has no side
+ * effects. The rules:
  *
  * <ol>
  *   <li>No unit is restarted unless the update strategy asks for it.

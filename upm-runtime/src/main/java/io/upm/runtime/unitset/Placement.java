@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the scheduling constraints for a set's units. Pure. */
+/** Builds the scheduling constraints for a set's units. Has no side effects. */
 final class Placement {
   /** The maximum weight that Kubernetes allows for a preference. */
   private static final int MAX_WEIGHT = 100;

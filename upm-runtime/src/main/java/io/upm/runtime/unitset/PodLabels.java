@@ -11,7 +11,7 @@ import java.util.Set;
 
 /**
  * Predicts the labels of a unit's Pod without reading the Pod. They are its Unit's labels, and the
- * topology's name and role labels, whose prefix depends on the plugin. Pure.
+ * topology's name and role labels, whose prefix depends on the plugin. Has no side effects.
  */
 final class PodLabels {
   private static final Set<String> ROLES = Set.of("true", "false");

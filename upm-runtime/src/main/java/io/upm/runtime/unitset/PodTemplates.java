@@ -40,7 +40,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the Pod template for a set's unit, as a user would write it for a standalone Unit. Pure.
+ * Builds the Pod template for a set's unit, as a user would write it for a standalone Unit. Has no
+ * side effects.
  */
 final class PodTemplates {
   private PodTemplates() {}

@@ -25,7 +25,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Plans the UnitSet for a database's {@code spec.proxy}, and validates that field. Pure. */
+/**
+ * Plans the UnitSet for a database's {@code spec.proxy}, and validates that field. Has no side
+ * effects.
+ */
 public final class ProxyPlan {
   private static final int DEFAULT_UNITS = 2;
   private static final String DATA_MOUNT = "/DATA_MOUNT";

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which units get a changed template next, in a rolling update. Pure. The rules:
+ * Decides which units get a changed template next, in a rolling update. Has no side effects. The
+ * rules:
  *
  * <ol>
  *   <li>At most {@code maxUnavailable} units are unavailable at a time. An updated unit that isn't
@@ -40,10 +41,11 @@ final class RollingOrder {
    *
    * @param outdated whether it has an older template
    * @param ready whether it is ready now
-   * @param settled whether it has become ready with its current template, and has rejoined its
-   *     topology
+   * @param updatedAndRejoined whether it has become ready with its current template, and has
+   *     rejoined its topology
    */
-  record Candidate(String name, int ordinal, boolean outdated, boolean ready, boolean settled) {}
+  record Candidate(
+      String name, int ordinal, boolean outdated, boolean ready, boolean updatedAndRejoined) {}
 
   /**
    * The next step of a rollout.
@@ -151,7 +153,8 @@ final class RollingOrder {
       boolean onlyOneLeft,
       int maxUnavailable,
       Primary primary) {
-    long unsettled = units.stream().filter(unit -> !unit.outdated() && !unit.settled()).count();
+    long unsettled =
+        units.stream().filter(unit -> !unit.outdated() && !unit.updatedAndRejoined()).count();
     long unavailable = units.stream().filter(unit -> !unit.ready()).count();
     if (unavailable == units.size() && unsettled == 0) {
       return new Batch(new TreeSet<>(outdatedOrdinals(eligible)), Optional.empty());
@@ -212,7 +215,7 @@ final class RollingOrder {
     return primary.blocker().isEmpty()
         && units.stream()
             .filter(unit -> !unit.equals(primaryUnit))
-            .allMatch(unit -> unit.ready() && (unit.outdated() || unit.settled()));
+            .allMatch(unit -> unit.ready() && (unit.outdated() || unit.updatedAndRejoined()));
   }
 
   private static Comparator<Candidate> restartOrder(String primary) {
@@ -226,7 +229,7 @@ final class RollingOrder {
     for (Candidate unit : units) {
       if (updateNow.contains(unit.ordinal())
           || !unit.ready()
-          || (!unit.outdated() && !unit.settled())) {
+          || (!unit.outdated() && !unit.updatedAndRejoined())) {
         awaited.add(unit);
       }
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides how many units a set keeps for now, and which one is removed next. Pure.
+ * Decides how many units a set keeps for now, and which one is removed next. Has no side effects.
  *
  * @param count the number of units to keep for now
  * @param leaving the surplus unit that is next to be removed

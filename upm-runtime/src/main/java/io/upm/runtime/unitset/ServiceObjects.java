@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Builds the Services of a set. Pure. */
+/** Builds the Services of a set. Has no side effects. */
 final class ServiceObjects {
   private ServiceObjects() {}
 

@@ -109,13 +109,13 @@ final class SetActor {
     String engine = set.getSpec().type();
     String namespace = set.getMetadata().getNamespace();
     return switch (step) {
-      case TopologyStep.Leave leave -> List.of();
-      case TopologyStep.Own own ->
-          topologies.own(engine, namespace, own.set(), Owners.controller(set)).stream()
+      case TopologyStep.NoChange noChange -> List.of();
+      case TopologyStep.Apply apply ->
+          topologies.applyOwned(engine, namespace, apply.set(), Owners.controller(set)).stream()
               .map(Problem::sentence)
               .toList();
-      case TopologyStep.Disown disown -> {
-        topologies.disown(
+      case TopologyStep.Delete delete -> {
+        topologies.deleteOwned(
             engine, namespace, set.getMetadata().getName(), set.getMetadata().getUid());
         yield List.of();
       }

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Derives the conditions of a UnitSet. Pure. */
+/** Derives the conditions of a UnitSet. Has no side effects. */
 final class SetConditions {
   static final String READY = ConditionTypes.READY;
   static final String PROGRESSING = ConditionTypes.PROGRESSING;

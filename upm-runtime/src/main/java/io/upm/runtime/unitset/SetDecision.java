@@ -43,18 +43,20 @@ public record SetDecision(
   /** What to do about the topology object. */
   public sealed interface TopologyStep {
     /** Leave it as it is. */
-    record Leave() implements TopologyStep {}
+    record NoChange() implements TopologyStep {}
 
     /** Create or update it. */
-    record Own(io.upm.spi.topology.SetView set) implements TopologyStep {}
+    record Apply(io.upm.spi.topology.SetView set) implements TopologyStep {}
 
     /** Delete it, if this UnitSet created it. */
-    record Disown() implements TopologyStep {}
+    record Delete() implements TopologyStep {}
   }
 
   /** Returns the primary, if it has to be switched over before it is restarted or removed. */
   Optional<String> steppingDown() {
-    return topology instanceof TopologyStep.Own own ? own.set().restarting() : Optional.empty();
+    return topology instanceof TopologyStep.Apply apply
+        ? apply.set().restarting()
+        : Optional.empty();
   }
 
   /**
@@ -62,7 +64,7 @@ public record SetDecision(
    */
   boolean needsSuccessor(ObservedSet view) {
     boolean ready = view.topology().state().filter(TopologyState::ready).isPresent();
-    if (!ready || !(topology instanceof TopologyStep.Own)) {
+    if (!ready || !(topology instanceof TopologyStep.Apply)) {
       return false;
     }
     return view.units().stream()
@@ -91,7 +93,7 @@ public record SetDecision(
         "",
         DisruptionBudgetDecision.NOTHING,
         AddOnDecision.NOTHING,
-        new TopologyStep.Leave(),
+        new TopologyStep.NoChange(),
         NO_ROLLOUT);
   }
 }

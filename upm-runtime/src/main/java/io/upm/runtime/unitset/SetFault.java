@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Derives the status of a UnitSet whose reconciliation failed in its plugin: the previous status,
- * with the plugin's id and its fault. Pure.
+ * with the plugin's id and its fault. Has no side effects.
  */
 final class SetFault {
   private SetFault() {}

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Derives the status of a UnitSet. Pure. */
+/** Derives the status of a UnitSet. Has no side effects. */
 final class SetReport {
   private final ObservedSet view;
   private final SetDecision decision;

@@ -23,7 +23,8 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * Validates a UnitSet: first against the rules, then whether its engine can be configured. Pure.
+ * Validates a UnitSet: first against the rules, then whether its engine can be configured. Has no
+ * side effects.
  */
 public final class SetValidation {
   private SetValidation() {}

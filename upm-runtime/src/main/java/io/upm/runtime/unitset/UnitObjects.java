@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the Units of a set. Pure. */
+/** Builds the Units of a set. Has no side effects. */
 public final class UnitObjects {
   private UnitObjects() {}
 

@@ -118,9 +118,9 @@ final class UnitState {
         .map(since -> since.plus(minReady).plusSeconds(1));
   }
 
-  /** Whether the Unit has been ready for the given time. Also true if it isn't ready at all. */
-  static boolean isAvailable(Unit unit, Duration minReady, Instant now) {
-    return availableAt(unit, minReady).map(then -> !now.isBefore(then)).orElse(true);
+  /** Whether the Unit is ready, but not yet for the given time. */
+  static boolean isWithinMinReady(Unit unit, Duration minReady, Instant now) {
+    return availableAt(unit, minReady).filter(now::isBefore).isPresent();
   }
 
   static String whyNotReady(Unit unit) {

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.TestManifests;
+import io.upm.runtime.pki.CaFixture;
 import io.upm.runtime.pki.CertificateAuthority;
-import io.upm.runtime.pki.TestAuthority;
 import io.upm.runtime.testing.AcmeEngine;
 import io.upm.runtime.validation.SetSubject.ExistingVolume;
 import io.upm.runtime.validation.SetSubject.Surroundings;
@@ -41,7 +41,7 @@ class WebhookTest {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private final AcmeEngine engine = new AcmeEngine();
-  private final CertificateAuthority authority = TestAuthority.create(Clock.systemUTC());
+  private final CertificateAuthority authority = CaFixture.create(Clock.systemUTC());
   private final WebhookServer server = bound();
   private Supplier<Set<String>> catchUp = Set::of;
   private BiFunction<String, String, Optional<String>> eviction = (space, pod) -> Optional.empty();
@@ -92,7 +92,7 @@ class WebhookTest {
   }
 
   @Test
-  void refusesBadSpecsWithAllSentences() throws Exception {
+  void refusesBadSpecsWithAllMessages() throws Exception {
     JsonNode response =
         ask(
             "UnitSet",

@@ -7,9 +7,9 @@ import io.grpc.Status;
 import io.upm.agent.protocol.v1.HealthReport;
 import io.upm.agent.protocol.v1.ProcessState;
 import io.upm.host.archive.PluginKey;
+import io.upm.runtime.pki.CaFixture;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.pki.SettableClock;
-import io.upm.runtime.pki.TestAuthority;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +40,7 @@ final class GrpcAgentsTest {
   /** Behind the system's clock, which TLS looks at, so that there is room to move it. */
   private final SettableClock clock = new SettableClock(Instant.now().minus(Duration.ofDays(70)));
 
-  private final CertificateAuthority authority = TestAuthority.create(clock);
+  private final CertificateAuthority authority = CaFixture.create(clock);
   private final List<UnitKey> changes = new CopyOnWriteArrayList<>();
   private final ScheduledExecutorService heartbeat = Executors.newScheduledThreadPool(1);
   private final FakeAgent agent = new FakeAgent(authority, authority.forUnit("db", "demo-0"));
@@ -155,8 +155,8 @@ final class GrpcAgentsTest {
   }
 
   @Test
-  void trustsNoOtherAuthority() throws Exception {
-    CertificateAuthority other = TestAuthority.create(clock);
+  void trustsNoOtherCa() throws Exception {
+    CertificateAuthority other = CaFixture.create(clock);
     var stranger = new FakeAgent(other, other.forUnit("db", "demo-0"));
     stranger.start("127.0.0.2", port);
     agents.attach(UNIT, new AgentTarget("127.0.0.2", "pod-1"), NOTHING);

@@ -114,7 +114,7 @@ class DecideBackupTest {
   }
 
   @Test
-  void whatIsWrongFailsInOneSentence() {
+  void whatIsWrongFailsWithOneMessage() {
     BackupDecision decision =
         DecideBackup.decide(
             new BackupView(

@@ -114,7 +114,7 @@ class DecideScheduleTest {
   }
 
   @Test
-  void whatIsWrongIsOneSentenceEach() {
+  void whatIsWrongIsOneMessageEach() {
     var engines = new AcmeEngine();
     assertThat(
             ScheduleRules.check(

@@ -16,12 +16,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DecideTestRestoreTest {
-  private final TrialWorld world = new TrialWorld("verify: {}");
+  private final RestoreTestWorld world = new RestoreTestWorld("verify: {}");
 
   @Test
   void concernsOnlyWhatSucceededAndIsToBeTried() {
     assertThat(DecideTestRestore.needsWork(world.backup)).isTrue();
-    assertThat(DecideTestRestore.needsWork(new TrialWorld("").backup)).isFalse();
+    assertThat(DecideTestRestore.needsWork(new RestoreTestWorld("").backup)).isFalse();
     world.backup.setSpec(world.backup.getSpec().withDiscard());
     assertThat(DecideTestRestore.needsWork(world.backup)).isFalse();
     assertThat(DecideTestRestore.needsWork(BackupsForTest.backup("verify: {}"))).isFalse();
@@ -29,27 +29,27 @@ class DecideTestRestoreTest {
 
   @Test
   void isRestoredCheckedRemovedAndVerified() {
-    TestRestoreDecision begin = world.look();
+    TestRestoreDecision begin = world.reconcile();
     assertThat(begin.step()).isEqualTo(Step.NONE);
     assertPhase(Phase.STARTING);
-    assertThat(world.look().step()).isEqualTo(Step.CREATE_SET);
+    assertThat(world.reconcile().step()).isEqualTo(Step.CREATE_SET);
     assertPhase(Phase.STARTING);
-    world.look();
+    world.reconcile();
     assertPhase(Phase.RESTORING);
     world.restore(GrpcCallStatus.Phase.SUCCEEDED);
-    world.look();
+    world.reconcile();
     assertPhase(Phase.CHECKING);
-    assertThat(world.look().step()).isEqualTo(Step.CREATE_CHECK);
-    world.look();
+    assertThat(world.reconcile().step()).isEqualTo(Step.CREATE_CHECK);
+    world.reconcile();
     world.check(GrpcCallStatus.Phase.SUCCEEDED);
-    world.look();
+    world.reconcile();
     assertPhase(Phase.REMOVING);
     assertThat(Conditions.find(world.status().conditions(), "Verified")).isEmpty();
-    assertThat(world.look().step()).isEqualTo(Step.REMOVE_SET);
-    world.look();
+    assertThat(world.reconcile().step()).isEqualTo(Step.REMOVE_SET);
+    world.reconcile();
     assertPhase(Phase.REMOVING);
     world.collect();
-    world.look();
+    world.reconcile();
 
     assertPhase(Phase.SUCCEEDED);
     assertThat(world.made).containsExactly("set", "check", "removal");
@@ -67,12 +67,12 @@ class DecideTestRestoreTest {
   void theUnitSetIsOneUnitLikeTheOthersAndNobodyElses() {
     UnitSet set =
         TestRestoreObjects.set(
-            new TrialWorld(
+            new RestoreTestWorld(
                     "verify: {storages: [{name: data, size: 20Gi}], resources: {limits: {cpu: '1'}}}")
                 .backup,
             world.original.orElseThrow().getSpec());
 
-    assertThat(set.getMetadata().getName()).isEqualTo(TrialWorld.SET);
+    assertThat(set.getMetadata().getName()).isEqualTo(RestoreTestWorld.SET);
     assertThat(set.getMetadata().getLabels()).isEqualTo(Map.of("upm.io/trial-of", "nightly"));
     assertThat(Owners.controls(world.backup, set)).isTrue();
     var spec = set.getSpec();
@@ -104,10 +104,10 @@ class DecideTestRestoreTest {
   void theCheckGetsWhatTheBackupTold() {
     begun();
     world.restore(GrpcCallStatus.Phase.SUCCEEDED);
-    world.look();
-    world.look();
+    world.reconcile();
+    world.reconcile();
     GrpcCall call = world.checker.orElseThrow();
-    assertThat(call.getSpec().targetUnit()).isEqualTo(TrialWorld.SET + "-0");
+    assertThat(call.getSpec().targetUnit()).isEqualTo(RestoreTestWorld.SET + "-0");
     assertThat(call.getSpec().action()).isEqualTo("inspect");
     assertThat(call.getSpec().parameterTree().toString()).isEqualTo("{\"page\":\"9\"}");
     assertThat(call.getSpec().deadlineSeconds()).isEqualTo(21_600);
@@ -124,8 +124,8 @@ class DecideTestRestoreTest {
   void whatTheCheckFindsIsSaid() {
     begun();
     world.restore(GrpcCallStatus.Phase.SUCCEEDED);
-    world.look();
-    world.look();
+    world.reconcile();
+    world.reconcile();
     world.check(GrpcCallStatus.Phase.FAILED);
     assertFails("restored, but the check failed: it is said");
   }
@@ -134,23 +134,23 @@ class DecideTestRestoreTest {
   void oneThatTakesTooLongFailsWithWhatItWaitedFor() {
     begun();
     world.now = BackupsForTest.NOW.plus(Duration.ofHours(6));
-    assertFails("did not finish within 21600 s: waiting for UnitSet " + TrialWorld.SET);
+    assertFails("did not finish within 21600 s: waiting for UnitSet " + RestoreTestWorld.SET);
   }
 
   @Test
   void oneWhoseSetIsDeletedFails() {
     begun();
     world.set = Optional.empty();
-    assertFails("UnitSet %s was deleted during the test restore".formatted(TrialWorld.SET));
+    assertFails("UnitSet %s was deleted during the test restore".formatted(RestoreTestWorld.SET));
   }
 
   @Test
   void aUnitSetOfSomebodyElseIsNeverRemoved() {
-    world.look();
+    world.reconcile();
     UnitSet other = TestRestoreObjects.set(world.backup, world.original.orElseThrow().getSpec());
     other.getMetadata().getOwnerReferences().clear();
     world.set = Optional.of(other);
-    assertThat(world.look().step()).isEqualTo(Step.NONE);
+    assertThat(world.reconcile().step()).isEqualTo(Step.NONE);
     assertPhase(Phase.FAILED);
     assertThat(world.set).contains(other);
   }
@@ -158,23 +158,23 @@ class DecideTestRestoreTest {
   @Test
   void waitsForAnotherAndForThePlugin() {
     world.before = Optional.of("weekly");
-    world.look();
+    world.reconcile();
     assertPhase(Phase.PENDING);
     assertMessage(
         "waiting for the test restore of Backup weekly: only one runs at a time in a namespace");
     world.plugin = false;
-    world.look();
+    world.reconcile();
     assertMessage("waiting until there is a plugin for \"acme\"");
     world.plugin = true;
     world.before = Optional.empty();
-    world.look();
+    world.reconcile();
     assertPhase(Phase.STARTING);
   }
 
   @Test
   void oneThatCantBeTriedIsNotVerified() {
     world.original = Optional.empty();
-    world.look();
+    world.reconcile();
     assertPhase(Phase.FAILED);
     assertMessage(
         "the backup's UnitSet doesn't exist, and is needed as the template for the test restore");
@@ -187,29 +187,29 @@ class DecideTestRestoreTest {
     begun();
     world.backup.setSpec(world.backup.getSpec().withDiscard());
     assertThat(DecideTestRestore.needsWork(world.backup)).isTrue();
-    world.look();
+    world.reconcile();
     assertPhase(Phase.REMOVING);
-    world.look();
+    world.reconcile();
     world.collect();
-    world.look();
+    world.reconcile();
     assertPhase(Phase.FAILED);
     assertThat(Conditions.find(world.status().conditions(), "Verified")).isEmpty();
     assertThat(DecideTestRestore.needsWork(world.backup)).isFalse();
   }
 
   private void begun() {
-    world.look();
-    world.look();
-    world.look();
+    world.reconcile();
+    world.reconcile();
+    world.reconcile();
     assertPhase(Phase.RESTORING);
   }
 
   private void assertFails(String message) {
-    world.look();
+    world.reconcile();
     assertPhase(Phase.REMOVING);
-    world.look();
+    world.reconcile();
     world.collect();
-    world.look();
+    world.reconcile();
     assertPhase(Phase.FAILED);
     assertMessage(message);
     assertThat(world.set).isEmpty();

@@ -19,14 +19,14 @@ class TestRestoreLimiterTest {
 
   @Test
   void oneAtATimeThoughNothingWasWrittenYet() {
-    TrialWorld first = world("first");
-    TrialWorld second = world("second");
+    RestoreTestWorld first = world("first");
+    RestoreTestWorld second = world("second");
 
     assertThat(turns.tryAcquire(first.backup)).isEmpty();
     assertThat(turns.tryAcquire(second.backup)).contains("first");
     assertThat(turns.tryAcquire(first.backup)).isEmpty();
 
-    first.look();
+    first.reconcile();
     assertThat(turns.tryAcquire(second.backup)).contains("first");
     backups.remove("first");
     assertThat(turns.tryAcquire(second.backup)).isEmpty();
@@ -34,16 +34,16 @@ class TestRestoreLimiterTest {
 
   @Test
   void anotherProcessGoesByWhatIsWritten() {
-    TrialWorld first = world("first");
-    first.look();
-    TrialWorld second = world("second");
+    RestoreTestWorld first = world("first");
+    first.reconcile();
+    RestoreTestWorld second = world("second");
 
     assertThat(turns.tryAcquire(second.backup)).contains("first");
-    first.look();
-    first.look();
+    first.reconcile();
+    first.reconcile();
     first.restore(GrpcCallStatus.Phase.FAILED);
     for (int look = 0; look < 3; look++) {
-      first.look();
+      first.reconcile();
       first.collect();
     }
     assertThat(DecideTestRestore.needsWork(first.backup)).isFalse();
@@ -51,8 +51,8 @@ class TestRestoreLimiterTest {
     assertThat(List.copyOf(backups.keySet())).containsExactly("first", "second");
   }
 
-  private TrialWorld world(String name) {
-    var world = new TrialWorld("verify: {}");
+  private RestoreTestWorld world(String name) {
+    var world = new RestoreTestWorld("verify: {}");
     world.backup.getMetadata().setName(name);
     backups.put(name, world.backup);
     return world;

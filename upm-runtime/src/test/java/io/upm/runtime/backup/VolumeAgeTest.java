@@ -17,14 +17,12 @@ class VolumeAgeTest {
 
   @Test
   void oneUnitWithRetainedVolumesIsEnough() {
-    assertThat(creationTime(claim("db-0", NEW), claim("db-1", OLD))).isEqualTo(OLD);
+    assertThat(creationTime(pvc("db-0", NEW), pvc("db-1", OLD))).isEqualTo(OLD);
   }
 
   @Test
   void ignoresLeftoversOfThePreviousSet() {
-    assertThat(
-            creationTime(
-                claim("db-0", NEW), claim("db-0", OLD), claim("db-1", NEW), claim("db-2", OLD)))
+    assertThat(creationTime(pvc("db-0", NEW), pvc("db-0", OLD), pvc("db-1", NEW), pvc("db-2", OLD)))
         .isEqualTo(NEW);
   }
 
@@ -45,7 +43,7 @@ class VolumeAgeTest {
     return unit;
   }
 
-  private static PersistentVolumeClaim claim(String unit, Instant created) {
+  private static PersistentVolumeClaim pvc(String unit, Instant created) {
     return new PersistentVolumeClaimBuilder()
         .withNewMetadata()
         .addToLabels(Names.LABEL_UNIT, unit)

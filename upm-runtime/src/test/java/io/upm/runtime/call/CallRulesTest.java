@@ -15,15 +15,14 @@ class CallRulesTest {
 
   @Test
   void sayWhatTypesAndActionsThereAre() {
-    assertThat(sentences(CallRules.check(spec("acme", "polish", null, null), engines))).isEmpty();
-    assertThat(sentences(CallRules.check(spec("other", "polish", null, null), engines)))
+    assertThat(messages(CallRules.check(spec("acme", "polish", null, null), engines))).isEmpty();
+    assertThat(messages(CallRules.check(spec("other", "polish", null, null), engines)))
         .containsExactly("spec.type: \"other\" is not allowed: use one of acme");
-    assertThat(sentences(CallRules.check(spec("acme", "sing", null, null), engines)))
+    assertThat(messages(CallRules.check(spec("acme", "sing", null, null), engines)))
         .containsExactly(
             "spec.action: \"sing\" is not allowed: one of copy, inspect, polish, shred");
     assertThat(
-            sentences(
-                CallRules.check(spec("acme", "polish", null, null), engines.installed(false))))
+            messages(CallRules.check(spec("acme", "polish", null, null), engines.installed(false))))
         .containsExactly(
             "spec.type: \"acme\" is not allowed: no plugin is active, so no type is available;"
                 + " \"upm plugin list\" shows why, and \"upm plugin install\" installs one");
@@ -34,12 +33,12 @@ class CallRulesTest {
     GrpcCallSpec before = spec("acme", "polish", "soft", null);
 
     assertThat(CallRules.checkChange(before, spec("acme", "polish", "soft", true))).isEmpty();
-    assertThat(sentences(CallRules.checkChange(before, spec("acme", "polish", "hard", null))))
+    assertThat(messages(CallRules.checkChange(before, spec("acme", "polish", "hard", null))))
         .containsExactly(
             "spec.parameters: \"{\"cloth\":\"hard\"}\" is not allowed: they can't be changed: create another GrpcCall");
   }
 
-  private static List<String> sentences(List<Problem> problems) {
+  private static List<String> messages(List<Problem> problems) {
     return problems.stream().map(Problem::sentence).toList();
   }
 

@@ -47,7 +47,7 @@ class DecideCallTest {
   }
 
   @Test
-  void badInputIsRefusedInSentencesAndNothingIsBegun() {
+  void badInputIsRefusedWithMessagesAndNothingIsBegun() {
     var view =
         new CallView(
             call(spec()),
@@ -68,7 +68,7 @@ class DecideCallTest {
 
   @Test
   void anAgentThatHasSomethingElseToDoIsAskedAgainAfterAPause() {
-    var busy = heard(Optional.empty(), StopReason.DEFERRED, "operation x runs");
+    var busy = reported(Optional.empty(), StopReason.DEFERRED, "operation x runs");
 
     assertThat(decide(call(spec()), MADE.plusSeconds(1), busy).step()).isEqualTo(Step.NONE);
     CallDecision later = decide(call(spec()), MADE.plus(DecideCall.RETRY_DELAY), busy);
@@ -79,7 +79,8 @@ class DecideCallTest {
   @Test
   void whatAnAgentRefusesHasFailed() {
     CallDecision decision =
-        decide(call(spec()), MADE, heard(Optional.empty(), StopReason.REFUSED, "no such action"));
+        decide(
+            call(spec()), MADE, reported(Optional.empty(), StopReason.REFUSED, "no such action"));
 
     assertThat(decision.phase()).isEqualTo(GrpcCallStatus.Phase.FAILED);
     assertThat(decision.message()).isEqualTo("no such action");
@@ -89,12 +90,12 @@ class DecideCallTest {
    * Whether it was begun before the connection broke is not known; its name makes that harmless.
    */
   @Test
-  void oneOfWhichNothingWasHeardIsBegunOnceMoreUnderItsName() {
+  void anUnreportedCallIsStartedAgainUnderItsName() {
     CallDecision decision =
         decide(
             call(spec()),
             MADE.plus(DecideCall.RETRY_DELAY),
-            heard(Optional.empty(), StopReason.BROKEN, "unavailable"));
+            reported(Optional.empty(), StopReason.BROKEN, "unavailable"));
 
     assertThat(decision.step()).isEqualTo(Step.BEGIN);
     assertThat(decision.attempt()).isEqualTo(1);
@@ -111,7 +112,7 @@ class DecideCallTest {
   @Test
   void oneThatRanAndThatItsAgentDoesNotKnowHasFailedAndIsNotBegunAgain() {
     CallDecision decision =
-        decide(running(spec()), MADE, heard(Optional.empty(), StopReason.UNKNOWN, "not found"));
+        decide(running(spec()), MADE, reported(Optional.empty(), StopReason.UNKNOWN, "not found"));
 
     assertThat(decision.phase()).isEqualTo(GrpcCallStatus.Phase.FAILED);
     assertThat(decision.message()).contains("its progress is unknown");
@@ -119,7 +120,7 @@ class DecideCallTest {
 
   @Test
   void aFailureThatMayPassIsTriedAgainAsOftenAsIsWanted() {
-    var failed = heard(Optional.of(report(Phase.FAILED, true)), StopReason.NONE, "");
+    var failed = reported(Optional.of(report(Phase.FAILED, true)), StopReason.NONE, "");
 
     CallDecision first = decide(call(spec(2, null, false)), MADE, failed);
     assertThat(first.phase()).isEqualTo(GrpcCallStatus.Phase.PENDING);
@@ -136,7 +137,7 @@ class DecideCallTest {
         decide(
             call(spec(2, null, false)),
             MADE,
-            heard(Optional.of(report(Phase.FAILED, false)), StopReason.NONE, ""));
+            reported(Optional.of(report(Phase.FAILED, false)), StopReason.NONE, ""));
 
     assertThat(decision.phase()).isEqualTo(GrpcCallStatus.Phase.FAILED);
   }
@@ -144,7 +145,7 @@ class DecideCallTest {
   @Test
   void cancellingEndsAtOnceWhatHasNotBegunAndAsksTheAgentOtherwise() {
     GrpcCallSpec cancelled = spec(0, null, true);
-    var runs = heard(Optional.of(report(Phase.RUNNING, false)), StopReason.NONE, "");
+    var runs = reported(Optional.of(report(Phase.RUNNING, false)), StopReason.NONE, "");
 
     assertThat(decide(call(cancelled), Optional.empty(), Optional.empty()).phase())
         .isEqualTo(GrpcCallStatus.Phase.CANCELLED);
@@ -155,7 +156,7 @@ class DecideCallTest {
         decide(
             call(cancelled),
             MADE,
-            heard(Optional.of(report(Phase.CANCELLED, false)), StopReason.NONE, ""));
+            reported(Optional.of(report(Phase.CANCELLED, false)), StopReason.NONE, ""));
     assertThat(ended.phase()).isEqualTo(GrpcCallStatus.Phase.CANCELLED);
   }
 
@@ -176,13 +177,13 @@ class DecideCallTest {
     assertThat(waited.phase()).isEqualTo(GrpcCallStatus.Phase.FAILED);
     assertThat(waited.message())
         .isEqualTo("its deadline of 60 s has expired while waiting until there is a Unit db-0");
-    var runs = heard(Optional.of(report(Phase.RUNNING, false)), StopReason.NONE, "");
+    var runs = reported(Optional.of(report(Phase.RUNNING, false)), StopReason.NONE, "");
     assertThat(decide(call(bounded), after, runs).step()).isEqualTo(Step.CANCEL);
     CallDecision ended =
         decide(
             call(bounded),
             after,
-            heard(Optional.of(report(Phase.CANCELLED, false)), StopReason.NONE, ""));
+            reported(Optional.of(report(Phase.CANCELLED, false)), StopReason.NONE, ""));
     assertThat(ended.phase()).isEqualTo(GrpcCallStatus.Phase.FAILED);
     assertThat(ended.message()).isEqualTo("its deadline of 60 s has expired");
     assertThat(decide(call(bounded), MADE.plusSeconds(20), runs).recheck())
@@ -213,7 +214,7 @@ class DecideCallTest {
     return DecideCall.decide(new CallView(call, List.of(), Optional.empty(), true, heard, now));
   }
 
-  private static Optional<WatchSnapshot> heard(
+  private static Optional<WatchSnapshot> reported(
       Optional<Report> report, StopReason end, String problem) {
     return Optional.of(new WatchSnapshot(new State(report, end, problem), MADE));
   }

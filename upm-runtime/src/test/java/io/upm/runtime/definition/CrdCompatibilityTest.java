@@ -98,7 +98,7 @@ class CrdCompatibilityTest {
   }
 
   @Test
-  void looksAtServedVersionsNamesAndWhatUsersWrite() {
+  void checksServedVersionsNamesAndWhatUsersWrite() {
     JsonNode old = definition("'scope':'Namespaced'", "'served':true", "'type':'string'");
 
     assertThat(CrdCompatibility.breakingChanges(old, old)).isEmpty();

@@ -41,7 +41,7 @@ class DeletedResourcesTest {
   }
 
   @Test
-  void isLookedAtAgainWhenItWasChangedMeanwhile() {
+  void isCheckedAgainWhenItWasChangedMeanwhile() {
     var control = DeletedResources.errorControl(set, failure(409, "unitsets", "db"));
 
     assertThat(control.isNoRetry()).isTrue();

@@ -17,7 +17,7 @@ class LegacyOperatorTest {
 
   /** Its only Unit may have been deleted by hand. */
   @Test
-  void doesNotRunWhatUpmHasLookedAfter() {
+  void doesNotRunWhatUpmHasManaged() {
     var known = TestManifests.set(MARK, "status/conditions=[{type: Valid, status: 'True'}]");
 
     assertThat(LegacyOperator.manages(known, List.of())).isFalse();

@@ -156,7 +156,7 @@ class StatusWriterTest {
   }
 
   @Test
-  void forgetsThoseThatNothingIsHeardOf() {
+  void forgetsThoseWithoutUpdates() {
     for (int other = 0; other < 100; other++) {
       write(named("other-" + other), starting("a"));
     }

@@ -74,7 +74,7 @@ class ElectionIT {
   }
 
   @Test
-  void aLeaderGoesOnAfterTheApiServerWasAwayForLongerThanTheLease() {
+  void aLeaderGoesOnAfterTheApiServerWasUnavailableForLongerThanTheLease() {
     Contender first = leader("a", 5);
     Contender second = new Contender("b", 5);
     first.cutOff();

@@ -41,7 +41,7 @@ class LeaseExpiryTest {
   }
 
   @Test
-  void givesTheLeaderAHeadStartWhenTheApiServerWasAway() {
+  void givesTheLeaderAHeadStartWhenTheApiServerWasUnavailable() {
     left(lease("a", "1", 5), 100);
     vacancy.onRequestFailed(Duration.ofSeconds(101).toNanos());
     assertThat(left(lease("a", "1", 5), 101)).hasSeconds(4);

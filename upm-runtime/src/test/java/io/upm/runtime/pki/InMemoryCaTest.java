@@ -21,7 +21,7 @@ final class InMemoryCaTest {
   }
 
   @Test
-  void rootIsAnAuthorityOnP256ForTenYears() throws Exception {
+  void rootIsACaOnP256ForTenYears() throws Exception {
     X509Certificate certificate = root.certificate();
     assertThat(certificate.getSubjectX500Principal().getName()).isEqualTo("CN=UPM");
     assertThat(certificate.getBasicConstraints()).isZero();
@@ -64,7 +64,7 @@ final class InMemoryCaTest {
   }
 
   @Test
-  void isRenewedAfterTwoThirdsOfItsLife() {
+  void isRenewedAfterTwoThirdsOfItsValidity() {
     IssuedCertificate issued = authority.forUnit("db", "demo-0");
     assertThat(issued.renewAfter())
         .isBetween(NOW.plus(Duration.ofDays(59)), NOW.plus(Duration.ofDays(61)));
@@ -75,7 +75,7 @@ final class InMemoryCaTest {
   }
 
   @Test
-  void isNotCurrentForAnotherUnitAuthorityOrText() {
+  void isNotCurrentForAnotherUnitCaOrText() {
     String pem = authority.forUnit("db", "demo-0").certificate();
     assertThat(authority.isCurrent(pem, "db", "demo-1")).isFalse();
     assertThat(authority.isCurrent(pem, "other", "demo-0")).isFalse();

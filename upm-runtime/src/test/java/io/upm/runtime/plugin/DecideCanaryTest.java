@@ -70,7 +70,7 @@ class DecideCanaryTest {
   }
 
   /** Decides and writes what follows into the status. */
-  private PluginPackageStatus look(
+  private PluginPackageStatus reconcile(
       Duration after,
       CircuitBreaker.@Nullable Trip trip,
       CircuitBreaker.CallCounts tally,
@@ -105,8 +105,8 @@ class DecideCanaryTest {
     return status;
   }
 
-  private PluginPackageStatus look(Duration after) {
-    return look(after, null, new CircuitBreaker.CallCounts(100, 10), USES);
+  private PluginPackageStatus reconcile(Duration after) {
+    return reconcile(after, null, new CircuitBreaker.CallCounts(100, 10), USES);
   }
 
   private static Rollout rollout(PluginPackageStatus status) {
@@ -119,12 +119,12 @@ class DecideCanaryTest {
 
   @Test
   void servesSomeUnitSetsThenAll() {
-    PluginPackageStatus begun = look(Duration.ZERO);
+    PluginPackageStatus begun = reconcile(Duration.ZERO);
     assertThat(begun.version()).isEqualTo("1.0.0");
     assertThat(rollout(begun).phase()).isEqualTo(RolloutPhase.CANARY);
     assertThat(reason(begun)).isEqualTo("Canary");
 
-    PluginPackageStatus on = look(Duration.ofMinutes(29));
+    PluginPackageStatus on = reconcile(Duration.ofMinutes(29));
     assertThat(on.version()).isEqualTo("1.0.0");
     assertThat(rollout(on).unitSets()).isEqualTo(4);
     assertThat(on.versions())
@@ -132,9 +132,9 @@ class DecideCanaryTest {
         .containsExactlyInAnyOrder(tuple("1.0.0", 2), tuple("1.1.0", 4));
     assertThat(Objects.requireNonNull(on.waitingFor()).predicate())
         .contains(Conditions.time(NOW.plus(Duration.ofMinutes(30))));
-    assertThat(look(Duration.ofMinutes(29))).as("looking again changes nothing").isEqualTo(on);
+    assertThat(reconcile(Duration.ofMinutes(29))).as("looking again changes nothing").isEqualTo(on);
 
-    PluginPackageStatus promoted = look(Duration.ofMinutes(30));
+    PluginPackageStatus promoted = reconcile(Duration.ofMinutes(30));
     assertThat(promoted.version()).isEqualTo("1.1.0");
     assertThat(rollout(promoted).phase()).isEqualTo(RolloutPhase.PROMOTED);
     assertThat(Instant.parse(rollout(promoted).since()))
@@ -143,29 +143,31 @@ class DecideCanaryTest {
 
   @Test
   void isTakenBackWhenMoreCallsFailThanMay() {
-    look(Duration.ZERO);
+    reconcile(Duration.ZERO);
 
     PluginPackageStatus failed =
-        look(Duration.ofMinutes(1), null, new CircuitBreaker.CallCounts(100, 11), USES);
+        reconcile(Duration.ofMinutes(1), null, new CircuitBreaker.CallCounts(100, 11), USES);
 
     assertThat(failed.version()).isEqualTo("1.0.0");
     assertThat(rollout(failed).phase()).isEqualTo(RolloutPhase.ROLLED_BACK);
     assertThat(rollout(failed).reason()).contains("11 of its 100 calls failed", "10 percent");
     assertThat(reason(failed)).isEqualTo("RolledBack");
-    assertThat(reason(look(Duration.ofHours(9)))).as("not tried again").isEqualTo("RolledBack");
+    assertThat(reason(reconcile(Duration.ofHours(9))))
+        .as("not tried again")
+        .isEqualTo("RolledBack");
 
     plugin.getMetadata().setGeneration(3L);
-    assertThat(rollout(look(Duration.ofHours(9))).phase())
+    assertThat(rollout(reconcile(Duration.ofHours(9))).phase())
         .as("but after a change of the spec")
         .isEqualTo(RolloutPhase.CANARY);
   }
 
   @Test
   void isTakenBackWhenItsBreakerTrips() {
-    look(Duration.ZERO);
+    reconcile(Duration.ZERO);
 
     PluginPackageStatus failed =
-        look(
+        reconcile(
             Duration.ofMinutes(1),
             new CircuitBreaker.Trip("decide", 5, 10, "no idea"),
             new CircuitBreaker.CallCounts(1000, 5),
@@ -178,33 +180,33 @@ class DecideCanaryTest {
   @Test
   void waitsForAUnitSetThatTriesIt() {
     List<UnitSetUse> none = List.of(use("other", "", Map.of()));
-    look(Duration.ZERO, null, CircuitBreaker.CallCounts.NONE, none);
+    reconcile(Duration.ZERO, null, CircuitBreaker.CallCounts.NONE, none);
 
     PluginPackageStatus waiting =
-        look(Duration.ofHours(1), null, CircuitBreaker.CallCounts.NONE, none);
+        reconcile(Duration.ofHours(1), null, CircuitBreaker.CallCounts.NONE, none);
 
     assertThat(waiting.version()).isEqualTo("1.0.0");
     assertThat(Objects.requireNonNull(waiting.waitingFor()).unblock()).contains("spec.rollout");
-    PluginPackageStatus tried = look(Duration.ofHours(2));
+    PluginPackageStatus tried = reconcile(Duration.ofHours(2));
     assertThat(tried.version()).as("the pause begins with the first UnitSet").isEqualTo("1.0.0");
     assertThat(Instant.parse(rollout(tried).since())).isEqualTo(NOW.plus(Duration.ofHours(2)));
-    assertThat(look(Duration.ofMinutes(149)).version()).isEqualTo("1.0.0");
-    assertThat(look(Duration.ofMinutes(150)).version()).isEqualTo("1.1.0");
+    assertThat(reconcile(Duration.ofMinutes(149)).version()).isEqualTo("1.0.0");
+    assertThat(reconcile(Duration.ofMinutes(150)).version()).isEqualTo("1.1.0");
   }
 
   @Test
   void servesAllAtOnceWithoutStepsAndEndsWhenTheSpecWantsSomethingElse() {
-    look(Duration.ZERO);
+    reconcile(Duration.ZERO);
     spec(null);
-    assertThat(look(Duration.ofSeconds(1)).version()).isEqualTo("1.1.0");
+    assertThat(reconcile(Duration.ofSeconds(1)).version()).isEqualTo("1.1.0");
 
     plugin = DecidePluginTest.plugin("1.1.0", null, null, entry("1.0.0", 1));
     spec(LABELLED);
-    PluginPackageStatus begun = look(Duration.ZERO);
+    PluginPackageStatus begun = reconcile(Duration.ZERO);
     plugin = DecidePluginTest.plugin("1.0.0", null, null, entry("1.0.0", 1));
     spec(LABELLED);
     plugin.setStatus(begun);
-    PluginPackageStatus back = look(Duration.ofSeconds(1));
+    PluginPackageStatus back = reconcile(Duration.ofSeconds(1));
     assertThat(back.version()).isEqualTo("1.0.0");
     assertThat(back.rollout()).isNull();
     assertThat(reason(back)).isEqualTo("Serving");

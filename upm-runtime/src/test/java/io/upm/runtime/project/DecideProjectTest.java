@@ -107,7 +107,7 @@ class DecideProjectTest {
   }
 
   @Test
-  void makesAnAuthorityWithCertManagerAndSaysWhenThereIsNone() {
+  void createsACaWithCertManagerAndSaysWhenThereIsNone() {
     project.setSpec(new ProjectSpec(AUTHORITY));
     assertThat(decide().caObjects()).isEmpty();
     assertThat(decide().missing()).containsExactly(AddOnKind.ISSUER, AddOnKind.CERTIFICATE);

@@ -29,7 +29,7 @@ class DecideProvisionPropertyTest {
     int made = world.made;
     for (int look = 0; look < 3; look++) {
       world.happen(Event.LONG_TIME_PASSES);
-      assertThat(ProvisionWorld.isQuiet(world.look())).isTrue();
+      assertThat(ProvisionWorld.isQuiet(world.reconcile())).isTrue();
       assertThat(world.user.getStatus()).as("nothing is written").isEqualTo(status);
     }
     assertThat(world.made).isEqualTo(made);
@@ -64,7 +64,7 @@ class DecideProvisionPropertyTest {
     world.delete();
     world.setThere = false;
     if (!world.gone) {
-      world.look();
+      world.reconcile();
     }
 
     assertThat(world.gone).isTrue();

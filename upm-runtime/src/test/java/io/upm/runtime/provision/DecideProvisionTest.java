@@ -77,7 +77,7 @@ class DecideProvisionTest {
   }
 
   @Test
-  void whatIsGivenStaysReadyWhileItsUnitIsAwayAndIsLookedAtOnTheNextOne() {
+  void whatIsAppliedStaysReadyWhileItsUnitIsUnavailableAndIsCheckedOnTheNextOne() {
     DatabaseUser user = given(user(""));
 
     ProvisionDecision away = DecideProvision.decide(view(user, NOBODY, "7", NOW));
@@ -91,7 +91,7 @@ class DecideProvisionTest {
   }
 
   @Test
-  void aChangeIsGivenAnewAndWhatWasBegunBeforeMakesRoom() {
+  void aChangeIsAppliedAgainAndReplacesTheEarlierCall() {
     DatabaseUser user = user("");
     ProvisionView first = noted(view(user));
     GrpcCall begun = call(first, Phase.PENDING, 1, Map.of());
@@ -138,7 +138,7 @@ class DecideProvisionTest {
   }
 
   @Test
-  void aFormerPasswordIsTakenForAWhile() {
+  void aPreviousPasswordIsTakenForAWhile() {
     DatabaseUser user = given(user(""));
     ProvisionView changed = view(user, SOURCE, "8", NOW);
     GrpcCall call =

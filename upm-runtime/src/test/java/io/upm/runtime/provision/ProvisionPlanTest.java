@@ -40,16 +40,16 @@ class ProvisionPlanTest {
 
   @Test
   void eachUnitIsGivenItAtTheSameTimeAndThenNothingIsDone() {
-    assertThat(look().decision().ready()).isFalse();
-    look();
+    assertThat(reconcile().decision().ready()).isFalse();
+    reconcile();
     assertThat(calls.values())
         .extracting(call -> call.getSpec().targetUnit())
         .containsExactlyInAnyOrder("orders-0", "orders-1");
 
     finish("orders-0", Map.of());
-    assertThat(look().decision().ready()).as("one lacks it").isFalse();
+    assertThat(reconcile().decision().ready()).as("one lacks it").isFalse();
     finish("orders-1", Map.of());
-    assertThat(look().decision().ready()).isTrue();
+    assertThat(reconcile().decision().ready()).isTrue();
 
     assertQuiet();
     assertThat(user.getStatus().units()).extracting(UnitProvision::unit).hasSize(2);
@@ -59,29 +59,29 @@ class ProvisionPlanTest {
   void aUnitThatComesLaterIsGivenItOnceItsEngineRunsAndIsAwaitedByNobody() {
     settle();
     engines.put("orders-2", Optional.empty());
-    ProvisionPlan absent = look();
+    ProvisionPlan absent = reconcile();
     assertThat(absent.decision().ready()).isTrue();
     assertThat(absent.decision().message()).endsWith("pending until the engine runs on orders-2");
 
     start("orders-2");
-    look();
-    assertThat(look().decision().ready()).isFalse();
+    reconcile();
+    assertThat(reconcile().decision().ready()).isFalse();
 
     assertThat(open()).containsExactly("orders-2");
     finish("orders-2", Map.of());
-    assertThat(look().decision().ready()).isTrue();
+    assertThat(reconcile().decision().ready()).isTrue();
     assertQuiet();
   }
 
   /** Its volume may be another one. */
   @Test
-  void aUnitWhoseEngineWasStartedAnewIsLookedAtOnce() {
+  void aUnitWhoseEngineWasRestartedIsCheckedOnce() {
     settle();
     now = now.plusSeconds(60);
     start("orders-1");
 
-    look();
-    assertThat(look().decision().ready()).as("it has it in all likelihood").isTrue();
+    reconcile();
+    assertThat(reconcile().decision().ready()).as("it has it in all likelihood").isTrue();
 
     assertThat(open()).containsExactly("orders-1");
     finish("orders-1", Map.of());
@@ -89,36 +89,36 @@ class ProvisionPlanTest {
   }
 
   @Test
-  void whatWasGivenToAnEngineThatWasStartedAnewMeanwhileIsLookedAtAgain() {
-    look();
-    look();
+  void whatWasAppliedToAnEngineThatRestartedMeanwhileIsCheckedAgain() {
+    reconcile();
+    reconcile();
     finish("orders-0", Map.of());
     finish("orders-1", Map.of());
     now = now.plusSeconds(60);
     start("orders-1");
 
-    look();
-    look();
-    look();
+    reconcile();
+    reconcile();
+    reconcile();
 
     assertThat(open()).containsExactly("orders-1");
   }
 
   @Test
-  void eachUnitTakesTheFormerPasswordForAsLong() {
+  void eachUnitTakesThePreviousPasswordForAsLong() {
     settle();
     secret = "8";
-    look();
-    look();
+    reconcile();
+    reconcile();
     finish("orders-0", Map.of("formerPasswordKept", "true"));
     now = now.plusSeconds(60);
     finish("orders-1", Map.of("formerPasswordKept", "true"));
-    look();
+    reconcile();
     assertThat(user.getStatus().formerPasswordUntil()).isEqualTo("2026-11-22T02:16:00Z");
 
     now = Declarations.NOW.plus(DecideProvision.PASSWORD_OVERLAP);
-    look();
-    look();
+    reconcile();
+    reconcile();
 
     assertThat(open()).containsExactly("orders-0");
     assertThat(calls.values())
@@ -144,39 +144,39 @@ class ProvisionPlanTest {
     user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
     user.getMetadata().setDeletionTimestamp(now.minus(DecideProvision.DROP_DELAY).toString());
 
-    look();
-    look();
-    look();
+    reconcile();
+    reconcile();
+    reconcile();
 
     assertThat(open()).containsExactlyInAnyOrder("orders-0", "orders-1");
   }
 
   @Test
-  void itGoesWhenEachUnitHasDroppedItAlsoOneThatWasAway() {
+  void itGoesWhenEachUnitHasDroppedItAlsoOneThatWasUnavailable() {
     settle();
     engines.put("orders-1", Optional.empty());
     user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
     user.getMetadata().setDeletionTimestamp(now.minus(DecideProvision.DROP_DELAY).toString());
-    look();
-    look();
+    reconcile();
+    reconcile();
     assertThat(open()).containsExactly("orders-0");
     finish("orders-0", Map.of());
 
-    ProvisionPlan waiting = look();
+    ProvisionPlan waiting = reconcile();
     assertThat(waiting.decision().finalizer()).isEqualTo(FinalizerChange.NONE);
     assertThat(waiting.decision().message())
         .isEqualTo("waiting until the engine of Unit orders-1 is running");
     calls.clear();
-    look();
-    look();
+    reconcile();
+    reconcile();
     assertThat(calls).as("the other is done with").isEmpty();
 
     start("orders-1");
-    look();
-    look();
+    reconcile();
+    reconcile();
     assertThat(open()).containsExactly("orders-1");
     finish("orders-1", Map.of());
-    assertThat(look().decision().finalizer()).isEqualTo(FinalizerChange.REMOVE);
+    assertThat(reconcile().decision().finalizer()).isEqualTo(FinalizerChange.REMOVE);
   }
 
   /** Its volume may have stayed, and has the user. */
@@ -184,16 +184,16 @@ class ProvisionPlanTest {
   void aUnitThatWasScaledInDropsItShouldItComeBack() {
     settle();
     engines.remove("orders-1");
-    look();
+    reconcile();
     user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
     user.getMetadata().setDeletionTimestamp(now.minus(DecideProvision.DROP_DELAY).toString());
-    look();
-    look();
+    reconcile();
+    reconcile();
     finish("orders-0", Map.of());
     var set = new UnitSet();
     set.setMetadata(new ObjectMetaBuilder().withName("orders").withUid("set").build());
 
-    ProvisionPlan last = look();
+    ProvisionPlan last = reconcile();
 
     assertThat(last.decision().finalizer()).isEqualTo(FinalizerChange.REMOVE);
     assertThat(last.dropCallsForRemovedUnits(view(), set))
@@ -212,25 +212,25 @@ class ProvisionPlanTest {
   }
 
   private void settle() {
-    look();
-    look();
+    reconcile();
+    reconcile();
     engines.keySet().forEach(unit -> finish(unit, Map.of()));
-    assertThat(look().decision().ready()).isTrue();
-    look();
+    assertThat(reconcile().decision().ready()).isTrue();
+    reconcile();
   }
 
   private void assertQuiet() {
-    look();
+    reconcile();
     for (int round = 0; round < 3; round++) {
       var before = user.getStatus();
-      ProvisionPlan outcome = look();
+      ProvisionPlan outcome = reconcile();
       assertThat(outcome.decisions()).allMatch(one -> one.decision().step() == Step.NONE);
       assertThat(user.getStatus()).isEqualTo(before);
       assertThat(calls).isEmpty();
     }
   }
 
-  private ProvisionPlan look() {
+  private ProvisionPlan reconcile() {
     ProvisionView view = view();
     ProvisionPlan outcome = ProvisionPlan.of(view);
     outcome.obsoleteCalls(view).forEach(call -> calls.remove(call.getMetadata().getName()));

@@ -55,9 +55,9 @@ final class ProvisionWorld {
 
   void happen(Event event) {
     switch (event) {
-      case LOOK -> look();
-      case LOOK_AND_CRASH -> look(Life.UNTIL_STATUS);
-      case LOOK_AND_CRASH_SOONER -> look(Life.UNTIL_STEP);
+      case LOOK -> reconcile();
+      case LOOK_AND_CRASH -> reconcile(RuntimeSurvival.UNTIL_STATUS);
+      case LOOK_AND_CRASH_SOONER -> reconcile(RuntimeSurvival.UNTIL_STEP);
       case CALL_SUCCEEDS -> finish(Phase.SUCCEEDED);
       case CALL_FAILS -> finish(Phase.FAILED);
       case SPEC_CHANGES -> spec(1, true);
@@ -103,19 +103,19 @@ final class ProvisionWorld {
         now);
   }
 
-  /** How long the runtime lives in a look. */
-  private enum Life {
+  /** How far the runtime gets in a reconciliation before it crashes. */
+  private enum RuntimeSurvival {
     UNTIL_STEP,
     UNTIL_STATUS,
     ON
   }
 
   /** By a runtime that lives on. */
-  ProvisionDecision look() {
-    return look(Life.ON);
+  ProvisionDecision reconcile() {
+    return reconcile(RuntimeSurvival.ON);
   }
 
-  private ProvisionDecision look(Life life) {
+  private ProvisionDecision reconcile(RuntimeSurvival life) {
     ProvisionView view = view();
     ProvisionDecision decision = DecideProvision.decide(view);
     switch (decision.finalizer()) {
@@ -129,7 +129,7 @@ final class ProvisionWorld {
       }
     }
     DecideProvision.obsoleteCalls(view, decision).forEach(this::remove);
-    if (life == Life.UNTIL_STEP) {
+    if (life == RuntimeSurvival.UNTIL_STEP) {
       return decision;
     }
     String name = decision.order().map(ProvisionCall::name).orElse("");
@@ -140,7 +140,7 @@ final class ProvisionWorld {
     if (decision.step() == Step.RETRY_CALL) {
       calls.remove(name);
     }
-    if (life == Life.ON) {
+    if (life == RuntimeSurvival.ON) {
       user.setStatus(ProvisionReport.status(view, decision));
     }
     return decision;
@@ -208,7 +208,7 @@ final class ProvisionWorld {
   void settle() {
     writer = writer.or(() -> Optional.of("orders-0"));
     for (int round = 0; round < 40; round++) {
-      look();
+      reconcile();
       finish(Phase.SUCCEEDED);
       now = now.plusSeconds(400);
     }

@@ -13,8 +13,8 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.TestManifests;
 import io.upm.api.UnitSet;
+import io.upm.runtime.pki.CaFixture;
 import io.upm.runtime.pki.CertificateAuthority;
-import io.upm.runtime.pki.TestAuthority;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,8 +65,8 @@ public final class TestCluster implements AutoCloseable {
 
   private final KubernetesClient client;
   private final String namespace = "core-" + UUID.randomUUID().toString().substring(0, 8);
-  private final CertificateAuthority authority = TestAuthority.create(Clock.systemUTC());
-  private final PretendedKubelet kubelet;
+  private final CertificateAuthority authority = CaFixture.create(Clock.systemUTC());
+  private final SimulatedKubelet kubelet;
 
   private TestCluster(KubernetesClient client) {
     this.client = client;
@@ -75,7 +75,7 @@ public final class TestCluster implements AutoCloseable {
             new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build())
         .create();
     secret();
-    kubelet = new PretendedKubelet(client, namespace);
+    kubelet = new SimulatedKubelet(client, namespace);
   }
 
   /** Opens a namespace, with the CRDs as they are in the sources. */
@@ -172,11 +172,11 @@ public final class TestCluster implements AutoCloseable {
     return namespace;
   }
 
-  public CertificateAuthority authority() {
+  public CertificateAuthority ca() {
     return authority;
   }
 
-  public PretendedKubelet kubelet() {
+  public SimulatedKubelet kubelet() {
     return kubelet;
   }
 

@@ -23,7 +23,7 @@ class CredentialHistoryTest {
   }
 
   @Test
-  void oneThatIsBackIsNotFormer() {
+  void oneThatIsBackIsNotPrevious() {
     after("a");
     after("b");
 

@@ -7,8 +7,8 @@ import io.upm.api.TestManifests;
 import io.upm.runtime.admission.AdmissionValidator;
 import io.upm.runtime.admission.ServingCertificate;
 import io.upm.runtime.admission.WebhookServer;
+import io.upm.runtime.pki.CaFixture;
 import io.upm.runtime.pki.CertificateAuthority;
-import io.upm.runtime.pki.TestAuthority;
 import io.upm.runtime.testing.AcmeEngine;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -24,7 +24,7 @@ import java.util.function.BiFunction;
 final class EvictionWebhook implements AutoCloseable {
   private final ApiServer api;
   private final WebhookServer server;
-  private final CertificateAuthority authority = TestAuthority.create(Clock.systemUTC());
+  private final CertificateAuthority authority = CaFixture.create(Clock.systemUTC());
 
   EvictionWebhook(ApiServer api, BiFunction<String, String, Optional<String>> refusal) {
     this.api = api;

@@ -164,7 +164,7 @@ final class EvictionsIT extends TopologyScene {
   }
 
   @Test
-  void keepsThePodOfAVolumeWhoseClaimIsBeingDeleted() {
+  void keepsThePodOfAVolumeWhosePvcIsBeingDeleted() {
     var claims = api.client().persistentVolumeClaims().inNamespace(api.namespace());
     api.client()
         .resource(
@@ -230,8 +230,8 @@ final class EvictionsIT extends TopologyScene {
             "ClusterIP");
     await()
         .ignoreExceptions()
-        .untilAsserted(
-            () -> assertThat(loops.objects().own("toy", api.namespace(), view, owner)).isEmpty());
+        .untilAsserted(() ->
+            assertThat(loops.objects().applyOwned("toy", api.namespace(), view, owner)).isEmpty());
   }
 
   /** A node without a kubelet, which the Pod is bound to. */

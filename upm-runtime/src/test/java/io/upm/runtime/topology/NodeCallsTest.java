@@ -26,7 +26,7 @@ final class NodeCallsTest {
   private final GenericKubernetesResource owner = owner();
 
   @Test
-  void sameWishAtTheSameEpochIsTheSameCall() {
+  void sameRequestAtTheSameEpochIsTheSameCall() {
     GrpcCall call = calls(3).call(REBUILD, "toy");
 
     assertThat(call.getMetadata().getName()).isEqualTo("db-1-rebuild-3-0123abcd");

@@ -199,7 +199,7 @@ final class ObservedNodesTest {
   }
 
   @Test
-  void killsTheEngineThatWasSeenWhenTheLookBegan() {
+  void killsTheEngineThatWasSeenWhenTheObservationBegan() {
     agents.runs(new UnitKey("db", "a"), new AgentView.EngineRun(8, 2000));
 
     nodes.killEngine("a", "it came back");

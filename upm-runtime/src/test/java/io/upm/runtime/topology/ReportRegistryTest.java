@@ -44,7 +44,7 @@ final class ReportRegistryTest {
   }
 
   @Test
-  void aReportEndsWithAFailedLookAndWithItsObject() {
+  void aReportEndsWithAFailedObservationAndWithItsObject() {
     shop.publish(seen(Route.READWRITE, 0));
     assertThat(read("shop").known()).isTrue();
     shop.invalidate("its Secret is missing");

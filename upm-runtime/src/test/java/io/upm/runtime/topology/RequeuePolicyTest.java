@@ -17,22 +17,22 @@ final class RequeuePolicyTest {
 
   @Test
   void isCalmOrWatchful() {
-    assertThat(look(true, Optional.empty())).isEqualTo(Duration.ofSeconds(30));
-    assertThat(look(false, Optional.empty())).isEqualTo(Duration.ofSeconds(5));
+    assertThat(afterIdle(true, Optional.empty())).isEqualTo(Duration.ofSeconds(30));
+    assertThat(afterIdle(false, Optional.empty())).isEqualTo(Duration.ofSeconds(5));
   }
 
   @Test
   void aDeadlineIsNotMissed() {
-    assertThat(look(false, Optional.of(NOW.plusSeconds(2)))).isEqualTo(Duration.ofSeconds(2));
-    assertThat(look(false, Optional.of(NOW.plusSeconds(60)))).isEqualTo(Duration.ofSeconds(5));
+    assertThat(afterIdle(false, Optional.of(NOW.plusSeconds(2)))).isEqualTo(Duration.ofSeconds(2));
+    assertThat(afterIdle(false, Optional.of(NOW.plusSeconds(60)))).isEqualTo(Duration.ofSeconds(5));
   }
 
   @Test
   void aDeadlineThatIsAlwaysOverDoesNotSpin() {
-    assertThat(look(false, Optional.of(NOW))).isEqualTo(Duration.ofMillis(100));
-    assertThat(look(false, Optional.of(NOW))).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
-    IntStream.range(0, 10).forEach(time -> look(false, Optional.of(NOW)));
-    assertThat(look(false, Optional.of(NOW))).isEqualTo(Duration.ofSeconds(5));
+    assertThat(afterIdle(false, Optional.of(NOW))).isEqualTo(Duration.ofMillis(100));
+    assertThat(afterIdle(false, Optional.of(NOW))).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+    IntStream.range(0, 10).forEach(time -> afterIdle(false, Optional.of(NOW)));
+    assertThat(afterIdle(false, Optional.of(NOW))).isEqualTo(Duration.ofSeconds(5));
   }
 
   @Test
@@ -42,7 +42,7 @@ final class RequeuePolicyTest {
     assertThat(pace.duringOperation(Optional.of(NOW.plusMillis(80)), NOW)).hasMillis(80);
     assertThat(pace.duringOperation(Optional.of(NOW.plusNanos(1)), NOW)).hasMillis(20);
     assertThat(pace.duringOperation(Optional.of(NOW), NOW)).hasMillis(250);
-    assertThat(look(true, Optional.empty())).isEqualTo(Duration.ofSeconds(30));
+    assertThat(afterIdle(true, Optional.empty())).isEqualTo(Duration.ofSeconds(30));
   }
 
   @Test
@@ -51,7 +51,7 @@ final class RequeuePolicyTest {
       assertThat(pace.afterStep(step("s" + index))).isEqualTo(Duration.ZERO);
     }
     assertThat(pace.afterStep(step("a"))).isEqualTo(Duration.ofSeconds(5));
-    look(true, Optional.empty());
+    afterIdle(true, Optional.empty());
     assertThat(pace.afterStep(step("b"))).isEqualTo(Duration.ZERO);
   }
 
@@ -70,7 +70,7 @@ final class RequeuePolicyTest {
     assertThat(pace.afterFailure()).isEqualTo(Duration.ofSeconds(1));
     IntStream.range(0, 100).forEach(time -> pace.afterFailure());
     assertThat(pace.afterFailure()).isEqualTo(Duration.ofSeconds(60));
-    look(false, Optional.empty());
+    afterIdle(false, Optional.empty());
     assertThat(pace.afterFailure()).isEqualTo(Duration.ofMillis(500));
   }
 
@@ -80,8 +80,8 @@ final class RequeuePolicyTest {
     assertThat(pace.afterConflict()).isEqualTo(Duration.ofSeconds(5));
   }
 
-  private Duration look(boolean calm, Optional<Instant> deadline) {
-    return pace.afterIdle(calm, deadline, NOW);
+  private Duration afterIdle(boolean healthy, Optional<Instant> deadline) {
+    return pace.afterIdle(healthy, deadline, NOW);
   }
 
   private static Step step(String kind) {

@@ -26,8 +26,8 @@ final class StatusDocumentTest {
   private static final JsonNode NONE = StatusDocument.of(null);
 
   @Test
-  void saysEverythingAboutALook() {
-    JsonNode status = StatusDocument.render(look(node("demo-0", "5", 3)), NONE, NOW);
+  void containsEverythingThatWasObserved() {
+    JsonNode status = StatusDocument.render(statusOf(node("demo-0", "5", 3)), NONE, NOW);
     assertThat(status.toString())
         .isEqualTo(
             """
@@ -44,7 +44,7 @@ final class StatusDocumentTest {
 
   @Test
   void keepsWhatWasKnownWhenNothingCouldBeObserved() {
-    JsonNode before = StatusDocument.render(look(node("demo-0", "5", 3)), NONE, NOW);
+    JsonNode before = StatusDocument.render(statusOf(node("demo-0", "5", 3)), NONE, NOW);
     var unobserved =
         new TopologyStatus(
             4,
@@ -93,8 +93,8 @@ final class StatusDocumentTest {
 
   @Test
   void gaugesWaitForSomethingElseOrForHalfAMinute() {
-    JsonNode before = StatusDocument.render(look(node("demo-0", "5", 3)), NONE, NOW);
-    JsonNode moved = StatusDocument.render(look(node("demo-0", "6", 4)), before, NOW);
+    JsonNode before = StatusDocument.render(statusOf(node("demo-0", "5", 3)), NONE, NOW);
+    JsonNode moved = StatusDocument.render(statusOf(node("demo-0", "6", 4)), before, NOW);
     assertThat(StatusDocument.needsWrite(before, before, Duration.ofDays(1))).isFalse();
     assertThat(StatusDocument.needsWrite(before, moved, Duration.ofSeconds(29))).isFalse();
     assertThat(StatusDocument.needsWrite(before, moved, Duration.ofSeconds(30))).isTrue();
@@ -108,19 +108,19 @@ final class StatusDocumentTest {
             "5",
             Optional.empty(),
             Map.of("readonly", false, "offset", 7));
-    JsonNode told = StatusDocument.render(look(problem), before, NOW);
+    JsonNode told = StatusDocument.render(statusOf(problem), before, NOW);
     assertThat(StatusDocument.needsWrite(before, told, Duration.ZERO)).isTrue();
   }
 
   @Test
   void aNumberIsANumberHoweverItCame() {
-    JsonNode rendered = StatusDocument.render(look(node("demo-0", "5", 3)), NONE, NOW);
+    JsonNode rendered = StatusDocument.render(statusOf(node("demo-0", "5", 3)), NONE, NOW);
     assertThat(StatusDocument.of(Map.of("epoch", 2, "observedGeneration", 4L)))
         .isEqualTo(StatusDocument.of(Map.of("epoch", 2L, "observedGeneration", 4)));
     assertThat(StatusDocument.of(rendered)).isEqualTo(rendered);
   }
 
-  private static TopologyStatus look(NodeReport... nodes) {
+  private static TopologyStatus statusOf(NodeReport... nodes) {
     return new TopologyStatus(
         4,
         true,

@@ -172,7 +172,7 @@ final class TopologyLoopsIT extends TopologyScene {
   }
 
   @Test
-  void onlyLooksOnWhileThereIsTheAnnotation() {
+  void onlyObservesWhileThereIsTheAnnotation() {
     units("demo-0", "demo-1");
     create("demo", "no", "demo-0", "demo-1");
     awaitReady("demo");
@@ -202,7 +202,7 @@ final class TopologyLoopsIT extends TopologyScene {
   }
 
   @Test
-  void hasAnActionDoneOnceBesideANodeAndSaysHowFarItIs() {
+  void runsAnActionOnceInANodesPodAndReportsItsProgress() {
     units("demo-0", "demo-1");
     create("demo", "no", "demo-0", "demo-1");
     awaitReady("demo");
@@ -268,7 +268,7 @@ final class TopologyLoopsIT extends TopologyScene {
   }
 
   @Test
-  void whatIsWrongIsToldInOneSentenceAndHeals() {
+  void whatIsWrongIsReportedInOneMessageAndHeals() {
     units("demo-0");
     create("demo", "no", "demo-0", "demo-0");
     await()

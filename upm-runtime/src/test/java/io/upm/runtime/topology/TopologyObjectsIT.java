@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(180)
 final class TopologyObjectsIT extends TopologyScene {
   @Test
-  void statusIsOnlyWrittenInTheStateThatWasLookedAt() throws Exception {
+  void statusIsOnlyWrittenInTheStateThatWasObserved() throws Exception {
     units("demo-0");
     create("demo", "no", "demo-0");
     awaitReady("demo");
@@ -59,8 +59,9 @@ final class TopologyObjectsIT extends TopologyScene {
     TopologyObjects objects = loops.objects();
     await()
         .ignoreExceptions()
-        .untilAsserted(
-            () -> assertThat(objects.own("toy", api.namespace(), view("demo-0"), owner)).isEmpty());
+        .untilAsserted(() ->
+            assertThat(objects.applyOwned("toy", api.namespace(), view("demo-0"), owner))
+                .isEmpty());
     awaitReady("demo");
     await()
         .untilAsserted(() ->
@@ -69,10 +70,11 @@ final class TopologyObjectsIT extends TopologyScene {
                     new TopologyObjects.TopologyState(
                         true, "all is well", "demo-0", Set.of("demo-0"), Set.of())));
     String version = object("demo").get().getMetadata().getResourceVersion();
-    assertThat(objects.own("toy", api.namespace(), view("demo-0"), owner)).isEmpty();
+    assertThat(objects.applyOwned("toy", api.namespace(), view("demo-0"), owner)).isEmpty();
     assertThat(object("demo").get().getMetadata().getResourceVersion()).isEqualTo(version);
 
-    assertThat(objects.own("toy", api.namespace(), view("demo-0", "demo-1"), owner)).isEmpty();
+    assertThat(objects.applyOwned("toy", api.namespace(), view("demo-0", "demo-1"), owner))
+        .isEmpty();
     awaitReady("demo");
     assertThat(node("demo", "demo-1").path("role").asText()).isEqualTo("Replica");
     await()
@@ -81,11 +83,12 @@ final class TopologyObjectsIT extends TopologyScene {
                 .isEqualTo(Map.of("demo-0", NodeFitness.PRIMARY, "demo-1", NodeFitness.CURRENT)));
 
     var other = owner.edit().withUid("another").build();
-    assertThat(objects.own("toy", api.namespace(), view("demo-0"), other).getFirst().allowed())
+    assertThat(
+            objects.applyOwned("toy", api.namespace(), view("demo-0"), other).getFirst().allowed())
         .contains("doesn't belong to this UnitSet");
-    objects.disown("toy", api.namespace(), "demo", "another");
+    objects.deleteOwned("toy", api.namespace(), "demo", "another");
     assertThat(object("demo").get()).isNotNull();
-    objects.disown("toy", api.namespace(), "demo", owner.getUid());
+    objects.deleteOwned("toy", api.namespace(), "demo", owner.getUid());
     await().untilAsserted(() -> assertThat(object("demo").get()).isNull());
     await()
         .untilAsserted(() -> assertThat(objects.state("toy", api.namespace(), "demo")).isEmpty());

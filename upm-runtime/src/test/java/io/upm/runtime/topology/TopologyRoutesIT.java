@@ -127,7 +127,7 @@ final class TopologyRoutesIT extends TopologyScene {
   }
 
   @Test
-  void writesLeadToASuccessorBeforeItIsOpened() throws Exception {
+  void writesAreRoutedToASuccessorBeforeItIsWritable() throws Exception {
     units("demo-0", "demo-1");
     create("demo", "no", "demo-0", "demo-1");
     awaitReady("demo");

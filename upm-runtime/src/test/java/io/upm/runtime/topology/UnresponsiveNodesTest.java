@@ -21,7 +21,7 @@ class UnresponsiveNodesTest {
   }
 
   @Test
-  void nodeThatAnswersInBetweenBeginsAnew() {
+  void nodeThatAnswersInBetweenStartsOver() {
     silence.update(Set.of("near"));
     silence.update(Set.of());
     assertThat(silence.recent()).isEmpty();

@@ -87,7 +87,7 @@ class TrainingServerTest {
   }
 
   @Test
-  void keepsNothingOfATrial() {
+  void keepsNothingOfADryRun() {
     client.resource(map("tried", "1")).dryRun().create();
 
     assertThat(client.configMaps().inNamespace(NAMESPACE).withName("tried").get()).isNull();

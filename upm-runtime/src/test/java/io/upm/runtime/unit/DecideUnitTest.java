@@ -206,7 +206,7 @@ class DecideUnitTest {
   }
 
   @Test
-  void makesAPodThatEndedAnewAfterAPause() {
+  void recreatesAPodThatEndedAfterAPause() {
     var views = new UnitViews();
     views.runPod();
     Pod evicted =
@@ -336,7 +336,7 @@ class DecideUnitTest {
   }
 
   @Test
-  void makesClaimsThatOutliveTheUnitUnlessAskedOtherwise() {
+  void makesPvcsThatOutliveTheUnitUnlessAskedOtherwise() {
     var claim = new UnitViews().decide().claims().getFirst();
     assertThat(claim.getMetadata().getName()).isEqualTo("solo-0-data");
     assertThat(claim.getMetadata().getLabels()).containsEntry(Names.LABEL_UNIT, "solo-0");
@@ -349,7 +349,7 @@ class DecideUnitTest {
   }
 
   @Test
-  void keepsMarksOfToolsOffClaimsAndReplacesNoPodForThem() {
+  void keepsMarksOfToolsOffPvcsAndReplacesNoPodForThem() {
     String marks =
         "metadata/labels={app.kubernetes.io/instance: shop, argocd.argoproj.io/instance: shop,"
             + " team: a}";
@@ -365,7 +365,7 @@ class DecideUnitTest {
   }
 
   @Test
-  void shrinksNoClaimThatSomebodyEnlarged() {
+  void shrinksNoPvcThatSomebodyEnlarged() {
     var views = new UnitViews();
     var claim = views.decide().claims().getFirst();
     views.claims =

@@ -50,7 +50,7 @@ class LostDataTest {
 
   /** A local disk that was reset, or a PersistentVolume that was made anew under its claim. */
   @Test
-  void waitsWhenTheDiskBelowTheClaimIsAnother() {
+  void waitsWhenTheDiskBelowThePvcIsAnother() {
     serveOn("first");
     assertThat(awaitsData()).as("whatever the next start finds").isTrue();
     assertThat(document().revision())
@@ -163,17 +163,17 @@ class LostDataTest {
 
   /** Somebody took the finalizer from the claim of a running Pod. */
   @Test
-  void doesNotTakeTheNextClaimForTheOneInUse() {
+  void doesNotTakeTheNextPvcForTheOneInUse() {
     serveOn("first");
 
-    views.claims = Map.of("solo-0-data", claim("second", "2026-11-21T11:30:00Z"));
+    views.claims = Map.of("solo-0-data", pvc("second", "2026-11-21T11:30:00Z"));
 
     assertThat(views.status().dataClaim()).isEqualTo("first");
     assertThat(awaitsData()).isTrue();
   }
 
   @Test
-  void remembersNothingOfAUnitWithoutClaims() {
+  void remembersNothingOfAUnitWithoutPvcs() {
     views.unit = TestManifests.unit(UnitViews.BY_HAND, "spec/volumeClaimTemplates=[]");
     serveOn("first");
 
@@ -183,7 +183,7 @@ class LostDataTest {
 
   private void serveOn(String claim) {
     views.pod = Optional.empty();
-    views.claims = Map.of("solo-0-data", claim(claim, BEFORE));
+    views.claims = Map.of("solo-0-data", pvc(claim, BEFORE));
     views.runPod();
     views.agentReports();
     views.unit.setStatus(views.status());
@@ -202,7 +202,7 @@ class LostDataTest {
 
   private void comeBackEmpty(String claim) {
     views.pod = Optional.empty();
-    views.claims = Map.of("solo-0-data", claim(claim, BEFORE));
+    views.claims = Map.of("solo-0-data", pvc(claim, BEFORE));
     views.runPod();
     views.agent =
         Optional.of(
@@ -222,7 +222,7 @@ class LostDataTest {
     return UnitDocuments.read(views.decide().configMap().orElseThrow().getData()).orElseThrow();
   }
 
-  private static PersistentVolumeClaim claim(String uid, String made) {
+  private static PersistentVolumeClaim pvc(String uid, String made) {
     return new PersistentVolumeClaimBuilder()
         .withNewMetadata()
         .withName("solo-0-data")

@@ -125,7 +125,7 @@ class LostNodeTest {
   }
 
   @Test
-  void makesAPodAnewThatWaitsForANodeItIsNoLongerBoundTo() {
+  void recreatesAPodThatWaitsForANodeItIsNoLongerBoundTo() {
     views.unit = TestManifests.unit(UnitViews.BY_HAND);
     views.runPod();
     views.unit.setStatus(views.status());

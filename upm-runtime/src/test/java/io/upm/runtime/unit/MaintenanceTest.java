@@ -58,7 +58,7 @@ class MaintenanceTest {
   }
 
   @Test
-  void keepsAPodThatEndedWhenTheUserWantsToLookAtIt() {
+  void keepsAPodThatEndedWhenTheUserWantsToInspectIt() {
     var views = new UnitViews("spec/failedPodRecoveryPolicy={enabled: false}");
     views.runPod();
     views.pod = Optional.of(ended(views.pod.orElseThrow()));
@@ -110,7 +110,7 @@ class MaintenanceTest {
   }
 
   @Test
-  void leavesAClaimThatCannotGrowAndSaysWhy() {
+  void leavesAPvcThatCannotGrowAndSaysWhy() {
     var views = new UnitViews();
     var claim = views.decide().claims().getFirst();
     views.claims =

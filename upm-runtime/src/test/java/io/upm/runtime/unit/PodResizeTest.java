@@ -46,7 +46,7 @@ class PodResizeTest {
   }
 
   @Test
-  void makesAnotherPodWhereNoNodeHasTakenTheFormer() {
+  void recreatesAPodThatWasNeverScheduled() {
     run();
     views.pod.orElseThrow().getSpec().setNodeName(null);
     views.pod.orElseThrow().getStatus().setPhase("Pending");
@@ -145,7 +145,7 @@ class PodResizeTest {
   }
 
   @Test
-  void waitsForRoomOnTheNodeButNotForEver() {
+  void waitsForCapacityOnTheNodeButNotForever() {
     run();
     change(MORE_CPU);
     resources("3", "1Gi", "2", "1Gi");

@@ -19,7 +19,7 @@ class PodStartupProblemTest {
   private final UnitViews views = new UnitViews();
 
   @BeforeEach
-  void isHeardNothingOf() {
+  void isNotReported() {
     views.runPod();
     views.agent =
         Optional.of(
@@ -66,7 +66,7 @@ class PodStartupProblemTest {
   }
 
   @Test
-  void isNotLookedForInContainersThatTheAgentDoesNotNeed() {
+  void isIgnoredInContainersThatTheAgentDoesNotNeed() {
     has("Running", waiting("beside", "ImagePullBackOff", "Back-off pulling image \"beside:1\""));
     assertThat(agent().getMessage()).contains("Connection refused", "2214");
   }

@@ -11,7 +11,7 @@ class ReadOnlyVolumeTest {
   private final UnitViews views = new UnitViews();
 
   @Test
-  void hasThePodMadeAnewButNotAgainAtOnce() {
+  void recreatesThePodButNotAgainAtOnce() {
     views.runPod();
     views.agentReports(Health.down("it can't write"));
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Keep.class);

@@ -97,7 +97,7 @@ class RestoreCallsTest {
     assertThat(views.decide().restore().orElseThrow()).isInstanceOf(RestoreStep.Await.class);
     assertThat(views.waitingFor().unblock()).contains("delete GrpcCall");
 
-    views.claims = Map.of("solo-0-data", claim("another"));
+    views.claims = Map.of("solo-0-data", pvc("another"));
 
     assertThat(made().getMetadata().getName()).isNotEqualTo(call.getMetadata().getName());
   }
@@ -120,7 +120,7 @@ class RestoreCallsTest {
   }
 
   @Test
-  void anotherWishWaitsForTheEndOfTheOneBefore() {
+  void anotherRequestWaitsForTheEndOfThePreviousOne() {
     GrpcCall first = made();
     is(first, Phase.RUNNING, "loads");
     views.unit = TestManifests.unit(UnitViews.BY_HAND, OTHER);
@@ -134,7 +134,7 @@ class RestoreCallsTest {
     assertThat(made().getMetadata().getName()).isNotEqualTo(first.getMetadata().getName());
   }
 
-  private static PersistentVolumeClaim claim(String uid) {
+  private static PersistentVolumeClaim pvc(String uid) {
     return new PersistentVolumeClaimBuilder()
         .withNewMetadata()
         .withName("solo-0-data")

@@ -24,14 +24,14 @@ class TerminatingClaimsTest {
   void runs() {
     views.runPod();
     views.agentReports();
-    views.claims = Map.of("solo-0-data", claim(null));
+    views.claims = Map.of("solo-0-data", pvc(null));
   }
 
   @Test
   void tellsThatAVolumeGoesWithThePodAndHowToKeepIt() {
     assertThat(Conditions.find(views.status().conditions(), ConditionTypes.VOLUMES_KEPT)).isEmpty();
 
-    views.claims = Map.of("solo-0-data", claim("2026-11-21T11:59:00Z"));
+    views.claims = Map.of("solo-0-data", pvc("2026-11-21T11:59:00Z"));
 
     assertThat(Conditions.find(views.status().conditions(), ConditionTypes.VOLUMES_KEPT))
         .get()
@@ -50,7 +50,7 @@ class TerminatingClaimsTest {
     views.unit = TestManifests.unit(UnitViews.BY_HAND, OTHER_IMAGE);
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Delete.class);
 
-    views.claims = Map.of("solo-0-data", claim("2026-11-21T11:59:00Z"));
+    views.claims = Map.of("solo-0-data", pvc("2026-11-21T11:59:00Z"));
 
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Keep.class);
     assertThat(views.waitingFor().predicate())
@@ -65,15 +65,15 @@ class TerminatingClaimsTest {
             pod -> new PodBuilder(pod).editStatus().withPhase("Failed").endStatus().build());
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Delete.class);
 
-    views.claims = Map.of("solo-0-data", claim("2026-11-21T11:59:00Z"));
+    views.claims = Map.of("solo-0-data", pvc("2026-11-21T11:59:00Z"));
 
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Keep.class);
   }
 
   @Test
-  void makesTheNextPodWhenTheClaimIsGone() {
+  void makesTheNextPodWhenThePvcIsGone() {
     views.pod = Optional.empty();
-    views.claims = Map.of("solo-0-data", claim("2026-11-21T11:59:00Z"));
+    views.claims = Map.of("solo-0-data", pvc("2026-11-21T11:59:00Z"));
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Wait.class);
 
     views.claims = Map.of();
@@ -81,7 +81,7 @@ class TerminatingClaimsTest {
     assertThat(views.decide().pod()).isInstanceOf(PodStep.Create.class);
   }
 
-  private static PersistentVolumeClaim claim(@Nullable String deleted) {
+  private static PersistentVolumeClaim pvc(@Nullable String deleted) {
     return new PersistentVolumeClaimBuilder(new UnitViews().decide().claims().getFirst())
         .editMetadata()
         .withDeletionTimestamp(deleted)

@@ -82,7 +82,7 @@ class UnitReportTest {
 
   /** As one that runs a script for long: it is well, and may refuse its clients, too. */
   @Test
-  void saysWhatAReadyEngineAnswersInsteadOfLettingItselfBeLookedInto() {
+  void reportsTheErrorOfAReadyEngineThatCannotBeInspected() {
     var views = ready();
     views.agentReports(new Health(true, true, "", "BUSY with a script", Map.of(), Map.of()));
 

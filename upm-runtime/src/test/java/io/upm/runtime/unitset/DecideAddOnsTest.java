@@ -112,7 +112,7 @@ class DecideAddOnsTest {
   }
 
   @Test
-  void waitsForTheAuthority() {
+  void waitsForTheCa() {
     var world = world(PROFILE);
     world.secrets = Map.of("db-secret", Set.of("boss", "replication"));
     world.run();

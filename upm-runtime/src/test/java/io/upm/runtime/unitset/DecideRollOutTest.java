@@ -171,7 +171,7 @@ class DecideRollOutTest {
   }
 
   private static Optional<String> restarting(SetWorld world) {
-    return ((SetDecision.TopologyStep.Own) world.topologyStep).set().restarting();
+    return ((SetDecision.TopologyStep.Apply) world.topologyStep).set().restarting();
   }
 
   @Test

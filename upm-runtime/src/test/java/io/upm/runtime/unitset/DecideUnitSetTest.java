@@ -156,7 +156,7 @@ class DecideUnitSetTest {
   }
 
   @Test
-  void letsClaimsGoWithTheSetWhenAskedTo() {
+  void letsPvcsGoWithTheSetWhenAskedTo() {
     var world = new SetWorld("spec/persistentVolumeClaimRetentionPolicy={whenDeleted: Delete}");
 
     world.step();
@@ -232,7 +232,7 @@ class DecideUnitSetTest {
   }
 
   private static Map<String, Outside> outside(SetWorld world) {
-    return ((TopologyStep.Own) world.topologyStep).set().outside();
+    return ((TopologyStep.Apply) world.topologyStep).set().outside();
   }
 
   @Test
@@ -253,7 +253,7 @@ class DecideUnitSetTest {
   void asksForATopologyAndRemovesItAgain() {
     var world = new SetWorld("spec/topology={mode: pair, service: {type: NodePort}}");
     world.step();
-    var own = ((TopologyStep.Own) world.topologyStep).set();
+    var own = ((TopologyStep.Apply) world.topologyStep).set();
     assertThat(own.name()).isEqualTo("db");
     assertThat(own.mode()).isEqualTo("pair");
     assertThat(own.serviceType()).isEqualTo("NodePort");
@@ -272,7 +272,7 @@ class DecideUnitSetTest {
     world.step();
     assertThat(condition(world, "Ready").getMessage()).isEqualTo("db-1 lags");
     world.edit().step();
-    assertThat(world.topologyStep).isInstanceOf(TopologyStep.Disown.class);
+    assertThat(world.topologyStep).isInstanceOf(TopologyStep.Delete.class);
   }
 
   @Test

@@ -36,7 +36,7 @@ class ExistingUnitStateTest {
                 + " to leave that mode, first set spec.units to 1 and wait until the other"
                 + " units are removed");
     assertThat(refused.removed()).isEmpty();
-    assertThat(refused.topology()).isInstanceOf(SetDecision.TopologyStep.Leave.class);
+    assertThat(refused.topology()).isInstanceOf(SetDecision.TopologyStep.NoChange.class);
     assertThat(world.edit("spec/topology={mode: quorum}").step().problems()).hasSize(1);
     assertThat(world.edit(topology).step().problems()).isEmpty();
 
@@ -79,7 +79,7 @@ class ExistingUnitStateTest {
   }
 
   @Test
-  void goesBackToAFormerVersionOnlyWhileAUnitHasIt() {
+  void goesBackToAPreviousVersionOnlyWhileAUnitHasIt() {
     var world = new SetWorld();
     world.run();
     world.edit("spec/version='2.0.1'").step();

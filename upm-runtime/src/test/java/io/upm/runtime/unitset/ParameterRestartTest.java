@@ -77,7 +77,7 @@ class ParameterRestartTest {
   }
 
   @Test
-  void restartsNothingBeforeAllEnginesHaveLookedAtIt() {
+  void restartsNothingBeforeAllEnginesHaveCheckedIt() {
     SetWorld world = running(TOPOLOGY, AUTOMATIC, "spec/parameters={buffer: 1G}");
     List<String> before = templates(world);
     world.edit(TOPOLOGY, AUTOMATIC, "spec/parameters={buffer: 2G}").step();

@@ -96,12 +96,12 @@ class RollingOrderTest {
   }
 
   @Test
-  void haltsEvenWhenAnotherUnitIsAwayToo() {
+  void haltsEvenWhenAnotherUnitIsUnavailableToo() {
     assertThat(next(units("oON"), ROLLING, source("")).updateNow()).isEmpty();
   }
 
   @Test
-  void touchesNoServingUnitWhileAnotherIsAway() {
+  void touchesNoServingUnitWhileAnotherIsUnavailable() {
     assertThat(next(units("oOo"), ROLLING, source("")).updateNow()).containsExactly(1);
     assertThat(next(units("onN"), ROLLING, source("")).updateNow()).isEmpty();
   }
@@ -139,7 +139,7 @@ class RollingOrderTest {
   }
 
   @Test
-  void takesAsManyAsMayBeAway() {
+  void updatesAsManyAsMayBeUnavailable() {
     assertThat(next(units("ooooo"), rolling(0, 2), source("")).updateNow()).containsExactly(3, 4);
     assertThat(next(units("oooNo"), rolling(0, 2), source("")).updateNow()).containsExactly(4);
     assertThat(next(units("oooNN"), rolling(0, 2), source("")).updateNow()).isEmpty();
@@ -163,7 +163,7 @@ class RollingOrderTest {
   }
 
   @Test
-  void followedToTheEndNeverTakesMoreAwayThanAllowed() {
+  void followedToTheEndNeverExceedsMaxUnavailable() {
     for (int maximum = 1; maximum <= 3; maximum++) {
       for (String source : List.of("", "db-0", "db-3")) {
         follow(new StringBuilder("ooooo"), rolling(0, maximum), source, maximum);

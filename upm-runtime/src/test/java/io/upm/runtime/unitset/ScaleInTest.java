@@ -55,7 +55,7 @@ class ScaleInTest {
     assertThat(world.units.keySet()).containsExactly("db-0", "db-1", "db-2", "db-3");
     assertThat(condition(world, "Degraded").getReason()).isEqualTo("ScaleInRefused");
     assertThat(condition(world, "Degraded").getMessage()).contains("db-3 is the primary");
-    assertThat(((TopologyStep.Own) world.topologyStep).set().units()).hasSize(4);
+    assertThat(((TopologyStep.Apply) world.topologyStep).set().units()).hasSize(4);
     world.topology = Optional.of(new TopologyState(true, "", "db-0"));
     world.run();
     assertThat(world.units).hasSize(3);
@@ -70,7 +70,7 @@ class ScaleInTest {
 
     world.edit("spec/units=3", "spec/topology={mode: pair}").run();
     assertThat(world.units.keySet()).containsExactly("db-0", "db-1", "db-2", "db-3");
-    assertThat(((TopologyStep.Own) world.topologyStep).set().restarting()).contains("db-3");
+    assertThat(((TopologyStep.Apply) world.topologyStep).set().restarting()).contains("db-3");
     assertThat(condition(world, "Degraded").getStatus()).isEqualTo("False");
 
     world.topology = Optional.of(new TopologyState(false, "db-0 takes over", "db-3"));
@@ -94,7 +94,7 @@ class ScaleInTest {
     world.topology = Optional.of(new TopologyState(false, "db-1 follows db-0", "db-0"));
     world.edit("spec/units=2", topology).run();
     assertThat(world.units).as("db-1 may lack what db-2 has").hasSize(3);
-    assertThat(((TopologyStep.Own) world.topologyStep).set().units()).hasSize(2);
+    assertThat(((TopologyStep.Apply) world.topologyStep).set().units()).hasSize(2);
     assertThat(condition(world, "Degraded").getStatus()).isEqualTo("False");
 
     world.topology = Optional.of(new TopologyState(true, "", "db-0"));
@@ -185,7 +185,7 @@ class ScaleInTest {
   }
 
   @Test
-  void givesClaimsToTheUnitBeforeItGoesWhenTheyAreToGoWithIt() {
+  void givesPvcsToTheUnitBeforeItGoesWhenTheyAreToGoWithIt() {
     String policy = "spec/persistentVolumeClaimRetentionPolicy={whenScaled: Delete}";
     var world = new SetWorld(policy);
     world.run();
@@ -201,7 +201,7 @@ class ScaleInTest {
   }
 
   @Test
-  void takesTheClaimsBackWhenScalingInIsCalledOff() {
+  void takesThePvcsBackWhenScalingInIsCalledOff() {
     String policy = "spec/persistentVolumeClaimRetentionPolicy={whenScaled: Delete}";
     var world = new SetWorld(policy);
     world.run();

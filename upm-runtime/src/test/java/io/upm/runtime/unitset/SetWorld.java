@@ -70,7 +70,7 @@ final class SetWorld {
   int asked;
 
   UnitSet set;
-  SetDecision.TopologyStep topologyStep = new SetDecision.TopologyStep.Leave();
+  SetDecision.TopologyStep topologyStep = new SetDecision.TopologyStep.NoChange();
 
   SetWorld(String... changes) {
     set = TestManifests.set(changes);
@@ -224,7 +224,7 @@ final class SetWorld {
         null,
         List.of(),
         null,
-        claims(name),
+        pvcs(name),
         null,
         prepared.get(name),
         null,
@@ -239,7 +239,7 @@ final class SetWorld {
             .toList());
   }
 
-  private List<UnitStatus.ClaimStatus> claims(String unit) {
+  private List<UnitStatus.ClaimStatus> pvcs(String unit) {
     String size = volumes.get(unit);
     return size == null
         ? List.of()

@@ -154,7 +154,7 @@ class SetRulesTest {
   }
 
   @Test
-  void leavesSecretsToTheReconcilerWhenNobodyLooked() {
+  void leavesSecretsToTheReconcilerWhenTheyWereNotRead() {
     UnitSet set = TestManifests.set("spec/secret/name=not-there-yet");
 
     assertThat(problems(set, SetSubject.Surroundings.UNKNOWN)).isEmpty();

@@ -88,7 +88,7 @@ public final class Flaws {
             List.of(
                 () -> new WithTopology(new Fickle()),
                 () -> new WithTopology(new Silent()),
-                () -> new WithTopology(new Wishful()))),
+                () -> new WithTopology(new Overconfident()))),
         Map.entry(
             "everyModeWithATopologyGetsASpec", List.of(() -> new WithTopology(new Unhelpful()))),
         Map.entry("startsNoThread", List.of(Busy::new)));
@@ -339,7 +339,7 @@ public final class Flaws {
   }
 
   /** Sends writes where the spec says, whether that is there or not. */
-  private static final class Wishful extends PaperPair {
+  private static final class Overconfident extends PaperPair {
     @Override
     public TopologyReport report(PairSpec spec, Pages observed, Memory memory) {
       TopologyReport whole = super.report(spec, observed, memory);

@@ -13,7 +13,7 @@ class KnownPasswordsTest {
           .withRotationDone(of("root", "a", "mon", "m"), 5);
 
   @Test
-  void whatIsProvenFirstHasNoFormer() {
+  void theFirstProvenPasswordHasNoPredecessor() {
     assertThat(first.inForce()).isEqualTo(of("root", "a", "mon", "m"));
     assertThat(first.former()).isEmpty();
     assertThat(first.begun()).isEmpty();

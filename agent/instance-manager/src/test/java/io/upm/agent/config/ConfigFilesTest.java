@@ -54,7 +54,7 @@ class ConfigFilesTest {
   }
 
   @Test
-  void fileThatSomebodyChangedIsWrittenAnew() throws IOException {
+  void fileThatSomebodyChangedIsRewritten() throws IOException {
     put(ONE);
     Files.writeString(data.resolve("conf/a.cnf"), "changed");
     put(ONE);

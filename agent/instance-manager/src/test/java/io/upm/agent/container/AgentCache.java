@@ -41,7 +41,7 @@ final class AgentCache {
         var lock = channel.lock()) {
       Path cache = directory.resolve("agent-" + fingerprint(java, classPath) + ".aot");
       if (lock.isValid() && !Files.exists(cache)) {
-        dropFormer();
+        deleteOldCaches();
         train(java, classPath, cache);
       }
       return cache;
@@ -64,10 +64,10 @@ final class AgentCache {
     return UUID.nameUUIDFromBytes(text.toString().getBytes(StandardCharsets.UTF_8));
   }
 
-  private void dropFormer() throws IOException {
+  private void deleteOldCaches() throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
-      for (Path former : files.filter(file -> file.toString().endsWith(".aot")).toList()) {
-        Files.delete(former);
+      for (Path old : files.filter(file -> file.toString().endsWith(".aot")).toList()) {
+        Files.delete(old);
       }
     }
   }

@@ -50,7 +50,7 @@ public final class Container implements AutoCloseable {
       new AtomicInteger(20_000 + 1_000 * Integer.getInteger("upm.fork", 0));
 
   private final Path root;
-  private final Authority authority;
+  private final RuntimeCa authority;
   private final List<AutoCloseable> opened = new ArrayList<>();
   private final int grpcPort = freePort();
   private final int httpPort = freePort();
@@ -58,7 +58,7 @@ public final class Container implements AutoCloseable {
   private int stopBudgetSeconds = 10;
   private int passwordOverlapSeconds = 900;
 
-  public Container(Path root, Authority authority) {
+  public Container(Path root, RuntimeCa authority) {
     this.root = root;
     this.authority = authority;
     authorise(authority.forUnit("space", "demo-0"));
@@ -76,7 +76,7 @@ public final class Container implements AutoCloseable {
     return root.resolve("tls");
   }
 
-  public void authorise(Authority.Pem pem) {
+  public void authorise(RuntimeCa.Pem pem) {
     try {
       pem.writeTo(tls());
     } catch (IOException e) {
@@ -241,7 +241,7 @@ public final class Container implements AutoCloseable {
   }
 
   /** Somebody who calls with that certificate. */
-  public Caller caller(Authority.Pem pem) {
+  public Caller caller(RuntimeCa.Pem pem) {
     return new Caller(channel(pem));
   }
 
@@ -259,7 +259,7 @@ public final class Container implements AutoCloseable {
   }
 
   /** For calls that a {@link Caller} would not make; closed with the container. */
-  public ManagedChannel channel(Authority.Pem pem) {
+  public ManagedChannel channel(RuntimeCa.Pem pem) {
     try {
       return channel(
           TlsChannelCredentials.newBuilder()

@@ -15,7 +15,7 @@ import org.awaitility.Awaitility;
 /** A container with a mounted document and Secret, and a runtime that watches it. */
 public final class Pod implements AutoCloseable {
   private final Path directory;
-  private final Authority authority = new Authority("authority");
+  private final RuntimeCa authority = new RuntimeCa("authority");
   private final Container container;
   private final Caller runtime;
 
@@ -47,7 +47,7 @@ public final class Pod implements AutoCloseable {
     return directory;
   }
 
-  public Authority authority() {
+  public RuntimeCa ca() {
     return authority;
   }
 

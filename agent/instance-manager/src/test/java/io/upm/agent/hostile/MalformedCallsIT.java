@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import io.upm.agent.container.Authority;
 import io.upm.agent.container.Pod;
+import io.upm.agent.container.RuntimeCa;
 import io.upm.agent.hostile.HostileAttempt.Ending;
 import io.upm.agent.protocol.v1.BeginRequest;
 import io.upm.agent.protocol.v1.FollowRequest;
@@ -64,7 +64,7 @@ class MalformedCallsIT {
       pod.runtime().configure(document);
       say(pod, "before");
       var attempts = new HostileAttempts(SEED, document, pod.plugin("1.0.0").key(), "before");
-      Authority.Pem runtime = pod.authority().forRuntime();
+      RuntimeCa.Pem runtime = pod.ca().forRuntime();
       var calls = new RawCalls(() -> pod.container().channel(runtime));
       var connections = new RawConnections(runtime, pod.container().grpcPort());
       HeldConnections before = HeldConnections.by(pod);
@@ -99,7 +99,7 @@ class MalformedCallsIT {
   @Test
   void aPushThatIsRefusedAtOnceLeavesRoomForOtherCallsOnItsConnection() throws Exception {
     try (var pod = Pod.ready()) {
-      ManagedChannel channel = pod.container().channel(pod.authority().forRuntime());
+      ManagedChannel channel = pod.container().channel(pod.ca().forRuntime());
       byte[] chunk =
           PushRequest.newBuilder()
               .setChunk(ByteString.copyFrom(new byte[60 << 10]))

@@ -1,7 +1,7 @@
 package io.upm.agent.hostile;
 
 import io.grpc.util.CertificateUtils;
-import io.upm.agent.container.Authority;
+import io.upm.agent.container.RuntimeCa;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,7 +25,7 @@ final class RawConnections {
   private final SSLContext context;
   private final int port;
 
-  RawConnections(Authority.Pem pem, int port) throws IOException, GeneralSecurityException {
+  RawConnections(RuntimeCa.Pem pem, int port) throws IOException, GeneralSecurityException {
     this.context = context(pem);
     this.port = port;
   }
@@ -45,37 +45,38 @@ final class RawConnections {
       parameters.setApplicationProtocols(new String[] {"h2"});
       socket.setSSLParameters(parameters);
       socket.startHandshake();
-      var heard = new ByteArrayOutputStream();
+      var received = new ByteArrayOutputStream();
       try {
         socket.getOutputStream().write(bytes);
         InputStream in = socket.getInputStream();
-        while (!answered.test(text(heard)) && hear(in, heard)) {
+        while (!answered.test(text(received)) && receive(in, received)) {
           // Until it has come.
         }
         socket.shutdownOutput();
-        while (hear(in, heard)) {
+        while (receive(in, received)) {
           // Until the other side has hung up.
         }
       } catch (SSLException | java.net.SocketException e) {
         // It hung up before it had heard all.
-        return text(heard);
+        return text(received);
       }
-      return text(heard);
+      return text(received);
     }
   }
 
-  private static boolean hear(InputStream in, ByteArrayOutputStream heard) throws IOException {
+  private static boolean receive(InputStream in, ByteArrayOutputStream received)
+      throws IOException {
     byte[] buffer = new byte[4096];
     int read = in.read(buffer);
-    heard.write(buffer, 0, Math.max(0, read));
+    received.write(buffer, 0, Math.max(0, read));
     return read >= 0;
   }
 
-  private static String text(ByteArrayOutputStream heard) {
-    return heard.toString(StandardCharsets.ISO_8859_1);
+  private static String text(ByteArrayOutputStream received) {
+    return received.toString(StandardCharsets.ISO_8859_1);
   }
 
-  private static SSLContext context(Authority.Pem pem)
+  private static SSLContext context(RuntimeCa.Pem pem)
       throws IOException, GeneralSecurityException {
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, NO_PASSWORD);

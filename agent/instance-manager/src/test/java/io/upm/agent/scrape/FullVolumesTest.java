@@ -14,31 +14,31 @@ class FullVolumesTest {
 
   @Test
   void isFullBelowThreePercentUntilThereAreFive() {
-    look(30 * MEBI);
+    observe(30 * MEBI);
     assertThat(full).isEmpty();
-    look(30 * MEBI - 1);
+    observe(30 * MEBI - 1);
     assertThat(full).containsExactly(new FullVolume("data", SIZE, 32 * MEBI));
-    look(50 * MEBI - 1);
+    observe(50 * MEBI - 1);
     assertThat(full).hasSize(1);
-    look(50 * MEBI);
+    observe(50 * MEBI);
     assertThat(full).isEmpty();
-    look(30 * MEBI);
+    observe(30 * MEBI);
     assertThat(full).isEmpty();
   }
 
   @Test
   void tellsAnotherAmountOnlyWhenItIsClearlyAnother() {
-    look(17 * MEBI);
+    observe(17 * MEBI);
     assertThat(full).containsExactly(new FullVolume("data", SIZE, 32 * MEBI));
-    look(8 * MEBI);
+    observe(8 * MEBI);
     assertThat(full).containsExactly(new FullVolume("data", SIZE, 32 * MEBI));
-    look(8 * MEBI - 1);
+    observe(8 * MEBI - 1);
     assertThat(full).containsExactly(new FullVolume("data", SIZE, 8 * MEBI));
-    look(8 * MEBI);
+    observe(8 * MEBI);
     assertThat(full).containsExactly(new FullVolume("data", SIZE, 16 * MEBI));
-    look(0);
+    observe(0);
     assertThat(full).containsExactly(new FullVolume("data", SIZE, MEBI));
-    look(4096);
+    observe(4096);
     assertThat(full).containsExactly(new FullVolume("data", SIZE, MEBI));
   }
 
@@ -54,7 +54,7 @@ class FullVolumesTest {
         .containsExactly(new FullVolume("log", SIZE, MEBI));
   }
 
-  private void look(long available) {
+  private void observe(long available) {
     full = FullVolumes.among(List.of(new VolumeUsage("data", SIZE, available)), full);
   }
 }

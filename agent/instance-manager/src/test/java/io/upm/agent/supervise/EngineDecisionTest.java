@@ -27,7 +27,7 @@ class EngineDecisionTest {
           EngineStep.FINISH);
 
   @Test
-  void engineIsStoppedOnlyWhenThatIsWished() {
+  void engineIsStoppedOnlyWhenThatIsDesired() {
     assertThat(ALL)
         .filteredOn(situation -> EngineDecision.next(situation) == EngineStep.STOP)
         .isNotEmpty()
@@ -49,7 +49,7 @@ class EngineDecisionTest {
   }
 
   @Test
-  void engineIsEndedOnlyWhenItsPatienceHasRunOut() {
+  void engineIsKilledOnlyAfterItsGracePeriod() {
     assertThat(ALL)
         .filteredOn(situation -> EngineDecision.next(situation) == EngineStep.KILL)
         .isNotEmpty()

@@ -68,7 +68,7 @@ class ReplicasTest {
   }
 
   @Test
-  void nobodyTakesOverFromOneThatIsAwayUnlessAUserAcceptsIt() {
+  void nobodyTakesOverFromOneThatIsUnavailableUnlessAUserAcceptsIt() {
     follows("b", "a");
     assertThat(decide("a", A_IS_SOURCE)).isInstanceOf(Decision.WaitFor.class);
     assertThat(new Replicas().decide(spec("a", new Promotion("b", 3, false)), seen(), A_IS_SOURCE))

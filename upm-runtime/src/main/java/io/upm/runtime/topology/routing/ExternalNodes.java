@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Records in EndpointSlices which addresses belong to which node without a Pod. Pure. */
+/**
+ * Records in EndpointSlices which addresses belong to which node without a Pod. Has no side
+ * effects.
+ */
 public final class ExternalNodes {
   /**
    * One address of a node.

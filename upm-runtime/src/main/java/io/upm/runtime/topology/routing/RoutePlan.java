@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The changes to the Pod labels that Services select by. Only labels that differ are changed.
  * Writes are withdrawn from one Pod before they are granted to another, so two Pods never get them
- * at once. Pure.
+ * at once. Has no side effects.
  *
  * @param changes the changes, in the order in which to apply them
  * @param foreign Pods that have another topology object's label, and are left alone

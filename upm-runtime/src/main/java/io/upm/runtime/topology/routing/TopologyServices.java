@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Builds the Services and EndpointSlices of a topology object. Pure.
+ * Builds the Services and EndpointSlices of a topology object. Has no side effects.
  *
  * @param owner the topology object
  * @param labels the labels that it puts on Pods

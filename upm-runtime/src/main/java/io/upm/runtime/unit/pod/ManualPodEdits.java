@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 
 /**
  * Finds manual changes to the spec of a running Pod, from its managed fields. Changes by an
- * admission webhook or a LimitRange count as UPM's, because they were made at creation. Pure.
+ * admission webhook or a LimitRange count as UPM's, because they were made at creation. Has no side
+ * effects.
  */
 public final class ManualPodEdits {
   private static final ObjectMapper MAPPER = new ObjectMapper();

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The user and group ids that a Unit's Pods run as. Pure.
+ * The user and group ids that a Unit's Pods run as. Has no side effects.
  *
  * <p>They are the engine's own, unless the namespace assigns others, as OpenShift does. Files
  * belong to the user that wrote them, so a Unit keeps the ids that it started with. Ids from a

@@ -30,7 +30,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Builds a Unit's Pod from its template, and adds the agent to the engine's container. Pure. */
+/**
+ * Builds a Unit's Pod from its template, and adds the agent to the engine's container. Has no side
+ * effects.
+ */
 public final class PodObjects {
   public static final String AGENT_CONTAINER = "upm-agent";
   static final long GRACE_SECONDS = 300;

@@ -11,7 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Restricts a Pod to the nodes that its images are built for, unless its template chooses. Pure.
+ * Restricts a Pod to the nodes that its images are built for, unless its template chooses. Has no
+ * side effects.
  */
 final class PodPlatform {
   private static final String OS = "kubernetes.io/os";

@@ -20,7 +20,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares a container's resources in the template, in the Pod's spec and in its status. Pure. */
+/**
+ * Compares a container's resources in the template, in the Pod's spec and in its status. Has no
+ * side effects.
+ */
 public final class PodResources {
   /** The resources that Kubernetes can resize in place. */
   private static final Set<String> RESIZABLE = Set.of("cpu", "memory");

@@ -9,8 +9,8 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.upm.runtime.admission.ServingCertificate;
+import io.upm.runtime.pki.CaFixture;
 import io.upm.runtime.pki.CertificateAuthority;
-import io.upm.runtime.pki.TestAuthority;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -35,7 +35,7 @@ class FetchersTest {
   private static final Fetcher.Progress UNTOLD = (bytes, of) -> {};
   private static final byte[] ZIP = "a zip".getBytes(StandardCharsets.UTF_8);
 
-  private final CertificateAuthority authority = TestAuthority.create(Clock.systemUTC());
+  private final CertificateAuthority authority = CaFixture.create(Clock.systemUTC());
   private final List<String> authorizations = new ArrayList<>();
   private HttpsServer https;
   private HttpServer http;
@@ -58,7 +58,7 @@ class FetchersTest {
     http.stop(0);
   }
 
-  private List<Certificate> authorities() throws Exception {
+  private List<Certificate> caCertificates() throws Exception {
     return List.copyOf(
         CertificateFactory.getInstance("X.509")
             .generateCertificates(
@@ -88,14 +88,14 @@ class FetchersTest {
   }
 
   private Optional<byte[]> fetch(String source, ByteArrayOutputStream into) throws Exception {
-    try (var web = new WebClient(authorities())) {
+    try (var web = new WebClient(caCertificates())) {
       return new HttpsFetcher(web, new Credentials(Optional.of("Basic eDp5")))
           .fetch((PluginSource.Https) PluginSource.of(source, "1.0.0"), into, UNTOLD);
     }
   }
 
   @Test
-  void readAZipAndItsSignatureFromAServerOfAnOwnAuthority() throws Exception {
+  void readAZipAndItsSignatureFromAServerWithAPrivateCa() throws Exception {
     serve(https, "/a-1.0.0.zip", ZIP);
     serve(https, "/a-1.0.0.zip.sig", new byte[] {7});
     var into = new ByteArrayOutputStream();

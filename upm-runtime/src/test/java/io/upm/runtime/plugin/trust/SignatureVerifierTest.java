@@ -34,7 +34,7 @@ class SignatureVerifierTest {
     zip = Files.writeString(directory.resolve("a.zip"), "a zip");
   }
 
-  private static DesiredBuild wish(SignaturePolicy policy) {
+  private static DesiredBuild desiredBuild(SignaturePolicy policy) {
     return new DesiredBuild(
         "toy",
         PluginSource.of("file:///a.zip", "1.0.0"),
@@ -82,28 +82,31 @@ class SignatureVerifierTest {
     byte[] base64 =
         (Base64.getEncoder().encodeToString(signature) + "\n").getBytes(StandardCharsets.US_ASCII);
 
-    assertThat(signatures.check(wish(SignaturePolicy.REQUIRED), zip, Optional.of(signature)))
+    assertThat(
+            signatures.check(desiredBuild(SignaturePolicy.REQUIRED), zip, Optional.of(signature)))
         .contains("us");
-    assertThat(signatures.check(wish(SignaturePolicy.REQUIRED), zip, Optional.of(base64)))
+    assertThat(signatures.check(desiredBuild(SignaturePolicy.REQUIRED), zip, Optional.of(base64)))
         .contains("us");
 
     Files.writeString(zip, "another zip");
     for (SignaturePolicy policy :
         new SignaturePolicy[] {SignaturePolicy.REQUIRED, SignaturePolicy.IF_PRESENT}) {
-      assertThatThrownBy(() -> signatures.check(wish(policy), zip, Optional.of(signature)))
+      assertThatThrownBy(() -> signatures.check(desiredBuild(policy), zip, Optional.of(signature)))
           .isInstanceOf(PluginRejectedException.class)
           .hasMessageContaining("other, us");
     }
-    assertThat(signatures.check(wish(SignaturePolicy.NONE), zip, Optional.of(signature))).isEmpty();
+    assertThat(signatures.check(desiredBuild(SignaturePolicy.NONE), zip, Optional.of(signature)))
+        .isEmpty();
   }
 
   @Test
   void mustBeThereOnlyWhereTheyAreRequired() throws Exception {
     var signatures = new SignatureVerifier(Map.of("us", pair("Ed25519").getPublic()));
 
-    assertThat(signatures.check(wish(SignaturePolicy.IF_PRESENT), zip, Optional.empty())).isEmpty();
+    assertThat(signatures.check(desiredBuild(SignaturePolicy.IF_PRESENT), zip, Optional.empty()))
+        .isEmpty();
     assertThatThrownBy(
-            () -> signatures.check(wish(SignaturePolicy.REQUIRED), zip, Optional.empty()))
+            () -> signatures.check(desiredBuild(SignaturePolicy.REQUIRED), zip, Optional.empty()))
         .isInstanceOf(PluginRejectedException.class)
         .hasMessageContaining("has no signature");
   }

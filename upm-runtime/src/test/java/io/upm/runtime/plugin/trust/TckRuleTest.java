@@ -88,15 +88,16 @@ class TckRuleTest {
 
   private static void check(TckPolicy policy, TckEvidence evidence, Set<Capability> has)
       throws PluginRejectedException {
-    new TckRule(policy, new SignatureVerifier(Map.of())).check(wish(), evidence, has);
+    new TckRule(policy, new SignatureVerifier(Map.of())).check(desiredBuild(), evidence, has);
   }
 
   private static void check(Map<String, PublicKey> keys, TckEvidence evidence)
       throws PluginRejectedException {
-    new TckRule(TckPolicy.REQUIRED, new SignatureVerifier(keys)).check(wish(), evidence, ALL);
+    new TckRule(TckPolicy.REQUIRED, new SignatureVerifier(keys))
+        .check(desiredBuild(), evidence, ALL);
   }
 
-  private static DesiredBuild wish() {
+  private static DesiredBuild desiredBuild() {
     return new DesiredBuild(
         "toy",
         PluginSource.of("oci://host/toy", "1.0.0"),

@@ -45,7 +45,7 @@ class PodIdsTest {
   }
 
   @Test
-  void aUnitKeepsThoseOfItsNamespaceWhenItsClaimIsLost() {
+  void aUnitKeepsThoseOfItsNamespaceWhenItsPvcIsLost() {
     give(GIVEN);
     assertThat(ids(views.decideAndKeepDocument())).isEqualTo(GIVEN);
 
@@ -55,9 +55,9 @@ class PodIdsTest {
   }
 
   @Test
-  void aNewUnitHasThoseOfTheClaimThatWasKept() {
+  void aNewUnitHasThoseOfThePvcThatWasKept() {
     give(GIVEN);
-    keepClaim();
+    keepPvc();
 
     give(new PodIds(5, 5));
 
@@ -66,7 +66,7 @@ class PodIdsTest {
 
   @Test
   void aVolumeOfTheEnginesUserStaysHis() {
-    keepClaim();
+    keepPvc();
 
     give(GIVEN);
 
@@ -74,7 +74,7 @@ class PodIdsTest {
   }
 
   @Test
-  void aUnitThatRanAsTheEnginesUserDoesSoWithAnotherClaim() {
+  void aUnitThatRanAsTheEnginesUserDoesSoWithAnotherPvc() {
     views.decideAndKeepDocument();
 
     give(GIVEN);
@@ -82,7 +82,7 @@ class PodIdsTest {
     assertThat(ids(views.decide())).isEqualTo(ENGINE);
   }
 
-  private void keepClaim() {
+  private void keepPvc() {
     PersistentVolumeClaim claim = views.decide().claims().getFirst();
     views.claims = Map.of(claim.getMetadata().getName(), claim);
   }

@@ -56,16 +56,16 @@ public final class PlaceNode implements AgentAction<PlaceNode.Parameters> {
   @Override
   public ActionResult run(Parameters parameters, ActionContext context) {
     var volumes = new NodeVolumes(context.instance());
-    Optional<KafkaVolumeState> note =
+    Optional<KafkaVolumeState> volume =
         unchangedNote(volumes, parameters.token(), parameters.cluster());
-    note.ifPresent(one ->
+    volume.ifPresent(one ->
         volumes.place(
             one,
             parameters.cluster(),
             parameters.place(),
             new NodeStart(context.instance(), context.accounts(), context.processes())));
     return new ActionResult(
-        note.isPresent() ? "the node belongs to cluster " + parameters.cluster() : CHANGED,
+        volume.isPresent() ? "the node belongs to cluster " + parameters.cluster() : CHANGED,
         Map.of());
   }
 

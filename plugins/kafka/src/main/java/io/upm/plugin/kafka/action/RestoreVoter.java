@@ -47,7 +47,7 @@ public final class RestoreVoter implements AgentAction<RestoreVoter.PreviousVote
   public ActionResult run(PreviousVoter parameters, ActionContext context) {
     var volumes = new NodeVolumes(context.instance());
     if (PlaceNode.unchangedNote(volumes, parameters.token(), parameters.cluster())
-        .filter(note -> note.directoryId().isEmpty())
+        .filter(volume -> volume.directoryId().isEmpty())
         .isEmpty()) {
       return new ActionResult(PlaceNode.CHANGED, Map.of());
     }

@@ -189,7 +189,7 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
     }
     List<KafkaMember> members =
         set.units().stream().map(unit -> KafkaMember.of(unit, set)).toList();
-    Set<String> notLeaving = KafkaSituation.RELEASED.in(memory);
+    Set<String> notLeaving = KafkaSituation.REMOVABLE.in(memory);
     members.forEach(member -> notLeaving.add(member.name()));
     Account node = KafkaEngine.NODE;
     return Optional.of(

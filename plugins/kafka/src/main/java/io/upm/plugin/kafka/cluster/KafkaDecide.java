@@ -63,16 +63,16 @@ record KafkaDecide(KafkaSituation situation) {
     return decision instanceof Decision.WaitFor wait ? (wait.deadline().isEmpty() ? 1 : 2) : 0;
   }
 
-  /** A Unit that is added again may get partitions again, so its release is revoked. */
+  /** A Unit that is added again may get partitions again, so it is no longer removable. */
   private Optional<Decision> cancelRemovalOfReaddedUnit() {
-    Set<String> released = KafkaSituation.RELEASED.in(situation.memory());
+    Set<String> removable = KafkaSituation.REMOVABLE.in(situation.memory());
     return situation.spec().members().stream()
         .map(KafkaMember::name)
-        .filter(released::remove)
+        .filter(removable::remove)
         .findFirst()
         .map(name ->
             new Decision.Remember(
-                KafkaSituation.RELEASED.into(situation.memory(), released),
+                KafkaSituation.REMOVABLE.into(situation.memory(), removable),
                 name + " is added again"));
   }
 
@@ -121,19 +121,19 @@ record KafkaDecide(KafkaSituation situation) {
   private boolean announcesOldAddress(KafkaMember member) {
     return situation
         .volumeState(member)
-        .filter(note -> !note.placement().equals(NodePlacement.RETIRED))
-        .map(note -> NodePlacement.parse(note.placement()))
+        .filter(volume -> !volume.placement().equals(NodePlacement.RETIRED))
+        .map(volume -> NodePlacement.parse(volume.placement()))
         .filter(old -> member.outside().isPresent() && !old.hasAddressOf(member.placement()))
         .isPresent();
   }
 
   /**
-   * Releases a Unit only after it has stopped, so that no new topic can have its only replica
-   * there.
+   * Marks a Unit as removable only after it has stopped, so that no new topic can have its only
+   * replica there.
    */
   private Optional<Decision> markRemovable(KafkaMember member) {
-    Set<String> released = KafkaSituation.RELEASED.in(situation.memory());
-    if (!released.add(member.name()) || situation.needsRestartForPlacement(member)) {
+    Set<String> removable = KafkaSituation.REMOVABLE.in(situation.memory());
+    if (!removable.add(member.name()) || situation.needsRestartForPlacement(member)) {
       return Optional.empty();
     }
     int id = situation.spec().id(member);
@@ -157,7 +157,7 @@ record KafkaDecide(KafkaSituation situation) {
                         member.name() + " has left the cluster")))
             .orElseGet(() ->
                 new Decision.Remember(
-                    KafkaSituation.RELEASED.into(situation.memory(), released),
+                    KafkaSituation.REMOVABLE.into(situation.memory(), removable),
                     member.name() + " has no partitions and no vote, so it can be removed")));
   }
 
@@ -176,16 +176,16 @@ record KafkaDecide(KafkaSituation situation) {
    * still read the metadata.
    */
   private Optional<Decision> upgradeMetadataVersion() {
-    List<KafkaNodeState> answers =
+    List<KafkaNodeState> states =
         situation.spec().members().stream()
             .filter(situation::isReady)
-            .flatMap(member -> situation.answer(member).stream())
+            .flatMap(member -> situation.nodeState(member).stream())
             .toList();
-    int level = answers.stream().mapToInt(KafkaNodeState::supported).min().orElse(0);
+    int level = states.stream().mapToInt(KafkaNodeState::supported).min().orElse(0);
     boolean due =
         situation.spec().hasBrokers()
-            && answers.size() == situation.spec().members().size()
-            && answers.stream().allMatch(answer -> answer.finalized() < level);
+            && states.size() == situation.spec().members().size()
+            && states.stream().allMatch(state -> state.finalized() < level);
     Optional<String> since = situation.memory().fact(UPGRADABLE_SINCE);
     Optional<String> refusal = situation.brokers().flatMap(BrokersState::upgradeRefusal);
     if (!due || refusal.isPresent()) {

@@ -70,7 +70,7 @@ record KafkaReport(KafkaSituation situation) {
     String problem = problem(member);
     boolean routed =
         situation.spec().hasBrokers()
-            && situation.answer(member).isPresent()
+            && situation.nodeState(member).isPresent()
             && !situation.hasForeignData(member)
             && !situation.spec().leaving().contains(member);
     Map<String, Object> details =
@@ -121,7 +121,7 @@ record KafkaReport(KafkaSituation situation) {
   }
 
   private String role(KafkaMember member) {
-    if (situation.answer(member).isEmpty() || situation.quorum().isEmpty()) {
+    if (situation.nodeState(member).isEmpty() || situation.quorum().isEmpty()) {
       return "None";
     }
     if (situation.isVoter(member)) {
@@ -146,7 +146,7 @@ record KafkaReport(KafkaSituation situation) {
           .filter(reason -> !reason.isEmpty())
           .orElse("its agent reports no running server");
     }
-    if (situation.answer(member).isEmpty()) {
+    if (situation.nodeState(member).isEmpty()) {
       return "its state is unknown: "
           + Optional.ofNullable(situation.observation().answers().get(member.name()))
               .map(Reading::why)

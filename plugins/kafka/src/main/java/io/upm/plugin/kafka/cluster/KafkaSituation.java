@@ -25,7 +25,7 @@ record KafkaSituation(KafkaClusterSpec spec, KafkaObservation observation, Memor
   static final String CLUSTER_ID = "cluster";
 
   /** The Units whose Pods may be deleted. */
-  static final NamesFact RELEASED = new NamesFact("released");
+  static final NamesFact REMOVABLE = new NamesFact("released");
 
   private static final int MAX_VOTERS = 5;
   private static final int MAX_LISTED_NAMES = 3;
@@ -68,7 +68,7 @@ record KafkaSituation(KafkaClusterSpec spec, KafkaObservation observation, Memor
     return Set.copyOf(NamesFact.split(fact(member, KafkaVolumeState.INTACT_PARTITIONS).orElse("")));
   }
 
-  Optional<KafkaNodeState> answer(KafkaMember member) {
+  Optional<KafkaNodeState> nodeState(KafkaMember member) {
     return Optional.ofNullable(observation.answers().get(member.name())).flatMap(Reading::value);
   }
 
@@ -80,7 +80,7 @@ record KafkaSituation(KafkaClusterSpec spec, KafkaObservation observation, Memor
   Stream<String> reportedClusterIds(KafkaMember member) {
     return Stream.concat(
             volumeState(member).map(KafkaVolumeState::clusterId).stream(),
-            answer(member).map(KafkaNodeState::clusterId).stream())
+            nodeState(member).map(KafkaNodeState::clusterId).stream())
         .filter(id -> !id.isEmpty());
   }
 
@@ -89,7 +89,8 @@ record KafkaSituation(KafkaClusterSpec spec, KafkaObservation observation, Memor
     return (!clusterId().isEmpty()
             && reportedClusterIds(member).anyMatch(id -> !id.equals(clusterId())))
         || volumeState(member)
-            .filter(note -> !note.directoryId().isEmpty() && !note.roles().equals(spec.roles()))
+            .filter(
+                volume -> !volume.directoryId().isEmpty() && !volume.roles().equals(spec.roles()))
             .isPresent();
   }
 
@@ -180,10 +181,10 @@ record KafkaSituation(KafkaClusterSpec spec, KafkaObservation observation, Memor
   /** Whether it must restart to apply a new placement. */
   boolean needsRestartForPlacement(KafkaMember member) {
     return volumeState(member)
-        .filter(note ->
-            !note.blank()
+        .filter(volume ->
+            !volume.blank()
                 && desiredPlacement(member)
-                    .filter(place -> !place.equals(note.placement()))
+                    .filter(place -> !place.equals(volume.placement()))
                     .isPresent())
         .isPresent();
   }

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Recovers partitions whose last in-sync replica was on a volume that is empty now. Pure.
+ * Recovers partitions whose last in-sync replica was on a volume that is empty now. Has no side
+ * effects.
  *
  * <p>Kafka would make that empty replica the leader, and truncate the others to its length. So its
  * broker is held back until another replica leads. That takes an unclean election, which waits for

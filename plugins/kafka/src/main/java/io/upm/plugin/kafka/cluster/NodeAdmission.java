@@ -90,7 +90,7 @@ record NodeAdmission(KafkaSituation situation) {
     boolean onlyClusterDiffers =
         foreign.stream()
             .flatMap(one -> situation.volumeState(one).stream())
-            .allMatch(note -> note.roles().equals(situation.spec().roles()));
+            .allMatch(volume -> volume.roles().equals(situation.spec().roles()));
     return keep
         + (onlyClusterDiffers
             ? "They belong to another Kafka cluster. To continue with that cluster,"
@@ -168,7 +168,7 @@ record NodeAdmission(KafkaSituation situation) {
   private boolean isBootstrapNode(KafkaMember member) {
     return situation
         .volumeState(member)
-        .filter(note -> note.token().equals(situation.clusterId()))
+        .filter(volume -> volume.token().equals(situation.clusterId()))
         .isPresent();
   }
 
@@ -190,8 +190,11 @@ record NodeAdmission(KafkaSituation situation) {
   }
 
   private boolean hasMetadata(KafkaMember member) {
-    return situation.answer(member).isPresent()
-        || situation.volumeState(member).filter(note -> !note.directoryId().isEmpty()).isPresent();
+    return situation.nodeState(member).isPresent()
+        || situation
+            .volumeState(member)
+            .filter(volume -> !volume.directoryId().isEmpty())
+            .isPresent();
   }
 
   private static List<String> names(List<KafkaMember> members, Predicate<KafkaMember> filter) {

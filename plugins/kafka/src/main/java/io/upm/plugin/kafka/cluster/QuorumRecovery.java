@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Rebuilds the controller quorum after a majority of the voters has lost its metadata. Pure.
+ * Rebuilds the controller quorum after a majority of the voters has lost its metadata. Has no side
+ * effects.
  *
  * <p>Kafka knows a voter by its node id and directory id. An empty controller that gets its
  * previous directory id votes again, and never stands for election itself. UPM restores only as
@@ -99,8 +100,8 @@ record QuorumRecovery(KafkaSituation situation) {
     return log(member).isEmpty()
         && situation
             .volumeState(member)
-            .filter(note ->
-                note.directoryId().isEmpty() || note.placement().equals(NodePlacement.RETIRED))
+            .filter(volume ->
+                volume.directoryId().isEmpty() || volume.placement().equals(NodePlacement.RETIRED))
             .isEmpty();
   }
 

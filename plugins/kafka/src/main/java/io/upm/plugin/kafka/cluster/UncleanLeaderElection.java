@@ -34,9 +34,9 @@ record UncleanLeaderElection(Step step, Brokers brokers) {
     List<PartitionState> leaderless =
         brokers.on(
             step.node(),
-            wire ->
+            connection ->
                 PartitionState.read(
-                    wire,
+                    connection,
                     partition ->
                         partition.leader() < 0 && step.arguments().containsKey(key(partition))));
     if (leaderless.isEmpty()) {
@@ -45,10 +45,10 @@ record UncleanLeaderElection(Step step, Brokers brokers) {
     Map<String, Map<Integer, LogPosition>> positions = readPositions(leaderless);
     brokers.on(
         step.node(),
-        wire -> {
-          reorder(wire, leaderless, partition -> bestFirst(partition, positions));
-          wire.send(uncleanElection(leaderless), Errors.ELECTION_NOT_NEEDED);
-          reorder(wire, leaderless, PartitionState::replicas);
+        connection -> {
+          reorder(connection, leaderless, partition -> bestFirst(partition, positions));
+          connection.send(uncleanElection(leaderless), Errors.ELECTION_NOT_NEEDED);
+          reorder(connection, leaderless, PartitionState::replicas);
           return true;
         });
   }
@@ -67,7 +67,7 @@ record UncleanLeaderElection(Step step, Brokers brokers) {
     var positions = new HashMap<String, Map<Integer, LogPosition>>();
     for (String unit : units) {
       brokers
-          .on(unit, wire -> readPositions(wire, unit, partitions))
+          .on(unit, connection -> readPositions(connection, unit, partitions))
           .forEach((key, position) ->
               positions
                   .computeIfAbsent(key, _ -> new HashMap<>())
@@ -77,15 +77,15 @@ record UncleanLeaderElection(Step step, Brokers brokers) {
   }
 
   private Map<String, LogPosition> readPositions(
-      KafkaConnection wire, String unit, List<PartitionState> partitions) {
+      KafkaConnection connection, String unit, List<PartitionState> partitions) {
     // Until a broker knows that the leader is gone, it may still fetch from it.
-    PartitionState.awaitMetadata(wire);
+    PartitionState.awaitMetadata(connection);
     return partitions.stream()
         .filter(partition -> candidates(partition).contains(unit))
         .collect(
             Collectors.toMap(
                 UncleanLeaderElection::key,
-                partition -> LogPosition.read(wire, partition.topic(), partition.index())));
+                partition -> LogPosition.read(connection, partition.topic(), partition.index())));
   }
 
   private static List<Integer> bestFirst(
@@ -98,7 +98,7 @@ record UncleanLeaderElection(Step step, Brokers brokers) {
   }
 
   private static void reorder(
-      KafkaConnection wire,
+      KafkaConnection connection,
       List<PartitionState> partitions,
       Function<PartitionState, List<Integer>> order) {
     KafkaSteps.reassign(
@@ -110,7 +110,7 @@ record UncleanLeaderElection(Step step, Brokers brokers) {
                         order.apply(partition).stream()
                             .map(String::valueOf)
                             .collect(Collectors.joining(",")))),
-        wire);
+        connection);
   }
 
   private static ElectLeadersRequestData uncleanElection(List<PartitionState> partitions) {

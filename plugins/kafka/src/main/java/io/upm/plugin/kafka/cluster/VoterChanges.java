@@ -51,7 +51,7 @@ record VoterChanges(KafkaSituation situation) {
     Optional<KafkaMember> member = member(reader.id());
     if (member
         .flatMap(situation::volumeState)
-        .filter(note -> !note.directoryId().equals(reader.directory()))
+        .filter(volume -> !volume.directoryId().equals(reader.directory()))
         .isPresent()) {
       return Seat.Presence.EMPTIED;
     }

@@ -69,7 +69,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
   public boolean isInitialized(Instance instance) {
     return new NodeVolumes(instance)
         .state()
-        .filter(note -> !note.blank() || !isStandalone(instance))
+        .filter(volumeState -> !volumeState.blank() || !isStandalone(instance))
         .isPresent();
   }
 
@@ -83,11 +83,11 @@ public final class KafkaLifecycle implements EngineLifecycle {
         volumes.initialize();
       }
     }
-    KafkaVolumeState note = volumes.state().orElseThrow();
-    if (isStandalone(instance) && instance.identity().ordinal() == 0 && note.blank()) {
+    KafkaVolumeState volumeState = volumes.state().orElseThrow();
+    if (isStandalone(instance) && instance.identity().ordinal() == 0 && volumeState.blank()) {
       volumes.place(
-          note,
-          note.clusterId().isEmpty() ? note.token() : note.clusterId(),
+          volumeState,
+          volumeState.clusterId().isEmpty() ? volumeState.token() : volumeState.clusterId(),
           NodePlacement.NONE.text(),
           starter(instance));
     }
@@ -104,20 +104,22 @@ public final class KafkaLifecycle implements EngineLifecycle {
           "multiple units must form one cluster: set spec.topology.mode to combined");
     }
     var volumes = new NodeVolumes(instance);
-    Optional<KafkaVolumeState> note = volumes.state();
+    Optional<KafkaVolumeState> volumeState = volumes.state();
     return volumes
         .readOnlyVolume()
         .map("volume %s is read-only"::formatted)
         .or(volumes::mismatch)
         .or(() ->
-            note.filter(
+            volumeState
+                .filter(
                     one -> one.blank() && !isStandalone(instance) && !volumes.runsOnlyController())
                 .map(_ ->
                     volumes.lostVolumes().isEmpty()
                         ? "waiting to bootstrap or join the cluster"
                         : lostVolumes(volumes)))
         .or(() ->
-            note.filter(one -> one.placement().equals(NodePlacement.RETIRED))
+            volumeState
+                .filter(one -> one.placement().equals(NodePlacement.RETIRED))
                 .map(_ -> "it has left the cluster"));
   }
 
@@ -137,10 +139,13 @@ public final class KafkaLifecycle implements EngineLifecycle {
     if (volumes.runsOnlyController()) {
       return starter(instance).controllerOnly();
     }
-    Optional<KafkaVolumeState> note = volumes.state();
-    note.ifPresent(volumes::addVolumes);
+    Optional<KafkaVolumeState> volumeState = volumes.state();
+    volumeState.ifPresent(volumes::addVolumes);
     return starter(instance)
-        .server(note.map(one -> NodePlacement.parse(one.placement())).orElse(NodePlacement.NONE));
+        .server(
+            volumeState
+                .map(one -> NodePlacement.parse(one.placement()))
+                .orElse(NodePlacement.NONE));
   }
 
   @Override

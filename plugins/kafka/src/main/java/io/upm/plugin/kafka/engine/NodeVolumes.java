@@ -92,9 +92,9 @@ public record NodeVolumes(Instance instance) {
   Map<String, String> facts() {
     Map<String, String> stored = stored();
     var facts = new TreeMap<String, String>();
-    Optional<KafkaVolumeState> note = state();
-    note.ifPresent(one -> facts.put(KafkaVolumeState.FACT, one.text()));
-    if (note.filter(KafkaVolumeState::blank).isPresent()) {
+    Optional<KafkaVolumeState> volumeState = state();
+    volumeState.ifPresent(one -> facts.put(KafkaVolumeState.FACT, one.text()));
+    if (volumeState.filter(KafkaVolumeState::blank).isPresent()) {
       facts.put(KafkaVolumeState.INTACT_PARTITIONS, String.join(",", intactPartitions()));
     }
     foreignOwner(stored).ifPresent(host -> facts.put(KafkaVolumeState.OWNER, host));
@@ -197,8 +197,8 @@ public record NodeVolumes(Instance instance) {
    * Formats the volumes for the cluster, and bootstraps the cluster if its id is this node's token.
    * Nothing is deleted.
    */
-  public void place(KafkaVolumeState note, String cluster, String place, NodeStart start) {
-    if (note.token().equals(cluster) && note.directoryId().isEmpty()) {
+  public void place(KafkaVolumeState volumeState, String cluster, String place, NodeStart start) {
+    if (volumeState.token().equals(cluster) && volumeState.directoryId().isEmpty()) {
       start.formatAsFirstVoter(cluster);
     }
     format(metadata(), cluster);
@@ -247,10 +247,10 @@ public record NodeVolumes(Instance instance) {
   }
 
   /** Formats volumes that were added after the node joined. They never had partitions. */
-  void addVolumes(KafkaVolumeState note) {
+  void addVolumes(KafkaVolumeState volumeState) {
     Map<String, String> stored = stored();
     if (!usedVolumes(stored).containsAll(logDirs().keySet())) {
-      logDirs().values().forEach(log -> format(log, note.clusterId()));
+      logDirs().values().forEach(log -> format(log, volumeState.clusterId()));
       stored.put(DISKS, String.join(",", logDirs().keySet()));
       store(stored);
     }

@@ -32,7 +32,7 @@ class KafkaGuardTest {
 
   @Test
   void ofTwoThatRunAndAreNotReadyOnlyOneCanBeSpared() {
-    KafkaObservation look = look(Set.of(1, 2), Set.of(0, 1, 2), true);
+    KafkaObservation look = observation(Set.of(1, 2), Set.of(0, 1, 2), true);
 
     assertThat(manager.report(three, look, KNOWN).nodes())
         .extracting(node -> node.details().get(NodeReport.NEEDED))
@@ -43,11 +43,12 @@ class KafkaGuardTest {
   }
 
   @Test
-  void neitherCanAfterALookThatFailedUnlessNoNodeIsReady() {
-    assertThat(manager.report(three, look(Set.of(1, 2), Set.of(0, 1, 2), false), KNOWN).nodes())
+  void neitherCanAfterAFailedObservationUnlessNoNodeIsReady() {
+    assertThat(
+            manager.report(three, observation(Set.of(1, 2), Set.of(0, 1, 2), false), KNOWN).nodes())
         .extracting(node -> node.details().get(NodeReport.NEEDED))
         .doesNotContain("");
-    assertThat(manager.report(three, look(Set.of(0, 1, 2), Set.of(), false), KNOWN).nodes())
+    assertThat(manager.report(three, observation(Set.of(0, 1, 2), Set.of(), false), KNOWN).nodes())
         .extracting(node -> node.details().get(NodeReport.NEEDED))
         .containsOnly("");
   }
@@ -56,7 +57,7 @@ class KafkaGuardTest {
   void oneThatLeavesGetsNoVoteBackWhenThePartitionsAreUnknown() {
     KafkaClusterSpec one = manager.specFor(set(1), Optional.of(three)).orElseThrow();
 
-    assertThat(manager.decide(one, look(Set.of(), Set.of(0), false), KNOWN))
+    assertThat(manager.decide(one, observation(Set.of(), Set.of(0), false), KNOWN))
         .isInstanceOf(Decision.WaitFor.class);
   }
 
@@ -70,13 +71,14 @@ class KafkaGuardTest {
     Decision decision =
         manager.decide(
             manager.specFor(moved, Optional.empty()).orElseThrow(),
-            look(Set.of(1), Set.of(0, 1, 2), true),
+            observation(Set.of(1), Set.of(0, 1, 2), true),
             KNOWN);
 
     assertThat(((Decision.WaitFor) decision).predicate()).contains("kf-0", "clients outside");
   }
 
-  private static KafkaObservation look(Set<Integer> unready, Set<Integer> voters, boolean seen) {
+  private static KafkaObservation observation(
+      Set<Integer> unready, Set<Integer> voters, boolean seen) {
     List<Integer> all = List.of(0, 1, 2);
     var quorum =
         new QuorumState(

@@ -41,7 +41,7 @@ class NodeAdmissionTest {
   }
 
   @Test
-  void nothingIsDoneBesideAnotherClustersDataOrAnotherUnitsVolume() {
+  void nothingIsDoneWithAnotherClustersDataOrAnotherUnitsVolume() {
     assertThat(awaited(Memory.EMPTY, of("ours", "combined"), of("theirs", "combined")))
         .contains("the same cluster");
     assertThat(awaited(KNOWN, of("ours", "combined"), of("theirs", "combined")))

@@ -40,7 +40,7 @@ class ClusterStoryIT {
 
   @Parameter String image;
 
-  private KafkaBench bench;
+  private KafkaFixture bench;
   private KafkaClients clients;
   private Admin admin;
   private RecordWriter writer;
@@ -52,7 +52,7 @@ class ClusterStoryIT {
 
   @BeforeParameterizedClassInvocation(injectArguments = false)
   void found() throws Exception {
-    bench = new KafkaBench(image);
+    bench = new KafkaFixture(image);
     bench.scale(3);
     clients = new KafkaClients(bench.addresses(), "admin", KafkaUnit.ADMIN_PASSWORD);
     admin = clients.admin();
@@ -62,7 +62,7 @@ class ClusterStoryIT {
 
   @AfterParameterizedClassInvocation(injectArguments = false)
   void close() {
-    try (KafkaBench _ = bench;
+    try (KafkaFixture _ = bench;
         RecordWriter _ = writer) {
       admin.close(Duration.ZERO);
     }
@@ -130,7 +130,7 @@ class ClusterStoryIT {
 
   @Test
   @Order(4)
-  void aControllerThatHasLostItsVolumeLosesItsVoteAndIsFilledAgain() {
+  void aControllerThatHasLostItsVolumeLosesItsVoteAndIsReseeded() {
     KafkaUnit lost = bench.activeController();
     KafkaUnit other = bench.unit((lost.peer().ordinal() + 1) % 3);
     bench.away.add(lost.name());

@@ -41,8 +41,8 @@ class HardCasesIT {
   @ParameterizedTest
   @MethodSource("images")
   void anEmptiedLastCopyWaitsAndTheAdviceLosesNothing(String image) throws Exception {
-    try (var quorum = new KafkaBench(image, "quorum", KafkaEngine.CONTROLLERS, _ -> {});
-        var brokers = new KafkaBench(image, "kf", KafkaEngine.BROKERS, _ -> {})) {
+    try (var quorum = new KafkaFixture(image, "quorum", KafkaEngine.CONTROLLERS, _ -> {});
+        var brokers = new KafkaFixture(image, "kf", KafkaEngine.BROKERS, _ -> {})) {
       quorum.scale(1);
       brokers.useControllers(quorum);
       brokers.scale(3);
@@ -69,7 +69,7 @@ class HardCasesIT {
   }
 
   /** After a kill, Kafka 4 doesn't trust broker 1 either, though it has everything. */
-  private static void loseLastInSyncReplica(KafkaBench brokers) throws Exception {
+  private static void loseLastInSyncReplica(KafkaFixture brokers) throws Exception {
     brokers.away.add(brokers.unit(1).name());
     brokers.unit(1).end("KILL");
     try (Admin admin =
@@ -96,7 +96,7 @@ class HardCasesIT {
   }
 
   /** Also for a new KafkaCluster, as the controllers know that there were brokers. */
-  private static void assertEmptiedBrokersWait(KafkaBench brokers) {
+  private static void assertEmptiedBrokersWait(KafkaFixture brokers) {
     brokers.units.forEach(KafkaUnit::loseVolume);
     brokers.forget();
     brokers.journal().clear();
@@ -106,8 +106,8 @@ class HardCasesIT {
     assertThat(brokers.journal()).isEmpty();
   }
 
-  private static void assertSecondSetWaits(String image, KafkaBench quorum) {
-    try (var second = new KafkaBench(image, "other", KafkaEngine.BROKERS, _ -> {})) {
+  private static void assertSecondSetWaits(String image, KafkaFixture quorum) {
+    try (var second = new KafkaFixture(image, "other", KafkaEngine.BROKERS, _ -> {})) {
       second.useControllers(quorum);
       assertThat(second.unit(0).tend().reason()).contains("they are used by UnitSet:kf");
     }
@@ -115,7 +115,7 @@ class HardCasesIT {
 
   @Test
   void anUpgradeCanBeTakenBackUntilTheMetadataAreRaisedAlsoAfterAScaleIn() throws Exception {
-    try (var bench = new KafkaBench(images().getFirst());
+    try (var bench = new KafkaFixture(images().getFirst());
         var older = new KafkaUnit(images().getFirst(), "x-0", "", List::of);
         var newer = new KafkaUnit(images().getLast(), "x-0", "", List::of)) {
       bench.scale(2);
@@ -142,7 +142,7 @@ class HardCasesIT {
   @ParameterizedTest
   @MethodSource("images")
   void theLastNodeStopsInOrderAndAllComeBackWithoutTheTopology(String image) throws Exception {
-    try (var bench = new KafkaBench(image)) {
+    try (var bench = new KafkaFixture(image)) {
       bench.scale(3);
       create(bench, new NewTopic("orders", 1, (short) 3));
       write(bench, 3);
@@ -164,7 +164,7 @@ class HardCasesIT {
   @MethodSource("images")
   void aBrokerThatChecksItsLogsSaysSoAndAFailedVolumeIsNamed(String image) throws Exception {
     try (var bench =
-        new KafkaBench(
+        new KafkaFixture(
             image,
             "kf",
             KafkaEngine.COMBINED,
@@ -201,18 +201,18 @@ class HardCasesIT {
     return decision instanceof Decision.WaitFor wait && wait.predicate().contains(words);
   }
 
-  private static void create(KafkaBench bench, NewTopic topic) throws Exception {
+  private static void create(KafkaFixture bench, NewTopic topic) throws Exception {
     try (Admin admin = clients(bench).admin()) {
       admin.createTopics(List.of(topic)).all().get();
     }
   }
 
-  private static void stop(KafkaBench bench, int ordinal) {
+  private static void stop(KafkaFixture bench, int ordinal) {
     bench.away.add(bench.unit(ordinal).name());
     bench.unit(ordinal).end("TERM");
   }
 
-  private static void write(KafkaBench bench, int records) throws Exception {
+  private static void write(KafkaFixture bench, int records) throws Exception {
     try (var producer = clients(bench).producer()) {
       for (int record = 0; record < records; record++) {
         producer.send(new ProducerRecord<>("orders", 0, null, "record " + record)).get();
@@ -220,7 +220,7 @@ class HardCasesIT {
     }
   }
 
-  private static KafkaClients clients(KafkaBench bench) {
+  private static KafkaClients clients(KafkaFixture bench) {
     return new KafkaClients(bench.addresses(), "admin", KafkaUnit.ADMIN_PASSWORD);
   }
 }

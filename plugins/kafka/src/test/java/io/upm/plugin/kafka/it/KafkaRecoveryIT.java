@@ -37,7 +37,7 @@ class KafkaRecoveryIT {
 
   @Parameter String image;
 
-  private KafkaBench bench;
+  private KafkaFixture bench;
   private KafkaClients clients;
 
   static List<String> images() {
@@ -47,7 +47,7 @@ class KafkaRecoveryIT {
   @BeforeParameterizedClassInvocation(injectArguments = false)
   void declareTopicWhileAScaleInWaits() throws Exception {
     bench =
-        new KafkaBench(
+        new KafkaFixture(
             image,
             "kf",
             KafkaEngine.COMBINED,

@@ -296,7 +296,7 @@ class SingleNodeIT {
   }
 
   @Test
-  void nodesTakeBothPasswordsUntilTheFormerIsSettled() {
+  void nodesAcceptBothPasswordsUntilTheRotationEnds() {
     LiveAccounts live = unit.lifecycle.liveAccounts().orElseThrow();
     Map<String, String> before = Map.copyOf(unit.passwords);
     Map<String, String> after = Map.of("admin", "admin 2", "replication", "node 2");

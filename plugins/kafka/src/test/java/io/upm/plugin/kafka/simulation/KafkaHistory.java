@@ -127,7 +127,7 @@ final class KafkaHistory {
   private void restart(Server server) {
     KafkaClusterSpec present = spec.orElseThrow();
     boolean spared =
-        manager.report(present, kafka.look(present), memory).nodes().stream()
+        manager.report(present, kafka.observe(present), memory).nodes().stream()
             .anyMatch(node ->
                 node.name().equals(server.name())
                     && (omission == Omission.GUARD_RESTARTS
@@ -165,7 +165,7 @@ final class KafkaHistory {
       server.runs &= server.pod;
     }
     kafka.tick(random);
-    KafkaObservation look = kafka.look(present);
+    KafkaObservation look = kafka.observe(present);
     report = manager.report(present, look, memory);
     Decision decision = manager.decide(present, look, memory);
     switch (decision) {

@@ -242,7 +242,7 @@ final class SimulatedKafka {
         .isTrue();
   }
 
-  KafkaObservation look(KafkaClusterSpec spec) {
+  KafkaObservation observe(KafkaClusterSpec spec) {
     var agents = new HashMap<String, Health>();
     var answers = new HashMap<String, Reading<KafkaNodeState>>();
     List<Server> serving =

@@ -17,7 +17,7 @@ class VariableParametersTest {
   }
 
   @Test
-  void nothingAndListsAreRefusedInOneSentence() {
+  void nothingAndListsAreRefusedWithOneMessage() {
     assertThatThrownBy(() -> new VariableParameters(Map.of(), null, null, null).texts("1", "0"))
         .hasMessage("spec.parameters.variables is missing: names and values of variables");
     assertThatThrownBy(

@@ -118,7 +118,7 @@ class BackupFrameTest {
   }
 
   @Test
-  void whatCanNotBeReadIsRefusedInOneSentence() {
+  void whatCanNotBeReadIsRefusedWithOneMessage() {
     assertThatThrownBy(() -> FoundBackup.find(FIRST, ENGINE, bucket))
         .hasMessageEndingWith("a complete backup, which has an object manifest.json");
     bucket.secrets.put(Place.ENCRYPTION_KEY, "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=");

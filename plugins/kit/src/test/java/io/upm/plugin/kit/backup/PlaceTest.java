@@ -35,7 +35,7 @@ class PlaceTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"backups/mysql", "s3://", "s3://B", "s3://-x/y", "s3://abc/ü", "http://abc/x"})
-  void isRefusedInOneSentence(String text) {
+  void isRefusedWithOneMessage(String text) {
     assertThatThrownBy(() -> Place.of("destination", text))
         .isInstanceOf(PluginException.class)
         .hasMessage(

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** A leads. Capitals vote; "?" is away, "!" has lost its data. */
 class RosterTest {
   @Test
-  void changesNothingForMemberThatIsOnlyAway() {
+  void changesNothingForMemberThatIsOnlyUnavailable() {
     assertThat(next("A B C?", "a b c")).isEmpty();
   }
 
@@ -29,13 +29,13 @@ class RosterTest {
   }
 
   @Test
-  void removesWhoIsAwayFirstAndNobodyWhomTheMajorityNeeds() {
+  void removesUnavailableMembersFirstAndNoneThatTheMajorityNeeds() {
     assertThat(next("A B C D E?", "a b c")).contains(new Remove("e"));
     assertThat(next("A B? C", "a b")).contains(new Await("a majority is in sync without c"));
   }
 
   @Test
-  void takesTheVoteFromWhoHasLostItsDataWhileALearnerIsAway() {
+  void takesTheVoteFromWhoHasLostItsDataWhileALearnerIsUnavailable() {
     assertThat(next("A B C! d?", "a b c d")).contains(new Remove("c"));
   }
 

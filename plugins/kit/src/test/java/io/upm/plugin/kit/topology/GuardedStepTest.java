@@ -73,7 +73,7 @@ class GuardedStepTest {
   }
 
   @Test
-  void aServerIsOpenedOnlyRightAfterALookAtTheOthers() {
+  void aServerIsMadeWritableOnlyRightAfterTheOthersWereChecked() {
     var look =
         act.lookAtOthers(
             LIMIT, Node::name, others -> assertThat(others).containsOnlyKeys("b", "c"));

@@ -19,7 +19,7 @@ class SourceWishTest {
   private final Memory failedOver = new SourceWish(Memory.EMPTY).noting("a").withSource("b");
 
   @Test
-  void nothingFailsBackUntilTheWishIsChanged() {
+  void nothingFailsBackUntilThePreferenceIsChanged() {
     var wish = new SourceWish(failedOver);
     assertThat(wish.isContent("a", "b")).isTrue();
     assertThat(wish.standing("a")).contains("b");

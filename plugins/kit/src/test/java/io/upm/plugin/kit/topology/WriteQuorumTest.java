@@ -10,7 +10,7 @@ class WriteQuorumTest {
   private static final List<String> ALL = List.of("a", "b", "c", "d");
 
   @Test
-  void itIsProvenExactlyWhenNoWriteCanHaveMissedAllWitnesses() {
+  void itIsProvenExactlyWhenNoWriteCanHaveMissedAllInSyncReplicas() {
     for (int needed = 0; needed <= ALL.size(); needed++) {
       var quorum = new WriteQuorum(Set.copyOf(ALL), needed);
       for (int witnesses = 0; witnesses < 16; witnesses++) {
@@ -24,7 +24,7 @@ class WriteQuorumTest {
   }
 
   @Test
-  void aWitnessThatConfirmsNothingProvesNothing() {
+  void aReplicaThatAcknowledgesNothingProvesNothing() {
     var quorum = new WriteQuorum(Set.of("a", "b"), 1);
     assertThat(quorum.isProvenBy(List.of("a", "stranger"))).isFalse();
     assertThat(quorum.unheard(List.of("a", "stranger"))).containsExactly("b");

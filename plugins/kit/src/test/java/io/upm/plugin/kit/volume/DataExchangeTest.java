@@ -136,7 +136,7 @@ class DataExchangeTest {
   }
 
   @Test
-  void aNoteBesideDataIsStruck() throws IOException {
+  void aMarkerNextToDataIsRemoved() throws IOException {
     crash(0);
 
     assertThat(exchange.finish()).isFalse();

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.client.GtidSet;
-import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.engine.BinlogTruncation;
 import io.upm.plugin.mysql.engine.HeldStart;
 import io.upm.spi.action.ActionContext;
@@ -104,7 +104,7 @@ public final class CutLog implements AgentAction<CutLog.Parameters> {
           BinlogTruncation.run(
               MysqlDataLayout.of(context.instance()), life, known, clock.instant());
       return done.map(cut ->
-              MysqlFailure.shortened(
+              MessageText.truncate(
                   ("unreplicated transactions were truncated from the binary log, and are kept"
                               + " in %s until the next")
                           .formatted(cut.kept())

@@ -8,7 +8,7 @@ import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.action.GtidParameter;
 import io.upm.plugin.mysql.client.GtidSet;
-import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.clone.CloneDonor;
 import io.upm.plugin.mysql.clone.CloneRules;
 import io.upm.plugin.mysql.engine.AccountScript;
@@ -152,7 +152,7 @@ public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
     GtidSet missing = required.minus(executed);
     if (!missing.isEmpty()) {
       throw PluginException.user(
-          MysqlFailure.shortened(
+          MessageText.truncate(
               "unit %s lacks transactions that the clone must have, so nothing was replaced: %s"
                   .formatted(donor.unit(), missing)));
     }

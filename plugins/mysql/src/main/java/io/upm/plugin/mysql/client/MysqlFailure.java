@@ -16,7 +16,6 @@ public final class MysqlFailure {
 
   private static final Set<Integer> PASSWORD_NOT_ALLOWED = Set.of(1819, 3638);
   private static final int EXECUTION_TIME_EXCEEDED = 3024;
-  private static final int MAX_LENGTH = 200;
 
   private MysqlFailure() {}
 
@@ -84,7 +83,8 @@ public final class MysqlFailure {
     String message = failure.getMessage();
     return failure.getErrorCode() == 0 || message == null
         ? "the connection broke"
-        : shortened("it answers with error %d: %s".formatted(failure.getErrorCode(), message));
+        : MessageText.truncate(
+            "it answers with error %d: %s".formatted(failure.getErrorCode(), message));
   }
 
   /**
@@ -97,11 +97,5 @@ public final class MysqlFailure {
     return mayQuoteStatement
         ? "it answers with error " + failure.getErrorCode()
         : describe(failure);
-  }
-
-  /** Shortens a text to one line of at most 200 characters. */
-  public static String shortened(String text) {
-    String line = text.replaceAll("\\s+", " ").strip();
-    return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH - 1) + "…";
   }
 }

@@ -239,7 +239,7 @@ public final class ServerReader {
     }
     return new Channel.Error(
         code,
-        MysqlFailure.shortened(field(row, which + "_error")),
+        MessageText.truncate(field(row, which + "_error")),
         age(field(row, which + "_error_timestamp"), clock));
   }
 

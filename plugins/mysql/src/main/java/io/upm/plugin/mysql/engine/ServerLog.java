@@ -1,6 +1,6 @@
 package io.upm.plugin.mysql.engine;
 
-import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.client.MessageText;
 
 /** Parses the server's error log. */
 public final class ServerLog {
@@ -14,7 +14,7 @@ public final class ServerLog {
         .findFirst()
         .or(() -> output.lines().filter(line -> !line.isBlank()).reduce((first, last) -> last))
         .map(line -> line.replaceFirst("^\\S+ \\d+ ", ""))
-        .map(MysqlFailure::shortened)
+        .map(MessageText::truncate)
         .orElse("it printed nothing");
   }
 }

@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.event;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -117,7 +118,7 @@ public final class EnableEvents implements AgentAction<EnableEvents.Parameters> 
     }
     if (!failed.isEmpty()) {
       throw PluginException.retryable(
-          MysqlFailure.shortened("events can't be altered: " + String.join(", ", failed)), null);
+          MessageText.truncate("events can't be altered: " + String.join(", ", failed)), null);
     }
     return new ActionResult(resultMessage(enabled), Map.of());
   }
@@ -125,6 +126,6 @@ public final class EnableEvents implements AgentAction<EnableEvents.Parameters> 
   private static String resultMessage(List<String> enabled) {
     return enabled.isEmpty()
         ? "no event needs to be enabled"
-        : MysqlFailure.shortened("these events are enabled again: " + String.join(", ", enabled));
+        : MessageText.truncate("these events are enabled again: " + String.join(", ", enabled));
   }
 }

@@ -2,7 +2,7 @@ package io.upm.plugin.mysql.group;
 
 import io.upm.plugin.kit.topology.Respondent;
 import io.upm.plugin.mysql.client.GtidSet;
-import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.group.GroupSituation.ReachableMember;
 import io.upm.plugin.mysql.group.GroupState.Peer;
 import io.upm.plugin.mysql.group.GroupState.State;
@@ -91,7 +91,7 @@ final class GroupBootstrap {
     }
     boolean hasMinority = situation.any(server -> !server.state().isOutsideGroup());
     return situation.waitFor(
-        MysqlFailure.shortened(
+        MessageText.truncate(
             (hasMinority
                     ? "every member is back. The group has lost its majority and is read-only: "
                     : "every member is available, so that the group can be bootstrapped: ")
@@ -234,7 +234,7 @@ final class GroupBootstrap {
   private String describeLoss(ReachableMember bootstrapServer) {
     GtidSet known =
         ReachableMember.received(situation.known()).minus(bootstrapServer.state().received());
-    return MysqlFailure.shortened(
+    return MessageText.truncate(
         "the transactions that only other members had; of those, %s lacks %s; %s"
             .formatted(
                 bootstrapServer.name(),
@@ -248,7 +248,7 @@ final class GroupBootstrap {
     GtidSet lacks =
         ReachableMember.received(situation.known()).minus(mostAdvanced.state().received());
     return situation.waitFor(
-        MysqlFailure.shortened(
+        MessageText.truncate(
             "one server has every transaction. Currently %s has the most, but lacks %s"
                 .formatted(mostAdvanced.name(), lacks)),
         "decide which data to keep: " + promotionCommand(mostAdvanced.name()));

@@ -1,7 +1,7 @@
 package io.upm.plugin.mysql.group;
 
 import io.upm.plugin.mysql.client.GtidSet;
-import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.group.GroupSituation.ReachableMember;
 import io.upm.plugin.mysql.group.GroupState.State;
@@ -48,17 +48,17 @@ record GroupJoining(GroupSituation situation, ActiveGroup group, ReachableMember
   static Optional<Blocker> configurationBlocker(ReachableMember server) {
     MysqlServerState.Identity identity = server.state().server().identity();
     if (!identity.gtidMode() || !identity.binaryLog()) {
-      return Blocker.of(
+      return Blocker.present(
           server.name() + " has no binary log with GTIDs",
           "set log_bin, gtid_mode=ON and enforce_gtid_consistency=ON on it");
     }
     if (!server.state().group().loaded()) {
-      return Blocker.of(
+      return Blocker.present(
           server.name() + " lacks the Group Replication plugin",
           "load group_replication.so and mysql_clone.so into it");
     }
     return server.state().server().channel().isPresent()
-        ? Blocker.of(
+        ? Blocker.present(
             server.name() + " has an asynchronous replication channel",
             "run STOP REPLICA and RESET REPLICA ALL on it")
         : Optional.empty();
@@ -68,8 +68,8 @@ record GroupJoining(GroupSituation situation, ActiveGroup group, ReachableMember
     GtidSet errant = server.state().received().minus(group.received());
     return errant.isEmpty()
         ? Optional.empty()
-        : Blocker.of(
-            MysqlFailure.shortened(
+        : Blocker.present(
+            MessageText.truncate(
                 "%s has errant transactions that the group lacks: %s"
                     .formatted(server.name(), errant)),
             "inspect them in its binary log; then either commit empty transactions with"
@@ -78,7 +78,7 @@ record GroupJoining(GroupSituation situation, ActiveGroup group, ReachableMember
 
   private Optional<Blocker> groupFullBlocker() {
     return group.peers().size() >= MAX_MEMBERS
-        ? Blocker.of(
+        ? Blocker.present(
             "the group already has the maximum of %d members".formatted(MAX_MEMBERS),
             "remove %s from the spec, or stop a member that the spec doesn't list"
                 .formatted(server.name()))

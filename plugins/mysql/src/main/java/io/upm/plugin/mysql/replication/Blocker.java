@@ -19,7 +19,7 @@ public record Blocker(String problem, String unblock) {
               + " and restart it");
 
   /** Returns a blocker as a present {@link Optional}. */
-  public static Optional<Blocker> of(String problem, String unblock) {
+  public static Optional<Blocker> present(String problem, String unblock) {
     return Optional.of(new Blocker(problem, unblock));
   }
 

@@ -145,7 +145,7 @@ final class CrashedServers {
       MysqlSituation situation, ReachableServer successor, ReachableServer source) {
     boolean provenByQuorum =
         situation.semiSync()
-            && SemiSyncQuorum.requiredAcks(situation.memory()).orElse(0) > 0
+            && SemiSyncQuorum.recordedRequiredAcks(situation.memory()).orElse(0) > 0
             && SemiSyncQuorum.replicasMissingFromQuorum(situation, situation.others(source))
                 .isEmpty();
     return provenByQuorum

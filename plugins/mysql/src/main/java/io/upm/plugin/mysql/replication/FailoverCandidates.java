@@ -1,7 +1,7 @@
 package io.upm.plugin.mysql.replication;
 
 import io.upm.plugin.mysql.client.GtidSet;
-import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
@@ -25,9 +25,9 @@ record FailoverCandidates(MysqlSituation situation, List<ReachableServer> others
    * preferred one, else the first in the spec.
    */
   Optional<ReachableServer> best(String preferred) {
-    // A demoted server's own transactions don't count, whether or not it was re-cloned since.
+    // A superseded server's own transactions don't count, whether or not it was re-cloned since.
     List<ReachableServer> counted =
-        others.stream().filter(server -> !situation.demoted().contains(server.name())).toList();
+        others.stream().filter(server -> !situation.superseded().contains(server.name())).toList();
     List<ReachableServer> complete =
         counted.stream()
             .filter(server -> isPromotable(server) && CrashedServers.isTrusted(situation, server))
@@ -73,15 +73,15 @@ record FailoverCandidates(MysqlSituation situation, List<ReachableServer> others
    * over.
    */
   Decision recordPromotion(String oldSource, ReachableServer candidate) {
-    var demoted = new TreeSet<>(situation.demoted());
-    demoted.add(oldSource);
+    var superseded = new TreeSet<>(situation.superseded());
+    superseded.add(oldSource);
     others.stream()
         .filter(other -> !hasReceivedAllOf(candidate, other))
-        .forEach(other -> demoted.add(other.name()));
-    demoted.remove(candidate.name());
+        .forEach(other -> superseded.add(other.name()));
+    superseded.remove(candidate.name());
     Memory memory =
-        MysqlSituation.DEMOTED
-            .into(SemiSyncQuorum.resetForSuccessor(situation, candidate), demoted)
+        MysqlSituation.SUPERSEDED
+            .into(SemiSyncQuorum.resetForSuccessor(situation, candidate), superseded)
             .withoutIntent();
     Decision.Remember next =
         MysqlFirstSource.recordSource(
@@ -101,7 +101,7 @@ record FailoverCandidates(MysqlSituation situation, List<ReachableServer> others
     GtidSet kept = all.minus(all.withoutOrigin(situation.recordedSourceUuid().orElse("")));
     return kept.isEmpty()
         ? ""
-        : MysqlFailure.shortened(
+        : MessageText.truncate(
             "; any transaction of %s beyond %s is discarded".formatted(oldSource, kept));
   }
 

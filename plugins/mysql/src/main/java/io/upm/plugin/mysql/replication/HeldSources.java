@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.replication;
 
 import io.upm.plugin.mysql.action.CutLog;
+import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Call;
@@ -31,16 +32,15 @@ final class HeldSources {
         .sorted()
         .findFirst()
         .map(name ->
-            situation.demoted().contains(name) && !isIsolated(situation, name)
-                ? callCutLog(
+            situation.superseded().contains(name) && !isIsolated(situation, name)
+                ? truncateAndStart(
                     situation,
                     name,
-                    Map.of(CutLog.KNOWN, source.executed().toString()),
+                    source.executed(),
                     ("%s took over from %s, which must discard the transactions that no other"
                             + " server has")
                         .formatted(source.name(), name))
-                : callCutLog(
-                    situation, name, Map.of(), "no server took over from %s".formatted(name)));
+                : startUnchanged(situation, name, "no server took over from %s".formatted(name)));
   }
 
   /**
@@ -57,7 +57,7 @@ final class HeldSources {
    */
   static Decision releaseOrElse(MysqlSituation situation, String source, Decision otherwise) {
     return situation.observation().heldAtStart().containsKey(source)
-        ? callCutLog(situation, source, Map.of(), "%s is still the source".formatted(source))
+        ? startUnchanged(situation, source, "%s is still the source".formatted(source))
         : otherwise;
   }
 
@@ -75,13 +75,23 @@ final class HeldSources {
     boolean canTruncate =
         situation.observation().heldAtStart().containsKey(source)
             && !settings.prefersRestart()
-            && reachableReplicas > SemiSyncQuorum.requiredAcks(situation.memory()).orElse(1);
+            && reachableReplicas
+                > SemiSyncQuorum.recordedRequiredAcks(situation.memory()).orElse(1);
     boolean restarts =
         !canTruncate
             && situation.observation().evidence().agentConnected().contains(source)
             // A source that answers with a new server_uuid won't get its data back by waiting.
             && situation.known(source).isEmpty();
     return restarts ? settings.gracePeriod() : Duration.ZERO;
+  }
+
+  private static Decision truncateAndStart(
+      MysqlSituation situation, String name, GtidSet known, String reason) {
+    return callCutLog(situation, name, Map.of(CutLog.KNOWN, known.toString()), reason);
+  }
+
+  private static Decision startUnchanged(MysqlSituation situation, String name, String reason) {
+    return callCutLog(situation, name, Map.of(), reason);
   }
 
   /**

@@ -91,7 +91,9 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
     if (!reading.known() && names(MysqlSteps.REACHABLE).contains(name)) {
       throw changed(name + " is unreachable");
     }
-    reading.value().ifPresent(state -> requireNoConflict(name, state, names(MysqlSteps.DEMOTED)));
+    reading
+        .value()
+        .ifPresent(state -> requireNoConflict(name, state, names(MysqlSteps.SUPERSEDED)));
   }
 
   private void requireNoConflict(String name, MysqlServerState state, List<String> oldSource) {
@@ -101,10 +103,10 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
     }
     Optional<Channel> receiving =
         state.channel().filter(channel -> channel.receiver() != Receiver.NO);
-    for (Node demoted : nodes.all()) {
-      if (oldSource.contains(demoted.name())
-          && receiving.filter(channel -> channel.pointsTo(demoted.endpoint())).isPresent()) {
-        throw changed("%s replicates from %s".formatted(name, demoted.name()));
+    for (Node superseded : nodes.all()) {
+      if (oldSource.contains(superseded.name())
+          && receiving.filter(channel -> channel.pointsTo(superseded.endpoint())).isPresent()) {
+        throw changed("%s replicates from %s".formatted(name, superseded.name()));
       }
     }
   }

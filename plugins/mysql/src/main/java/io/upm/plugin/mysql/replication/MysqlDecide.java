@@ -3,7 +3,7 @@ package io.upm.plugin.mysql.replication;
 import io.upm.plugin.kit.Questions;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.Channel;
-import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.client.MysqlServerState.SemiSync;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Member;
 import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
@@ -109,7 +109,7 @@ final class MysqlDecide {
         () -> checkSourceIdentity(source),
         () -> MysqlFailover.expirePromotion(situation, source),
         () -> adoptManualPromotion(source),
-        () -> fenceDemotedSources(source),
+        () -> fenceSupersededServers(source),
         () -> fenceOtherWriters(source),
         () -> SemiSyncQuorum.reconcile(situation, source),
         () -> CrashedServers.resolveSource(situation, source),
@@ -142,7 +142,7 @@ final class MysqlDecide {
   private Optional<Decision> makePlannedChanges(ReachableServer source) {
     return Questions.first(
         // A switchover that can't start yet must not block the rules below; reportWaits shows it.
-        () -> switchoverRequest(source).filter(Decision.Remember.class::isInstance),
+        () -> switchoverRequest(source).filter(MysqlDecide::startsOperation),
         () -> MysqlSwitchover.recordPreference(situation, source),
         () -> new ReadReplicas(situation, Optional.of(source)).lagging().note(situation.memory()),
         () -> enableSemiSync(source),
@@ -201,7 +201,7 @@ final class MysqlDecide {
                   source, "the data directory of %s was replaced".formatted(source.name()))));
     }
     Decision failover = MysqlFailover.startOrWait(situation, source.member());
-    return Optional.of(failover instanceof Decision.Remember ? failover : awaitSourceData(source));
+    return Optional.of(startsOperation(failover) ? failover : awaitSourceData(source));
   }
 
   /** A source that lost its data never serves clients until the user has decided what to do. */
@@ -233,7 +233,7 @@ final class MysqlDecide {
             .formatted(survivor.name());
     return source.state().received().isEmpty()
         ? promote
-        : MysqlFailure.shortened(
+        : MessageText.truncate(
             "%s; or rebuild %s, which discards %s"
                 .formatted(promote, survivor.name(), survivor.transactionsMissingOn(source)));
   }
@@ -266,20 +266,21 @@ final class MysqlDecide {
     return writers.stream()
         .filter(
             one -> writers.stream().anyMatch(other -> other != one && one.isFullyExecutedOn(other)))
-        .reduce((former, latter) -> latter)
+        .reduce((earlier, later) -> later)
         .orElseGet(writers::getLast);
   }
 
   /**
-   * Fences old sources that a failover replaced, and clears the mark once they have no errant data.
+   * Fences the servers that a failover superseded, and clears the mark once they have no errant
+   * data.
    */
-  private Optional<Decision> fenceDemotedSources(ReachableServer source) {
-    List<ReachableServer> former =
+  private Optional<Decision> fenceSupersededServers(ReachableServer source) {
+    List<ReachableServer> superseded =
         situation.others(source).stream()
-            .filter(server -> situation.demoted().contains(server.name()))
+            .filter(server -> situation.superseded().contains(server.name()))
             .toList();
     Optional<Decision> writable =
-        former.stream()
+        superseded.stream()
             .filter(server -> !server.state().isReadOnly())
             .filter(server ->
                 !situation.isOldSourceWithHangingCommits(server) || source.state().isWritable())
@@ -293,15 +294,15 @@ final class MysqlDecide {
                                 .formatted(source.name(), server.name()))
                         : fence(server, source.name())));
     return writable.or(() ->
-        former.stream()
+        superseded.stream()
             .filter(server -> server.state().isReadOnly() && server.isFullyExecutedOn(source))
             .findFirst()
-            .map(server -> clearDemotion(server, source)));
+            .map(server -> unmarkSuperseded(server, source)));
   }
 
-  private Decision clearDemotion(ReachableServer server, ReachableServer source) {
+  private Decision unmarkSuperseded(ReachableServer server, ReachableServer source) {
     return new Decision.Remember(
-        MysqlSituation.withoutDemotion(situation.memory(), server.name()),
+        MysqlSituation.withoutSuperseded(situation.memory(), server.name()),
         "%s has no transactions that %s lacks".formatted(server.name(), source.name()));
   }
 
@@ -321,8 +322,9 @@ final class MysqlDecide {
         .known(situation.preferredSource())
         .filter(preferred -> !preferred.name().equals(source.name()))
         .filter(preferred -> preferred.state().isWritable())
-        // A demoted source that returns from a partition is still writable, but was not promoted.
-        .filter(preferred -> !situation.demoted().contains(preferred.name()))
+        // A superseded source that returns from a partition is still writable, but was not
+        // promoted.
+        .filter(preferred -> !situation.superseded().contains(preferred.name()))
         .filter(preferred ->
             situation.others(preferred).stream()
                 .allMatch(other -> other.isFullyExecutedOn(preferred)))
@@ -419,6 +421,11 @@ final class MysqlDecide {
                 "%s replicates from %s".formatted(replica.name(), source.name()),
                 "fix the problem that %s reports. UPM retries every minute"
                     .formatted(replica.name())));
+  }
+
+  /** A failover or switchover starts by persisting its intent. */
+  private static boolean startsOperation(Decision decision) {
+    return decision instanceof Decision.Remember;
   }
 
   private boolean isSource(ReachableServer server) {

@@ -4,7 +4,7 @@ import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.Channel.Receiver;
 import io.upm.plugin.mysql.client.GtidSet;
-import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Member;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Promotion;
 import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
@@ -199,7 +199,9 @@ final class MysqlFailover {
               "in mode %s the replicas may lack acknowledged commits"
                   .formatted(MysqlEngine.ASYNC)));
     }
-    return SemiSyncQuorum.requiredAcks(situation.memory()).filter(needed -> needed > 0).isEmpty()
+    return SemiSyncQuorum.recordedRequiredAcks(situation.memory())
+            .filter(needed -> needed > 0)
+            .isEmpty()
         ? Optional.of(awaitSource("the source may have acknowledged commits that no replica has"))
         : Optional.empty();
   }
@@ -395,7 +397,7 @@ final class MysqlFailover {
     GtidSet unapplied = FailoverCandidates.unapplied(candidate);
     if (!unapplied.isEmpty()) {
       return new Decision.WaitFor(
-          MysqlFailure.shortened(
+          MessageText.truncate(
               "%s has applied its relay log; remaining: %s".formatted(candidate.name(), unapplied)),
           situation.at().plus(TIMEOUT),
           "no action is needed: it is promoted afterwards");

@@ -48,9 +48,9 @@ final class MysqlFirstSource {
 
   /** Records a server as the source, at a new epoch. */
   static Remember recordSource(MysqlSituation situation, Memory before, ReachableServer source) {
-    // It may have been demoted earlier, and no replica may replicate from a demoted server.
+    // It may have been superseded earlier, and no replica may replicate from a superseded server.
     Memory memory =
-        new SourceWish(MysqlSituation.withoutDemotion(before, source.name()))
+        new SourceWish(MysqlSituation.withoutSuperseded(before, source.name()))
             .noting(situation.preferredSource())
             .with(MysqlSituation.SOURCE_UUID, source.uuid())
             .withSource(source.name())

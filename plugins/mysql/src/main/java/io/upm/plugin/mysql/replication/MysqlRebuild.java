@@ -47,7 +47,7 @@ final class MysqlRebuild {
     // A commit in progress on the source can reach the replica before it counts as executed there.
     GtidSet errant = server.transactionsMissingOn(source).withoutOrigin(source.uuid());
     if (!errant.isEmpty()) {
-      return situation.demoted().contains(server.name())
+      return situation.superseded().contains(server.name())
           ? Optional.of(
               reclone(
                   server,

@@ -118,7 +118,7 @@ public final class MysqlReplication
                 // observation.
                 .filter(name ->
                     !spec.mode().equals(MysqlEngine.SEMI_SYNC)
-                        || SemiSyncQuorum.requiredAcks(memory).isPresent())
+                        || SemiSyncQuorum.recordedRequiredAcks(memory).isPresent())
                 .flatMap(spec::withPreferredSource)
                 .orElse(spec)));
   }

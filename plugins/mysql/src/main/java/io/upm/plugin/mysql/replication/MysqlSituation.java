@@ -29,7 +29,7 @@ final class MysqlSituation
    * The old source and the replicas that a failover passed over. Their extra transactions don't
    * count. A server stays listed until it is observed to have none.
    */
-  static final NamesFact DEMOTED = new NamesFact("relieved");
+  static final NamesFact SUPERSEDED = new NamesFact("relieved");
 
   private final MysqlReplicationSpec spec;
   private final MysqlObservation observation;
@@ -94,23 +94,23 @@ final class MysqlSituation
     return memory().fact(SOURCE_UUID);
   }
 
-  Set<String> demoted() {
-    return DEMOTED.in(memory());
+  Set<String> superseded() {
+    return SUPERSEDED.in(memory());
   }
 
-  /** Returns the memory with this server no longer listed as demoted. */
-  static Memory withoutDemotion(Memory memory, String name) {
-    Set<String> rest = DEMOTED.in(memory);
+  /** Returns the memory with this server no longer listed as superseded. */
+  static Memory withoutSuperseded(Memory memory, String name) {
+    Set<String> rest = SUPERSEDED.in(memory);
     rest.remove(name);
-    return DEMOTED.into(memory, rest);
+    return SUPERSEDED.into(memory, rest);
   }
 
   /**
-   * Whether this is a demoted source with commits that wait for replicas which have left it. It
+   * Whether this is a superseded source with commits that wait for replicas which have left it. It
    * can't be made read-only, because that would wait for those commits.
    */
   boolean isOldSourceWithHangingCommits(ReachableServer server) {
-    return demoted().contains(server.name())
+    return superseded().contains(server.name())
         && !server.state().isReadOnly()
         && server.state().semiSync().waiting() > 0;
   }

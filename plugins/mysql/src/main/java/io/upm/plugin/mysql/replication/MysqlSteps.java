@@ -66,7 +66,7 @@ final class MysqlSteps {
   static final String ENABLED = "enabled";
   static final String SEMI_SYNC = "semiSync";
   static final String GTIDS = "gtidExecuted";
-  static final String DEMOTED = "former";
+  static final String SUPERSEDED = "former";
   static final String REACHABLE = "known";
   static final String REPLICAS = "replicas";
 
@@ -96,7 +96,7 @@ final class MysqlSteps {
   /**
    * Makes the source writable, after pointing the given replicas at it.
    *
-   * @param situation provides the other reachable servers, and the demoted ones from which no
+   * @param situation provides the other reachable servers, and the superseded ones from which no
    *     server may replicate
    */
   static Step makeWritable(
@@ -107,7 +107,7 @@ final class MysqlSteps {
     Map<String, String> arguments = sourceArguments(server);
     arguments.put(SEMI_SYNC, String.valueOf(situation.semiSync()));
     arguments.put(REACHABLE, names(situation.others(server)));
-    arguments.put(DEMOTED, String.join(",", situation.demoted()));
+    arguments.put(SUPERSEDED, String.join(",", situation.superseded()));
     arguments.put(GTIDS, server.executed().toString());
     arguments.put(REPLICAS, names(replicas));
     return SERVER.step(MAKE_WRITABLE, server, arguments, reason);

@@ -3,7 +3,7 @@ package io.upm.plugin.mysql.replication;
 import io.upm.plugin.kit.topology.SourceWish;
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.GtidSet;
-import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
@@ -207,7 +207,7 @@ final class MysqlSwitchover {
         .map(ReachableServer::executed)
         .map(all -> all.minus(candidate.executed()))
         .filter(missing -> !missing.isEmpty())
-        .map(missing -> MysqlFailure.shortened("%s lacks %s".formatted(candidate.name(), missing)))
+        .map(missing -> MessageText.truncate("%s lacks %s".formatted(candidate.name(), missing)))
         .orElse(
             "the source could not be made read-only, was unreachable, or has prepared"
                 + " XA transactions (XA RECOVER)");
@@ -232,7 +232,7 @@ final class MysqlSwitchover {
     if (!missing.isEmpty()) {
       return hasChannel(candidate)
           ? await(
-              MysqlFailure.shortened(
+              MessageText.truncate(
                   "%s has every transaction of %s; missing: %s"
                       .formatted(candidate.name(), oldSource.name(), missing)),
               "no action is needed: %s becomes writable again at the deadline"

@@ -3,7 +3,7 @@ package io.upm.plugin.mysql.replication;
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.Channel.Receiver;
 import io.upm.plugin.mysql.client.GtidSet;
-import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.client.MysqlServerState.SemiSync;
 import io.upm.plugin.mysql.client.PartialTransaction;
 import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
@@ -71,18 +71,18 @@ record ReplicaHealth(
   Optional<Blocker> blocker() {
     String name = replica.name();
     if (!replica.state().identity().gtidMode()) {
-      return Blocker.of(
+      return Blocker.present(
           name + " does not use GTIDs", "set gtid_mode=ON and enforce_gtid_consistency=ON on it");
     }
     if (replica.state().otherChannels() > 0) {
-      return Blocker.of(
+      return Blocker.present(
           name + " has additional replication channels, which UPM does not manage",
           "remove them with RESET REPLICA ALL FOR CHANNEL");
     }
     GtidSet own = errantTransactions();
     if (!own.isEmpty()) {
-      return Blocker.of(
-          MysqlFailure.shortened(
+      return Blocker.present(
+          MessageText.truncate(
               "%s has errant transactions that the source %s lacks: %s"
                   .formatted(name, source.name(), own)),
           "inspect them in its binary log; then either commit empty transactions with"
@@ -108,7 +108,7 @@ record ReplicaHealth(
     GtidSet purged = source.state().gtids().purged().minus(replica.executed());
     return purged.isEmpty()
         ? Optional.empty()
-        : Blocker.of(
+        : Blocker.present(
             "%s needs transactions that the source %s has purged from its binary logs"
                 .formatted(replica.name(), source.name()),
             REBUILD);
@@ -119,19 +119,19 @@ record ReplicaHealth(
     int receiverError = channel.receiverError().code();
     int applierError = channel.applierError().code();
     if (channel.receiver() == Receiver.NO && FATAL_RECEIVER_ERRORS.contains(receiverError)) {
-      return Blocker.of(
+      return Blocker.present(
           "%s can't fetch from the source %s (error %d)"
               .formatted(replica.name(), source.name(), receiverError),
           REBUILD);
     }
     if (receiverError == ACCESS_DENIED) {
-      return Blocker.of(
+      return Blocker.present(
           "the source %s refuses the login of %s as \"%s\""
               .formatted(source.name(), replica.name(), user),
           "set the account's password on the source to the one in the Secret");
     }
     return !channel.applier() && CONFLICTS.contains(applierError)
-        ? Blocker.of(
+        ? Blocker.present(
             "%s can't apply what it received (error %d): its data differs from the source's"
                 .formatted(replica.name(), applierError),
             REBUILD)
@@ -149,7 +149,7 @@ record ReplicaHealth(
         .channel()
         .filter(Channel::isDelayed)
         .flatMap(channel ->
-            Blocker.of(
+            Blocker.present(
                 "%s delays replication by %d seconds (SOURCE_DELAY), which UPM does not support"
                     .formatted(replica.name(), channel.delaySeconds()),
                 "run on it: STOP REPLICA SQL_THREAD; CHANGE REPLICATION SOURCE TO SOURCE_DELAY = 0;"

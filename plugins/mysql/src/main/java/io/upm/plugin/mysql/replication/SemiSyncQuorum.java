@@ -53,7 +53,7 @@ final class SemiSyncQuorum {
     return memory.fact(MEMBERS).map(text -> new TreeSet<>(NamesFact.split(text)));
   }
 
-  static Optional<Integer> requiredAcks(Memory memory) {
+  static Optional<Integer> recordedRequiredAcks(Memory memory) {
     return memory.fact(REQUIRED_ACKS).map(Integer::valueOf);
   }
 
@@ -71,7 +71,8 @@ final class SemiSyncQuorum {
       MysqlSituation situation, List<ReachableServer> replicas) {
     Memory memory = situation.memory();
     var quorum =
-        new WriteQuorum(recordedMembers(memory).orElseGet(Set::of), requiredAcks(memory).orElse(0));
+        new WriteQuorum(
+            recordedMembers(memory).orElseGet(Set::of), recordedRequiredAcks(memory).orElse(0));
     List<String> inSyncReplicas =
         replicas.stream()
             .filter(server -> isInSyncReplica(situation, server))
@@ -143,7 +144,7 @@ final class SemiSyncQuorum {
     var remaining = new TreeSet<>(quorum.members.orElseGet(TreeSet::new));
     boolean fewer = remaining.removeIf(name -> !quorum.mayReceive(name));
     boolean enough =
-        requiredAcks(situation.memory())
+        recordedRequiredAcks(situation.memory())
             .map(needed -> quorum.countInSync(remaining) >= needed)
             .orElse(true);
     return fewer && enough ? quorum.persistMembers(remaining) : Optional.empty();
@@ -161,14 +162,14 @@ final class SemiSyncQuorum {
     return members.filter(all::equals).isPresent() ? Optional.empty() : persistMembers(all);
   }
 
-  private Optional<Decision> persistMembers(Set<String> now) {
+  private Optional<Decision> persistMembers(Set<String> names) {
     return Optional.of(
         new Remember(
-            situation.memory().with(MEMBERS, String.join(",", now)),
-            now.isEmpty()
+            situation.memory().with(MEMBERS, String.join(",", names)),
+            names.isEmpty()
                 ? "no server replicates from %s".formatted(source.name())
                 : "%s may acknowledge the commits of %s"
-                    .formatted(String.join(", ", now), source.name())));
+                    .formatted(String.join(", ", names), source.name())));
   }
 
   private static boolean isReplicating(ReachableServer server) {
@@ -180,35 +181,37 @@ final class SemiSyncQuorum {
    * server whose process has ended won't, because it starts with replication stopped.
    */
   private boolean mayReceive(String name) {
-    MysqlObservation.Evidence signs = situation.observation().evidence();
-    boolean ended = signs.managed().contains(name) && signs.processEnded().contains(name);
+    MysqlObservation.Evidence evidence = situation.observation().evidence();
+    boolean ended = evidence.managed().contains(name) && evidence.processEnded().contains(name);
     return situation
         .known(name)
         .map(SemiSyncQuorum::isReplicating)
         .orElseGet(
-            () -> situation.member(name).isPresent() && !ended || sourceCountsUnknownReplica());
+            () -> situation.member(name).isPresent() && !ended || sourceCountsUnobservedReplica());
   }
 
   /**
    * Whether the source counts a replica that UPM can't see. A server that was removed from the spec
    * may keep running, and one that shuts down refuses connections while it still replicates.
    */
-  private boolean sourceCountsUnknownReplica() {
+  private boolean sourceCountsUnobservedReplica() {
     long known = situation.where(server -> server.state().semiSync().replicaActive()).size();
     return source.state().semiSync().clients() > known;
   }
 
   private Optional<Decision> reconcileRequiredAcks() {
     Memory memory = situation.memory();
-    Optional<Integer> before = requiredAcks(memory);
-    Optional<Integer> now = requiredAcks(before);
-    return now.equals(before)
+    Optional<Integer> before = recordedRequiredAcks(memory);
+    Optional<Integer> computed = computeRequiredAcks(before);
+    return computed.equals(before)
         ? Optional.empty()
         : Optional.of(
             new Remember(
-                now.map(needed -> memory.with(REQUIRED_ACKS, needed.toString()))
+                computed
+                    .map(needed -> memory.with(REQUIRED_ACKS, needed.toString()))
                     .orElseGet(() -> memory.without(REQUIRED_ACKS)),
-                now.filter(needed -> needed > 0)
+                computed
+                    .filter(needed -> needed > 0)
                     .map(needed ->
                         "each commit on %s waits until %d of its replicas have it"
                             .formatted(source.name(), needed))
@@ -222,7 +225,7 @@ final class SemiSyncQuorum {
    * existing commits are as safe as before, but its first commits once it is writable may be less
    * safe, and the source may fail before the next observation.
    */
-  private Optional<Integer> requiredAcks(Optional<Integer> before) {
+  private Optional<Integer> computeRequiredAcks(Optional<Integer> before) {
     SemiSync state = source.state().semiSync();
     int needed =
         state.loaded() && !state.waitsForever()

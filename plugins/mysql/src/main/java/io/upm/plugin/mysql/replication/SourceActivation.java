@@ -2,7 +2,7 @@ package io.upm.plugin.mysql.replication;
 
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.Channel;
-import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
@@ -64,11 +64,11 @@ final class SourceActivation {
       MysqlSituation situation, ReachableServer source) {
     return situation.others(source).stream()
         .filter(other -> other.belongs() && !other.isFullyExecutedOn(source))
-        .filter(other -> !situation.demoted().contains(other.name()))
+        .filter(other -> !situation.superseded().contains(other.name()))
         .findFirst()
         .map(other ->
             situation.waitFor(
-                MysqlFailure.shortened(
+                MessageText.truncate(
                     "%s has every transaction; it still lacks these from %s: %s"
                         .formatted(
                             source.name(), other.name(), other.transactionsMissingOn(source))),

@@ -52,7 +52,7 @@ class PasswordChangesTest {
   }
 
   @Test
-  void refusesWhatCannotBeUsedWithOneSentence() {
+  void refusesWhatCannotBeUsedWithOneMessage() {
     assertThatThrownBy(() -> changes(Map.of("replication", "b"), Map.of()))
         .isInstanceOf(PluginException.class)
         .hasMessage("the Secret no longer has a password for \"root\": add a key of that name");

@@ -15,7 +15,7 @@ class CloneRulesTest {
 
   @ParameterizedTest
   @CsvSource({"0, 128", "100, 228", "1280, 1408", "10000, 11000"})
-  void roomIsNeededForTheCopyAndForWhatIsWrittenMeanwhile(long mebibytes, long enough) {
+  void diskSpaceIsNeededForTheCopyAndForWhatIsWrittenMeanwhile(long mebibytes, long enough) {
     assertThatCode(() -> CloneRules.checkDiskSpace(mebibytes * MIB, enough * MIB))
         .doesNotThrowAnyException();
     assertThatThrownBy(() -> CloneRules.checkDiskSpace(mebibytes * MIB, enough * MIB - 1))

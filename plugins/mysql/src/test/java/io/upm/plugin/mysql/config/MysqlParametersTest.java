@@ -73,7 +73,7 @@ class MysqlParametersTest {
     "expire_logs_days, 'binlog_expire_logs_seconds, in seconds'",
     "innodb_log_file_size, 'innodb_redo_log_capacity, the size of all its files together'"
   })
-  void leadsFormerNamesToPresentOnes(String former, String present) {
+  void leadsPreviousNamesToPresentOnes(String former, String present) {
     assertThat(UnsupportedOptions.advice(former, EngineVersion.parse("8.0.33")))
         .hasValue("write " + present);
   }

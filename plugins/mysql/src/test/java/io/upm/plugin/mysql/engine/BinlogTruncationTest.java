@@ -98,7 +98,7 @@ class BinlogTruncationTest {
         "innodb_flush_log_at_trx_commit = 2",
         "loose_rpl_semi_sync_source_wait_point = AFTER_COMMIT"
       })
-  void aServerThatKeepsItsPromisesLooselyIsLeftAlone(String line) throws IOException {
+  void aServerWithRelaxedDurabilityIsLeftAlone(String line) throws IOException {
     settings(line);
 
     assertThatThrownBy(() -> BinlogTruncation.run(layout, LIFE, KNOWN, NOW))

@@ -88,7 +88,7 @@ class DataReplacementTest {
   /** They are the only data there are, and lie where leftovers are looked for. */
   @ParameterizedTest
   @ValueSource(strings = {".restore-1/data", ".clone-1/data"})
-  void whatAFormerBuildLeftBetweenItsRenamesSurvivesAnAttemptThatFails(String made)
+  void whatAnOlderVersionLeftBetweenItsRenamesSurvivesAnAttemptThatFails(String made)
       throws IOException {
     file(root.resolve(made), "new");
     Files.writeString(root.resolve("replacement"), made + "\n" + ASIDE + "\n");

@@ -40,7 +40,7 @@ class SilentSourceTest {
   }
 
   @Test
-  void aReplicaThatHearsItsSourceIsProbedAsEver() {
+  void aReplicaThatIsConnectedToItsSourceIsProbedAsUsual() {
     assertThat(MysqlProbe.untilSilence(Duration.ZERO)).isZero();
     assertThat(MysqlProbe.untilSilence(ServerReader.HEARTBEAT)).isZero();
     assertThat(MysqlProbe.untilSilence(ServerReader.SILENCE.plusMillis(1)))

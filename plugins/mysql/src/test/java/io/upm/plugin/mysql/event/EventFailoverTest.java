@@ -23,7 +23,7 @@ class EventFailoverTest {
   private Memory memory = new Memory(3, Optional.of("a"), Optional.empty(), Map.of());
   private Instant now = Instant.parse("2026-03-04T05:06:07Z");
 
-  private Optional<Decision> look(String source, ReportedEvents seen) {
+  private Optional<Decision> reconcile(String source, ReportedEvents seen) {
     Optional<Decision> decision = new EventFailover(memory, now, source, seen).next();
     if (decision.orElse(null) instanceof Remember remember) {
       memory = remember.memory();
@@ -36,22 +36,22 @@ class EventFailoverTest {
   }
 
   @Test
-  void remembersOnceWhatIsDisabledWhileTheSourceLives() {
-    assertThat(look("a", OF_A)).containsInstanceOf(Remember.class);
-    assertThat(look("a", OF_A)).isEmpty();
+  void remembersOnceWhatIsDisabledWhileTheSourceRuns() {
+    assertThat(reconcile("a", OF_A)).containsInstanceOf(Remember.class);
+    assertThat(reconcile("a", OF_A)).isEmpty();
 
-    assertThat(look("a", new ReportedEvents("uuid-a", false, "")))
+    assertThat(reconcile("a", new ReportedEvents("uuid-a", false, "")))
         .containsInstanceOf(Remember.class);
     assertThat(memory.facts()).containsExactly(Map.entry("events", "uuid-a a "));
   }
 
   @Test
   void hasAllOthersRunWhereAnotherTookOver() {
-    look("a", OF_A);
+    reconcile("a", OF_A);
 
-    assertThat(look("b", OF_B)).as("written down first").containsInstanceOf(Remember.class);
+    assertThat(reconcile("b", OF_B)).as("written down first").containsInstanceOf(Remember.class);
 
-    assertThat(look("b", OF_B))
+    assertThat(reconcile("b", OF_B))
         .get()
         .isInstanceOfSatisfying(
             Call.class,
@@ -68,33 +68,33 @@ class EventFailoverTest {
 
   @Test
   void remembersItsOwnOnceTheyRun() {
-    look("a", OF_A);
-    look("b", OF_B);
+    reconcile("a", OF_A);
+    reconcile("b", OF_B);
 
-    look("b", new ReportedEvents("uuid-b", false, "shop.purge"));
+    reconcile("b", new ReportedEvents("uuid-b", false, "shop.purge"));
 
     assertThat(memory.facts()).containsExactly(Map.entry("events", "uuid-b b shop.purge"));
   }
 
   @Test
   void isInTheWayOfNothingForLongAndLeavesTheRestToTheUser() {
-    look("a", OF_A);
+    reconcile("a", OF_A);
     int calls = 0;
     for (int second = 0; second < 600; second++) {
-      calls += look("b", OF_B).orElse(null) instanceof Call ? 1 : 0;
+      calls += reconcile("b", OF_B).orElse(null) instanceof Call ? 1 : 0;
       now = now.plus(Duration.ofSeconds(1));
     }
 
     assertThat(calls).isBetween(4, 60);
-    assertThat(look("b", OF_B)).isEmpty();
+    assertThat(reconcile("b", OF_B)).isEmpty();
     assertThat(problem()).contains("the events of a run on b");
   }
 
   @Test
   void leavesThemAsTheyAreWhereNobodyKnowsWhichWereDisabled() {
-    look("b", OF_B);
+    reconcile("b", OF_B);
 
-    assertThat(look("b", OF_B)).isEmpty();
+    assertThat(reconcile("b", OF_B)).isEmpty();
     assertThat(problem()).isEmpty();
   }
 

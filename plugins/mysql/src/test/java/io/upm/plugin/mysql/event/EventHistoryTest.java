@@ -82,7 +82,7 @@ class EventHistoryTest {
             settle();
             interrupted = true;
             takeOver(random.nextBoolean());
-            look(random.nextInt(5));
+            reconcile(random.nextInt(5));
             interrupted = false;
             takeOver(random.nextBoolean());
             settle();
@@ -91,12 +91,12 @@ class EventHistoryTest {
         }
         if (random.nextBoolean()) {
           settle();
-          assertWishes();
+          assertDesiredStates();
         }
       }
     }
 
-    private void assertWishes() {
+    private void assertDesiredStates() {
       Map<String, Boolean> running = new TreeMap<>();
       events().forEach((name, status) -> running.put(name, status == Status.ENABLED));
       assertThat(running).as(() -> log + " " + servers).isEqualTo(wishes);
@@ -135,12 +135,12 @@ class EventHistoryTest {
 
     /** Ten minutes go by at most, after which all servers are back. */
     private void settle() {
-      look(100);
+      reconcile(100);
       away.clear();
     }
 
-    private void look(int most) {
-      for (int look = 0; look < most; look++) {
+    private void reconcile(int most) {
+      for (int pass = 0; pass < most; pass++) {
         now = now.plusSeconds(6);
         Decision decision = new EventFailover(memory, now, source, seen()).next().orElse(null);
         if (decision instanceof Remember remember) {

@@ -247,7 +247,7 @@ class GroupDecideTest {
   }
 
   @Test
-  void thePrimaryChangesWithTheWishAndNeverByItself() {
+  void thePrimaryChangesWithThePreferenceAndNeverByItself() {
     running();
     model.prefer("b");
     model.apply(model.decide());

@@ -67,7 +67,7 @@ class GroupSpecTest {
   }
 
   @Test
-  void aSetPrefersTheMemberThatTookOverUnlessItsWishWasJustChanged() {
+  void aSetPrefersTheMemberThatTookOverUnlessItsPreferenceWasJustChanged() {
     MysqlGroupReplicationSpec three = spec(set(3), null);
     var tookOver = new Memory(2, Optional.of("db-1"), Optional.empty(), Map.of("wish", "db-0"));
 

@@ -37,7 +37,7 @@ class NewVolumeTest {
   }
 
   @Test
-  void oneIsFilledFromTheOthers() {
+  void oneIsClonedFromTheOthers() {
     empty("c");
 
     assertThat(model.settle()).isInstanceOf(Nothing.class);
@@ -65,7 +65,7 @@ class NewVolumeTest {
   }
 
   @Test
-  void withoutAnyDataTheUserSaysWhetherToBeginAnew() {
+  void withoutAnyDataTheUserDecidesWhetherToStartEmpty() {
     empty("a", "b", "c");
 
     WaitFor wait = waits();

@@ -73,7 +73,7 @@ class CutLogIT {
       String before = other.value(EXECUTED);
       String rows = other.value(ROWS);
 
-      String said = cut(source, other, life(source));
+      String said = cut(source, other, runId(source));
 
       assertThat(said)
           .startsWith(
@@ -117,7 +117,7 @@ class CutLogIT {
     }
     source.kill();
 
-    assertThat(cut(source, other, life(source)))
+    assertThat(cut(source, other, runId(source)))
         .startsWith("unreplicated transactions were truncated");
 
     source.start();
@@ -174,11 +174,11 @@ class CutLogIT {
               // As is to be: the server is killed.
             }
           });
-      await(statement).until(() -> unheard(source, known), Long.valueOf(count)::equals);
+      await(statement).until(() -> unreplicated(source, known), Long.valueOf(count)::equals);
     }
   }
 
-  private static long unheard(MysqlUnit source, GtidSet known) throws IOException {
+  private static long unreplicated(MysqlUnit source, GtidSet known) throws IOException {
     Path logs = MysqlDataLayout.of(source.instance()).binaryLogs();
     try (Stream<Path> files = Files.list(logs)) {
       Path last = files.filter(file -> !file.endsWith("binlog.index")).max(naturalOrder()).get();
@@ -188,7 +188,7 @@ class CutLogIT {
     }
   }
 
-  private static String life(MysqlUnit killed) {
+  private static String runId(MysqlUnit killed) {
     return killed
         .lifecycle()
         .awaits(killed.instance())

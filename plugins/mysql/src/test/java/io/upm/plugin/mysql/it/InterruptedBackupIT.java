@@ -42,7 +42,7 @@ class InterruptedBackupIT {
   @TempDir private static Path directory;
 
   private MysqlUnit unit;
-  private Way way;
+  private FaultyLink way;
   private Instant now = Instant.parse("2026-11-22T10:00:00Z");
 
   @Test
@@ -53,7 +53,7 @@ class InterruptedBackupIT {
             .withVolume(VOLUME_MIB)
             .withParameters(Map.of("innodb_redo_log_capacity", "32M"));
     try (var server = new S3Server(directory);
-        Way only = new Way(server.port());
+        FaultyLink only = new FaultyLink(server.port());
         MysqlUnit made = MysqlUnit.running(plan)) {
       unit = made;
       way = only;
@@ -67,7 +67,7 @@ class InterruptedBackupIT {
       unit.stop();
       way.after(MIDDLE, way::end);
       fails(PluginException.Kind.TRANSIENT, "the store can't be reached", () -> restore(backup));
-      way.mend();
+      way.repair();
       way.after(MIDDLE, this::fillVolume);
       fails(PluginException.Kind.USER, "the data volume is full", () -> restore(backup));
       Files.delete(ballast());
@@ -88,7 +88,7 @@ class InterruptedBackupIT {
   private void backUpWithoutAnEnd() {
     way.after(MIDDLE, way::end);
     fails(PluginException.Kind.TRANSIENT, "the store can't be reached", this::backUp);
-    way.mend();
+    way.repair();
     assertThat(store().list("")).isEmpty();
     assertThat(store().unfinished("")).as("nobody could abort it").hasSize(1);
     assertThat(unit.rows("SHOW PROCESSLIST"))

@@ -76,7 +76,7 @@ final class LivePasswordsIT {
 
   /** The agent died before it noted that it was done, and asks again. */
   @Test
-  void whatIsRepeatedForgetsNoFormerPassword() {
+  void whatIsRepeatedForgetsNoPreviousPassword() {
     Map<String, String> next = with("root", "next");
     change(next, NONE);
     change(next, NONE);

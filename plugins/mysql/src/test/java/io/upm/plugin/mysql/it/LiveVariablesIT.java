@@ -110,7 +110,7 @@ final class LiveVariablesIT {
   }
 
   @Test
-  void ifTheServerRefusesOneAllHaveTheirFormerValues() throws IOException {
+  void ifTheServerRefusesOneAllHaveTheirPreviousValues() throws IOException {
     Path next = rendered(Map.of("max_connections", "123", "optimizer_switch", "no_such=on"));
     List<ParameterChange> changes = dynamic(live.changes(unit.instance(), former, next));
     Map<String, String> before = values(changes);

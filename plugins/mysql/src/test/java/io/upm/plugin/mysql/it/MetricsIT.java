@@ -88,7 +88,7 @@ final class MetricsIT {
   }
 
   @Test
-  void theAccountThatMayDoTheLeastReadsThem() {
+  void theLeastPrivilegedAccountReadsThem() {
     collect();
 
     assertThat(unit.rows("SHOW PROCESSLIST").stream().map(row -> row.get("user")))
@@ -109,7 +109,7 @@ final class MetricsIT {
 
   /** As some note who logs in; the server ends the session when that fails (manual, 7.1.8). */
   @Test
-  void whatOrdinaryUsersRunAtALoginKeepsNobodyFromLooking() {
+  void whatOrdinaryUsersRunAtLoginDoesNotBlockMonitoring() {
     unit.run("SET GLOBAL init_connect = 'INSERT INTO audit.logins VALUES (CURRENT_USER())'");
     end("monitor");
     try {

@@ -103,7 +103,7 @@ final class MysqlFailoverIT {
         .until(() -> {
           trio.loop().turnOrRetry();
           return trio.loop().memory().source().filter(List.of(names)::contains).isPresent()
-              && !isClosed(unit(trio.loop().memory().source().orElseThrow()));
+              && !isReadOnly(unit(trio.loop().memory().source().orElseThrow()));
         });
     // The others follow it.
     await()
@@ -119,7 +119,7 @@ final class MysqlFailoverIT {
         .containsValue("1");
   }
 
-  private static boolean isClosed(MysqlUnit unit) {
+  private static boolean isReadOnly(MysqlUnit unit) {
     return unit.value("SELECT @@global.super_read_only").equals("1");
   }
 

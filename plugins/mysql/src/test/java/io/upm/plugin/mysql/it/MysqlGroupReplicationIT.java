@@ -292,7 +292,7 @@ final class MysqlGroupReplicationIT {
   }
 
   @Test
-  void aMemberOnANewVolumeIsFilledAlsoAfterATotalOutage() throws IOException {
+  void aMemberOnANewVolumeIsClonedAlsoAfterATotalOutage() throws IOException {
     primary().run("REPLACE INTO shop.orders VALUES (700000, 'kept')");
     MysqlUnit empty = secondary();
     UNITS.forEach(MysqlUnit::kill);

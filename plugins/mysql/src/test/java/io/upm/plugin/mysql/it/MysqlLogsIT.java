@@ -67,7 +67,7 @@ final class MysqlLogsIT {
   }
 
   @Test
-  void serverBeginsRenamedFilesAnew() throws IOException {
+  void serverReopensRotatedFiles() throws IOException {
     unit.run("SELECT 'before'");
     assertThat(unit.lifecycle().rotatesLogs()).isTrue();
     Path formerSlow = Files.move(slow, slow.resolveSibling("slow.log.1"));

@@ -128,7 +128,7 @@ final class MysqlProvisionIT {
   }
 
   @Test
-  void aChangedPasswordIsTakenBesideTheFormerOneUntilThatIsDiscarded() {
+  void bothPasswordsAreAcceptedUntilThePreviousOneIsDiscarded() {
     user(false);
     secret.put("app", "second");
     ActionResult changed = user(false);
@@ -153,7 +153,7 @@ final class MysqlProvisionIT {
   }
 
   @Test
-  void aUserFromElsewhereIsLookedAtTooAndDropped() {
+  void aUserFromElsewhereIsCheckedTooAndDropped() {
     assertThat(userFrom("10.%").message()).startsWith("user app@10.%: was created");
     assertThat(userFrom("10.%").message()).isEqualTo("user app@10.%: is up to date");
     secret.put("app", "second");
@@ -175,7 +175,7 @@ final class MysqlProvisionIT {
   }
 
   @Test
-  void whatMustNotBeIsRefusedInOneSentence() {
+  void whatMustNotBeIsRefusedWithOneMessage() {
     assertRefused(
         () ->
             new ApplyUser()

@@ -317,7 +317,7 @@ final class MysqlReplicationIT {
   }
 
   /** The same servers, with {@code db-1} preferred. */
-  private MysqlReplicationSpec wish() {
+  private MysqlReplicationSpec specPreferringDb1() {
     return new MysqlReplicationSpec(
         spec.mode(),
         spec.secret(),
@@ -340,7 +340,7 @@ final class MysqlReplicationIT {
           }
         });
     await().until(() -> acknowledged.get() > 520);
-    loop.use(wish());
+    loop.use(specPreferringDb1());
 
     loop.settle();
 
@@ -375,7 +375,7 @@ final class MysqlReplicationIT {
     trio.insert(539);
     trio.awaitRow(b, 539);
     trio.awaitRow(c, 539);
-    loop.use(wish());
+    loop.use(specPreferringDb1());
     await()
         .until(() -> {
           loop.turnOrRetry();
@@ -392,7 +392,7 @@ final class MysqlReplicationIT {
     try (var lock = b.admin()) {
       lock.run("FLUSH TABLES WITH READ LOCK");
       trio.insert(550);
-      loop.use(wish());
+      loop.use(specPreferringDb1());
 
       loop.settleWaiting("the switchover to db-1 can be retried. The last attempt was abandoned");
 
@@ -433,7 +433,7 @@ final class MysqlReplicationIT {
 
   /** With that it acknowledges from its start on, and may have lost what it had received. */
   @Test
-  void aReplicaIsNoWitnessForWhatSomebodyPersisted() {
+  void aPersistedVariableDoesNotMakeAReplicaInSync() {
     c.run("SET PERSIST rpl_semi_sync_replica_enabled = ON");
     c.stop();
     c.start();

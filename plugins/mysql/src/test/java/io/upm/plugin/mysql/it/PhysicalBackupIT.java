@@ -216,7 +216,7 @@ class PhysicalBackupIT {
       assertThatThrownBy(() -> backUp(unit, null))
           .hasMessageContaining("table shop.old (MyISAM) doesn't use InnoDB");
       unit.run("DROP TABLE shop.old");
-      refusesWithoutRoom(unit);
+      refusesWithoutDiskSpace(unit);
       Path foreign = Files.createDirectories(unit.data().resolve("backup-of-mine"));
       Files.createDirectories(unit.data().resolve(".backup-left/data"));
       ObjectStore store = context(unit).store(location(unit));
@@ -244,7 +244,7 @@ class PhysicalBackupIT {
   }
 
   /** A file that says it is larger than the volume. */
-  private void refusesWithoutRoom(MysqlUnit unit) throws IOException {
+  private void refusesWithoutDiskSpace(MysqlUnit unit) throws IOException {
     Path file = MysqlDataLayout.of(unit.instance()).server().resolve("shop/t.ibd");
     long bytes = Files.size(file);
     try (var sparse = new RandomAccessFile(file.toFile(), "rw")) {

@@ -64,12 +64,12 @@ final class ReloadIT {
                     .config()
                     .render(new ConfigInput(MysqlInstances.anInstance().build(), Map.of())));
     assertThat(rendered).hasSize(1);
-    plugin.run("topology", loaded -> lookAfter(plugin, loaded, unit));
+    plugin.run("topology", loaded -> manageTopology(plugin, loaded, unit));
   }
 
   /** As the runtime does, with the types that only the plugin knows. */
   @SuppressWarnings("unchecked")
-  private static void lookAfter(LoadedPlugin plugin, EnginePlugin loaded, MysqlUnit unit) {
+  private static void manageTopology(LoadedPlugin plugin, EnginePlugin loaded, MysqlUnit unit) {
     var manager = (TopologyManager<Record, Object>) loaded.topologies(Clock::systemUTC).getFirst();
     Record spec =
         plugin.codec().read(manager.descriptor().spec(), spec(unit.endpoint()), "spec").orThrow();

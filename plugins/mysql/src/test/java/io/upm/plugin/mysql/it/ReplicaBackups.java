@@ -76,7 +76,7 @@ final class ReplicaBackups {
                 }));
     String all;
     String shop;
-    try (var way = new Way(source.box().port(), SOURCE, replica.box().port())) {
+    try (var way = new FaultyLink(source.box().port(), SOURCE, replica.box().port())) {
       all = backUp(replica, ofReplica, null);
       shop = backUp(replica, ofReplica, "shop");
     }

@@ -87,7 +87,7 @@ final class SetVariableIT {
   }
 
   @Test
-  void whatIsWrongIsSaidInOneSentenceAndChangesNothing() {
+  void whatIsWrongIsReportedInOneMessageAndChangesNothing() {
     String before = value("max_connections");
     for (Map.Entry<String, Map<String, Object>> one :
         Map.<String, Map<String, Object>>of(

@@ -41,9 +41,9 @@ class DecideReplicasTest extends DecideScene {
   }
 
   @Test
-  void closesAReplicaThatIsWritableWhileTheSourceIsAway() {
+  void fencesAWritableReplicaWhileTheSourceIsUnreachable() {
     running("rpl_semi_sync").server("a").reachable = false;
-    model.server("b").opened();
+    model.server("b").writable();
 
     decides(MysqlSteps.MAKE_READ_ONLY, "b");
   }
@@ -109,7 +109,7 @@ class DecideReplicasTest extends DecideScene {
   }
 
   @Test
-  void fillsAReplicaAnewThatNeedsWhatIsGone() {
+  void reclonesAReplicaThatNeedsPurgedTransactions() {
     running("rpl_semi_sync");
     model.server("a").purged = gtids("a", 1, 4);
     model.server("b").source = null;
@@ -265,7 +265,7 @@ class DecideReplicasTest extends DecideScene {
   }
 
   @Test
-  void anEmptyServerIsOpenedInPlaceOfAllDataOnlyIfTheUserSaysSo() {
+  void anEmptyServerIsMadeWritableInPlaceOfAllDataOnlyIfTheUserSaysSo() {
     running("rpl_async");
     for (MysqlModel.Server server : model.servers.values()) {
       server.has(GtidSet.EMPTY).restart(false);

@@ -38,7 +38,7 @@ class HeldSourcesTest extends DecideScene {
   @ParameterizedTest
   @ValueSource(ints = {1, 4, 5})
   void anotherServerTakesOverAtOnce(int patienceSeconds) {
-    patience(patienceSeconds);
+    setGracePeriod(patienceSeconds);
     model.apply(next());
 
     assertThat(model.decide()).as("one that is started again").isInstanceOf(WaitFor.class);
@@ -50,7 +50,7 @@ class HeldSourcesTest extends DecideScene {
 
   @Test
   void itIsStartedWithAllThatItHasWhereSomebodyWantsToWaitForIt() {
-    patience(30);
+    setGracePeriod(30);
     model.apply(next());
 
     startsAsItIs("a");
@@ -107,7 +107,7 @@ class HeldSourcesTest extends DecideScene {
 
   @Test
   void oneFromWhichAnotherTookOverForgetsWhatThatLacks() {
-    patience(0);
+    setGracePeriod(0);
     settles();
     String source = model.memory.source().orElseThrow();
 
@@ -125,7 +125,7 @@ class HeldSourcesTest extends DecideScene {
 
   @Test
   void theLastTransactionThatIsKeptIsRecorded() {
-    patience(0);
+    setGracePeriod(0);
     Decision last = next();
     while (model.memory.source().equals(Optional.of("a"))) {
       last = next();
@@ -140,7 +140,7 @@ class HeldSourcesTest extends DecideScene {
   /** Such as one that was the source before a switchover: it may have what somebody misses. */
   @Test
   void anyOtherKeepsAll() {
-    patience(0);
+    setGracePeriod(0);
     settles();
     model.server("a").reachable = true;
     model.server("a").restart(true);
@@ -153,7 +153,7 @@ class HeldSourcesTest extends DecideScene {
   /** Somebody may fetch from it what it alone has. */
   @Test
   void soDoesOneThatIsIsolated() {
-    patience(0);
+    setGracePeriod(0);
     settles();
     MysqlReplicationSpec spec =
         MysqlModel.preferring(
@@ -190,7 +190,7 @@ class HeldSourcesTest extends DecideScene {
     assertThat(model.settle(ROUNDS)).isNotInstanceOfAny(Perform.class, Remember.class);
   }
 
-  private void patience(int seconds) {
+  private void setGracePeriod(int seconds) {
     MysqlReplicationSpec spec = model.spec;
     model.spec =
         new MysqlReplicationSpec(

@@ -77,7 +77,7 @@ class MysqlDecideTest extends DecideScene {
   }
 
   @Test
-  void adoptsTheSourceThatIsLiveNotTheOneThatIsWished() {
+  void adoptsTheActualSourceNotThePreferredOne() {
     var cluster = running("rpl_semi_sync");
     model = new MysqlModel(preferring("b", cluster.spec));
     model.servers.putAll(cluster.servers);
@@ -91,20 +91,20 @@ class MysqlDecideTest extends DecideScene {
 
   @Test
   void closesAFreshServerThatIsWritable() {
-    model.server("b").opened();
+    model.server("b").writable();
     decides(MysqlSteps.MAKE_READ_ONLY, "b");
   }
 
   @Test
   void touchesNobodyWhenTwoUnknownHistoriesAreWritable() {
-    model.server("a").opened().has(gtids("a", 1, 5));
-    model.server("b").opened().has(gtids("b", 1, 5));
+    model.server("a").writable().has(gtids("a", 1, 5));
+    model.server("b").writable().has(gtids("b", 1, 5));
     waitsFor("only one server is writable");
   }
 
   @Test
   void closesASecondWritableServerAtOnce() {
-    running("rpl_semi_sync").server("c").opened();
+    running("rpl_semi_sync").server("c").writable();
     decides(MysqlSteps.MAKE_READ_ONLY, "c");
 
     model.server("c").has(gtids("c", 1, 1));
@@ -121,7 +121,7 @@ class MysqlDecideTest extends DecideScene {
   }
 
   @Test
-  void reopensTheSourceThoughAReplicaIsAway() {
+  void makesTheSourceWritableAgainThoughAReplicaIsUnreachable() {
     running("rpl_semi_sync").server("a").restart(true);
     model.server("b").reachable = false;
 
@@ -131,7 +131,7 @@ class MysqlDecideTest extends DecideScene {
   }
 
   @Test
-  void keepsARestartedSourceClosedWhenAReplicaHasMore() {
+  void keepsARestartedSourceReadOnlyWhenAReplicaHasMore() {
     running("rpl_semi_sync").server("a").restart(true);
     model.server("a").has(gtids("a", 1, 8));
 
@@ -139,7 +139,7 @@ class MysqlDecideTest extends DecideScene {
   }
 
   @Test
-  void keepsARestartedSourceClosedWhenAReplicaHasReceivedMore() {
+  void keepsARestartedSourceReadOnlyWhenAReplicaHasReceivedMore() {
     running("rpl_semi_sync").server("a").restart(true);
     model.server("b").retrieved = gtids("a", 9, 10);
 
@@ -148,9 +148,9 @@ class MysqlDecideTest extends DecideScene {
   }
 
   @Test
-  void leavesAWritableServerWithMoreDataToTheUserWhileTheSourceIsClosed() {
+  void leavesAWritableServerWithMoreDataToTheUserWhileTheSourceIsReadOnly() {
     running("rpl_semi_sync").server("a").restart(true);
-    model.server("b").opened().has(gtids("a", 1, 12));
+    model.server("b").writable().has(gtids("a", 1, 12));
 
     waitsFor(
         "no other server is writable. Currently b is writable, and has transactions that a lacks");
@@ -159,14 +159,14 @@ class MysqlDecideTest extends DecideScene {
   @Test
   void leavesOnlyOneOfTwoSuchServersWritable() {
     running("rpl_semi_sync").server("a").restart(true);
-    model.server("b").opened().has(gtids("a", 1, 12));
-    model.server("c").opened().has(gtids("a", 1, 11));
+    model.server("b").writable().has(gtids("a", 1, 12));
+    model.server("c").writable().has(gtids("a", 1, 11));
 
     decides(MysqlSteps.MAKE_READ_ONLY, "c");
   }
 
   @Test
-  void keepsAnEmptySourceInThePlaceOfTheOldOneClosed() {
+  void keepsAnEmptySourceInThePlaceOfTheOldOneReadOnly() {
     running("rpl_async").server("a").restart(true);
     model.server("a").uuid = MysqlModel.uuid("new");
     model.server("a").has(io.upm.plugin.mysql.client.GtidSet.EMPTY);
@@ -176,7 +176,7 @@ class MysqlDecideTest extends DecideScene {
     model.server("c").reachable = false;
     waitsFor("a has the data that it had as the source");
 
-    model.server("a").opened();
+    model.server("a").writable();
     decides(MysqlSteps.MAKE_READ_ONLY, "a");
   }
 
@@ -205,7 +205,7 @@ class MysqlDecideTest extends DecideScene {
     model.servers.putAll(cluster.servers);
     model.memory = cluster.memory;
     model.server("a").restart(true);
-    model.server("b").opened().source = null;
+    model.server("b").writable().source = null;
 
     assertThat(model.settle(ROUNDS)).isInstanceOf(Nothing.class);
     assertThat(model.memory.source()).contains("b");
@@ -224,7 +224,7 @@ class MysqlDecideTest extends DecideScene {
   @Test
   void touchesNobodyWhenTwoNamesStandForOneServer() {
     running("rpl_semi_sync").server("b").uuid = MysqlModel.uuid("a");
-    model.server("b").opened();
+    model.server("b").writable();
     waitsFor("a and b are different servers");
   }
 

@@ -73,14 +73,14 @@ class MysqlFailoverTest extends DecideScene {
   }
 
   @Test
-  void aSourceThatAReplicaStillHearsIsLeftAlone() {
+  void aSourceWithAConnectedReplicaIsLeftAlone() {
     lose("a");
     model.heard = Set.of("c");
     waitsFor("c is still connected to it");
   }
 
   @Test
-  void aSourceWhosePodIsGoneIsFencedThoughAReplicaStillHearsIt() {
+  void aSourceWhosePodIsGoneIsFencedThoughAReplicaIsStillConnected() {
     lose("a");
     model.heard = Set.of("b", "c");
     model.withdrawn = Set.of("b");
@@ -94,7 +94,7 @@ class MysqlFailoverTest extends DecideScene {
   }
 
   @Test
-  void aReplicaInAChainHearsTheOneThatItFollows() {
+  void aReplicaInAChainIsConnectedToTheOneThatItFollows() {
     model.server("c").follow("b");
     lose("a");
 
@@ -196,7 +196,7 @@ class MysqlFailoverTest extends DecideScene {
 
   /** The source is lost right after it was opened, and one replica with it. */
   @Test
-  void aSourceThatNeedsFewerReplicasSinceItsRestartPromisesLess() {
+  void aSourceThatNeedsFewerReplicasSinceItsRestartLowersTheRequiredAcks() {
     model.server("a").needed = 2;
     settles();
     assertThat(model.memory.facts()).containsEntry(SemiSyncQuorum.REQUIRED_ACKS, "2");
@@ -213,7 +213,7 @@ class MysqlFailoverTest extends DecideScene {
 
   /** It still acknowledges, and nobody knows of what it does while the source is away. */
   @Test
-  void oneThatWasFencedIsNotToldToReceiveFromASourceThatIsAway() {
+  void oneThatWasFencedIsNotToldToReceiveFromASourceThatIsUnavailable() {
     MysqlReplicationSpec all = model.spec;
     model.spec = spec("rpl_semi_sync", "c");
     settles();
@@ -239,7 +239,7 @@ class MysqlFailoverTest extends DecideScene {
   }
 
   @Test
-  void aReplicaThatStartedAnewIsNoWitness() {
+  void aRestartedReplicaIsNotInSync() {
     model.server("c").restart(true);
     lose("a");
     waitsFor("c may have commits that no other server has");
@@ -293,7 +293,7 @@ class MysqlFailoverTest extends DecideScene {
   }
 
   @Test
-  void replicasHearTheSourceAgainWhenItIsBackInTime() {
+  void replicasReconnectWhenTheSourceIsBackInTime() {
     lose("a");
     begins();
     model.apply(next());
@@ -304,7 +304,7 @@ class MysqlFailoverTest extends DecideScene {
   }
 
   @Test
-  void aFormerSourceWithHangingCommitsIsEndedAndItsOwnTransactionsDontCount() {
+  void anOldSourceWithHangingCommitsIsKilledAndItsOwnTransactionsDontCount() {
     lose("a");
     settles();
     model.server("a").has(gtids("a", 1, 14)).reachable = true;
@@ -367,7 +367,7 @@ class MysqlFailoverTest extends DecideScene {
 
   /** Such as one without room for a copy of the others' data. */
   @Test
-  void aFormerSourceThatIsNotFilledAnewYetKeepsNobodyFromTakingOver() {
+  void anOldSourceThatIsNotReclonedYetDoesNotBlockAFailover() {
     lose("a");
     settles();
     model.server("a").has(gtids("a", 1, 14)).reachable = true;

@@ -325,7 +325,7 @@ final class MysqlModel {
       return this;
     }
 
-    Server opened() {
+    Server writable() {
       return flags(false, false);
     }
 

@@ -70,7 +70,7 @@ class MysqlReportTest {
 
   @Test
   void writesNeverGoToAServerThatIsNotTheSource() {
-    model.server("b").opened();
+    model.server("b").writable();
 
     assertThat(routes().subList(1, 2)).containsExactly(Optional.empty());
     assertThat(report("b").problem()).isEqualTo("it is writable but is not the source");
@@ -158,7 +158,7 @@ class MysqlReportTest {
   }
 
   @Test
-  void aSourceThatDoesNotWaitIsAProblemUnderThePromise() {
+  void aSourceThatDoesNotWaitIsAProblemWhenAcksAreRequired() {
     model.server("a").waits = false;
 
     assertThat(report("a").problem()).isEqualTo("its commits do not wait for replicas");

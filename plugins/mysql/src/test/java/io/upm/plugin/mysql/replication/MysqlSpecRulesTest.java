@@ -54,7 +54,7 @@ class MysqlSpecRulesTest {
   }
 
   @Test
-  void leastSpecHasDefaults() {
+  void minimalSpecHasDefaults() {
     ObjectNode spec = documented(MysqlDocumented.semiSynchronous());
     spec.remove(List.of("mode", "service", "replica"));
     ((ObjectNode) spec.path("secret")).remove(List.of("mysql", "replication"));

@@ -28,11 +28,11 @@ class MysqlSwitchoverTest extends DecideScene {
   private static final int STEPS = 60;
 
   @BeforeEach
-  void wished() {
-    wished("rpl_semi_sync");
+  void requestSwitchover() {
+    requestSwitchover("rpl_semi_sync");
   }
 
-  private void wished(String mode) {
+  private void requestSwitchover(String mode) {
     running(mode);
     model.spec = preferring("b", model.spec);
   }
@@ -75,7 +75,7 @@ class MysqlSwitchoverTest extends DecideScene {
   @ParameterizedTest
   @ValueSource(strings = {"rpl_async", "rpl_semi_sync"})
   void goesStepByStepAndLosesNothing(String mode) {
-    wished(mode);
+    requestSwitchover(mode);
     model.server("a").has(gtids("a", 1, 12));
     var steps = new ArrayList<String>();
     for (Decision next = model.decide(); !(next instanceof Nothing); next = model.decide()) {
@@ -107,7 +107,7 @@ class MysqlSwitchoverTest extends DecideScene {
 
   /** Each write to status in between keeps clients waiting. */
   @Test
-  void isOpenedRightAfterItIsRememberedWithWhoAcknowledges() {
+  void isMadeWritableRightAfterItIsRecordedWithItsQuorum() {
     until(MysqlSteps.PREPARE);
     model.apply(model.decide());
     assertThat(model.memory.source()).contains("b");
@@ -120,7 +120,7 @@ class MysqlSwitchoverTest extends DecideScene {
   }
 
   @Test
-  void waitsForTheFormerSourceToFollowOnlyIfNobodyElseAcknowledges() {
+  void waitsForTheOldSourceToFollowOnlyIfNobodyElseAcknowledges() {
     model.server("a").acknowledges = true;
     until(MysqlSteps.PREPARE);
     model.apply(model.decide());
@@ -179,7 +179,7 @@ class MysqlSwitchoverTest extends DecideScene {
   }
 
   @Test
-  void waitsForEveryTransactionOfTheClosedSource() {
+  void waitsForEveryTransactionOfTheReadOnlySource() {
     until(MysqlSteps.MAKE_READ_ONLY);
     model.server("a").has(gtids("a", 1, 14));
 
@@ -221,7 +221,7 @@ class MysqlSwitchoverTest extends DecideScene {
 
   @ParameterizedTest
   @ValueSource(strings = {MysqlSteps.MAKE_READ_ONLY, MysqlSteps.PREPARE})
-  void isAbandonedWhenTheWishIsWithdrawn(String after) {
+  void isAbandonedWhenTheRequestIsWithdrawn(String after) {
     until(after);
     model.spec = spec("rpl_semi_sync");
 
@@ -243,7 +243,7 @@ class MysqlSwitchoverTest extends DecideScene {
   @Test
   void isAbandonedWhenSomebodyElseOpensTheCandidate() {
     until(MysqlSteps.MAKE_READ_ONLY);
-    model.server("b").opened();
+    model.server("b").writable();
 
     abandons("b was made writable outside UPM");
   }
@@ -283,7 +283,7 @@ class MysqlSwitchoverTest extends DecideScene {
   @Test
   void closesAnOldSourceThatSomebodyOpensAfterThePromotion() {
     until(MysqlSteps.MAKE_WRITABLE);
-    model.server("a").opened();
+    model.server("a").writable();
 
     assertThat(model.decide())
         .isInstanceOfSatisfying(

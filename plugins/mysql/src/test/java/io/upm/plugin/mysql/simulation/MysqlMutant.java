@@ -35,8 +35,9 @@ enum MysqlMutant {
     @Override
     MysqlObservation see(MysqlObservation observed, Memory memory) {
       return isFailover(memory)
-          ? Seen.with(
-              observed, (name, state) -> Seen.replicating(state, Receiver.NO, retrieved(state)))
+          ? FalseObservations.with(
+              observed,
+              (name, state) -> FalseObservations.replicating(state, Receiver.NO, retrieved(state)))
           : observed;
     }
   },
@@ -72,7 +73,7 @@ enum MysqlMutant {
               .map(MysqlServerState::received)
               .reduce(GtidSet.EMPTY, GtidSet::plus);
       return memory.intent().isPresent()
-          ? Seen.with(
+          ? FalseObservations.with(
               observed,
               (name, state) ->
                   greatest.filter(state::equals).isPresent() ? state.withExecuted(all) : state)
@@ -84,10 +85,10 @@ enum MysqlMutant {
   IGNORES_WHAT_IS_NOT_APPLIED {
     @Override
     MysqlObservation see(MysqlObservation observed, Memory memory) {
-      return Seen.with(
+      return FalseObservations.with(
           observed,
           (name, state) ->
-              Seen.replicating(
+              FalseObservations.replicating(
                   state,
                   state.channel().map(Channel::receiver).orElse(Receiver.NO),
                   GtidSet.EMPTY));
@@ -99,7 +100,7 @@ enum MysqlMutant {
     @Override
     MysqlObservation see(MysqlObservation observed, Memory memory) {
       return memory.intent().filter(intent -> intent.kind().equals("switchover")).isPresent()
-          ? Seen.with(observed, (name, state) -> Seen.closed(state))
+          ? FalseObservations.with(observed, (name, state) -> FalseObservations.readOnly(state))
           : observed;
     }
   },
@@ -109,7 +110,7 @@ enum MysqlMutant {
     @Override
     MysqlObservation see(MysqlObservation observed, Memory memory) {
       return isFailover(memory) || isSourceUnknown(observed, memory)
-          ? Seen.with(observed, (name, state) -> Seen.witness(state))
+          ? FalseObservations.with(observed, (name, state) -> FalseObservations.inSync(state))
           : observed;
     }
   },
@@ -117,7 +118,8 @@ enum MysqlMutant {
   /** Another server is the source as soon as the present one does not answer. */
   TAKES_UNKNOWN_FOR_DOWN {
     @Override
-    MysqlReplicationSpec wish(MysqlReplicationSpec spec, MysqlObservation observed, Memory memory) {
+    MysqlReplicationSpec desiredSpec(
+        MysqlReplicationSpec spec, MysqlObservation observed, Memory memory) {
       long epoch = memory.intent().map(intent -> intent.epoch() - 1).orElse(memory.epoch());
       return isSourceUnknown(observed, memory)
           ? spec.replica().stream()
@@ -135,11 +137,11 @@ enum MysqlMutant {
     @Override
     MysqlObservation see(MysqlObservation observed, Memory memory) {
       return isSourceUnknown(observed, memory)
-          ? Seen.with(
+          ? FalseObservations.with(
               observed,
               (name, state) ->
                   state.channel().filter(one -> one.receiver() == Receiver.YES).isPresent()
-                      ? Seen.replicating(state, Receiver.CONNECTING, retrieved(state))
+                      ? FalseObservations.replicating(state, Receiver.CONNECTING, retrieved(state))
                       : state)
           : observed;
     }
@@ -149,7 +151,7 @@ enum MysqlMutant {
   TAKES_UNKNOWN_FOR_WITHDRAWN {
     @Override
     MysqlObservation see(MysqlObservation observed, Memory memory) {
-      return Seen.withdrawn(observed);
+      return FalseObservations.withdrawn(observed);
     }
   },
 
@@ -251,7 +253,7 @@ enum MysqlMutant {
   TAKES_FLUSHES_FOR_DATA {
     @Override
     MysqlObservation see(MysqlObservation observed, Memory memory) {
-      return Seen.flushes(observed);
+      return FalseObservations.flushes(observed);
     }
   },
 
@@ -277,7 +279,7 @@ enum MysqlMutant {
   /**
    * Whether nobody is looked at before a server is opened, so that this mistake is the last line.
    */
-  boolean skipsTheLastLook() {
+  boolean skipsTheLastCheck() {
     return this == DROPS_THE_FENCE;
   }
 
@@ -286,7 +288,8 @@ enum MysqlMutant {
     return this == OPENS_BEFORE_ANYBODY_FOLLOWS;
   }
 
-  MysqlReplicationSpec wish(MysqlReplicationSpec spec, MysqlObservation observed, Memory memory) {
+  MysqlReplicationSpec desiredSpec(
+      MysqlReplicationSpec spec, MysqlObservation observed, Memory memory) {
     return spec;
   }
 
@@ -306,7 +309,7 @@ enum MysqlMutant {
       Decider<MysqlReplicationSpec, MysqlObservation> real) {
     return (spec, observed, memory) -> {
       Memory recalled = recall(observed, memory);
-      MysqlReplicationSpec wished = wish(spec, observed, recalled);
+      MysqlReplicationSpec wished = desiredSpec(spec, observed, recalled);
       return say(real.decide(wished, see(observed, recalled), recalled), memory);
     };
   }

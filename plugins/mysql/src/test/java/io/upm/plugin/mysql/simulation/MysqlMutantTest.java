@@ -41,7 +41,7 @@ class MysqlMutantTest {
     var decider = mutant.of(new MysqlReplication()::decide);
     return new Simulation<>(
         world ->
-            new Servers(world, "rpl_semi_sync", List.of("a", "b", "c"), mutant.skipsTheLastLook()),
+            new Servers(world, "rpl_semi_sync", List.of("a", "b", "c"), mutant.skipsTheLastCheck()),
         mutant.isSafe() ? Promptness.of(decider) : decider,
         MysqlReplicationSimulationTest.TROUBLED);
   }

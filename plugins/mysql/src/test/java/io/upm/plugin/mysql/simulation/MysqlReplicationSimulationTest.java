@@ -49,7 +49,7 @@ class MysqlReplicationSimulationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"rpl_async", "rpl_semi_sync"})
-  void keepsItsPromises(String mode) {
+  void keepsItsInvariants(String mode) {
     Outcome outcome = simulation(mode).run(FIRST, HISTORIES);
 
     assertThat(outcome.failure()).isEmpty();
@@ -74,7 +74,7 @@ class MysqlReplicationSimulationTest {
   /** A replica throws away what it takes for its own. */
   @ParameterizedTest
   @ValueSource(strings = {"rpl_async", "rpl_semi_sync"})
-  void noticesThatANewVolumeHasTheServerIdOfTheFormerOne(String mode) {
+  void noticesThatANewVolumeHasTheServerIdOfThePreviousOne(String mode) {
     var simulation =
         new Simulation<>(
             world -> new Servers(world, mode, List.of("a", "b", "c"), false, true),

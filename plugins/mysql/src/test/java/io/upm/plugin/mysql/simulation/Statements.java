@@ -163,7 +163,7 @@ final class Statements {
     if (!answers(former) || !former.uuid().equals(step.argument("relievesUuid"))) {
       throw changed(step, former.name + " does not answer");
     }
-    requireClosed(former, step);
+    requireReadOnly(former, step);
     if (!former.prepared.isEmpty() || former.waiting() > 0) {
       throw changed(step, "an XA transaction is prepared on " + former.name);
     }
@@ -272,7 +272,7 @@ final class Statements {
   }
 
   private void prepare(SimulatedMysql server, Step step) {
-    requireClosed(server, step);
+    requireReadOnly(server, step);
     if (!server.executed.set().contains(last.getOrDefault(step, GtidSet.EMPTY))) {
       throw changed(step, step.argument("relieves") + " has more");
     }
@@ -310,12 +310,12 @@ final class Statements {
   }
 
   private void follow(SimulatedMysql server, Step step) {
-    requireClosed(server, step);
+    requireReadOnly(server, step);
     server.receiving.follow(server(step.argument("source")));
   }
 
   private static void start(SimulatedMysql server, Step step) {
-    requireClosed(server, step);
+    requireReadOnly(server, step);
     SimulatedMysql source = server.receiving.source;
     if (source == null || !(source.name + ".db").equals(step.argument("sourceHost"))) {
       throw changed(step, "it replicates from another source");
@@ -343,7 +343,7 @@ final class Statements {
     return Boolean.parseBoolean(step.argument("enabled"));
   }
 
-  private static void requireClosed(SimulatedMysql server, Step step) {
+  private static void requireReadOnly(SimulatedMysql server, Step step) {
     if (!server.superReadOnly) {
       throw changed(step, "it is writable");
     }

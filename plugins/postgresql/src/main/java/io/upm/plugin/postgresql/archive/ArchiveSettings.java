@@ -34,7 +34,7 @@ public record ArchiveSettings(Instance instance) {
     return !value(DESTINATION).isEmpty();
   }
 
-  /** Validates the settings. Pure. */
+  /** Validates the settings. Has no side effects. */
   public List<Problem> problems() {
     boolean hasOtherSettings =
         Stream.of(ENDPOINT, REGION, COMPRESSION, ENCRYPTION, SECRET)

@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The end of a base backup, which is the earliest point that it can be restored to. Pure.
+ * The end of a base backup, which is the earliest point that it can be restored to. Has no side
+ * effects.
  *
  * @param generation its {@link ArchiveGeneration}
  * @param lsn the position in the WAL

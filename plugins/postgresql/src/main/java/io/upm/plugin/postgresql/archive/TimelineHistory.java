@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 /**
  * A timeline history file such as {@code 00000003.history}, in the format that timeline.c
- * describes. Pure.
+ * describes. Has no side effects.
  *
  * @param timeline the timeline whose ancestors it lists
  * @param text its content

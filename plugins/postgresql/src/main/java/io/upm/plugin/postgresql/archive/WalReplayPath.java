@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 /**
  * The archived WAL files that lead from a base backup towards the current state, through all
  * failovers. Recovery is given no other files. On its own it would take a missing file for the end
- * of the WAL, or continue with an old primary's file. Pure.
+ * of the WAL, or continue with an old primary's file. Has no side effects.
  *
  * @param history the history of the target timeline; empty if that is the backup's timeline
  * @param files the number of consecutive files

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The point at which a recovery ends. Pure.
+ * The point at which a recovery ends. Has no side effects.
  *
  * @param text the target as the user wrote it; empty for the end of the backup
  * @param settings the server's recovery settings; the server fails unless it reaches the target

@@ -14,7 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Parses a time as ISO 8601, psql, {@code date} and the server's log write it. Pure. */
+/**
+ * Parses a time as ISO 8601, psql, {@code date} and the server's log write it. Has no side effects.
+ */
 final class TargetTime {
   private static final Pattern TIME =
       Pattern.compile(

@@ -1,6 +1,6 @@
 package io.upm.plugin.postgresql.client;
 
-/** Quotes any text so that PostgreSQL reads it back unchanged. Pure. */
+/** Quotes any text so that PostgreSQL reads it back unchanged. Has no side effects. */
 public final class Quoted {
   private Quoted() {}
 

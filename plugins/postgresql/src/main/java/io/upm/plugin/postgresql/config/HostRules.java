@@ -11,7 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The lines of {@code pg_hba.conf}. Every login is authenticated with SCRAM. Pure. */
+/**
+ * The lines of {@code pg_hba.conf}. Every login is authenticated with SCRAM. Has no side effects.
+ */
 public final class HostRules {
   private static final Pattern NETWORK =
       Pattern.compile(

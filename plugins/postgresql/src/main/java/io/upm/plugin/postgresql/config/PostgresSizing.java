@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * The settings that are derived from a unit's memory and CPUs. None of them must be as high on a
- * standby as on its primary, so units can be resized in any order. Pure.
+ * standby as on its primary, so units can be resized in any order. Has no side effects.
  */
 final class PostgresSizing {
   private static final long AGENT_MIB = 192;

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /**
  * Validates and normalizes what the catalog can't. The catalog treats sizes and times as text,
  * because PostgreSQL has its own units, and reads a bare number in each setting's unit, such as 8
- * kB for {@code shared_buffers}. Pure.
+ * kB for {@code shared_buffers}. Has no side effects.
  */
 public final class PostgresValues {
   private static final Pattern AMOUNT =

@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A library that a setting names for preloading, and where the server looks for it (dfmgr.c). Pure.
+ * A library that a setting names for preloading, and where the server looks for it (dfmgr.c). Has
+ * no side effects.
  *
  * @param setting such as {@code shared_preload_libraries}
  */

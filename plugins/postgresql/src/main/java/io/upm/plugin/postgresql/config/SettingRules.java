@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Finds values that are each within their range, but with which a server doesn't start or work.
- * Pure.
+ * Finds values that are each within their range, but with which a server doesn't start or work. Has
+ * no side effects.
  */
 record SettingRules(Instance instance, ParameterCatalog catalog, Map<String, String> settings) {
   /** Connections for the agent's probe, metrics and actions, and for the runtime. */

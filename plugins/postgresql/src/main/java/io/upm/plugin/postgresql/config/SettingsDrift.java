@@ -13,7 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Describes how a server's settings differ from its UnitSet's, and how to revert each. Pure.
+ * Describes how a server's settings differ from its UnitSet's, and how to revert each. Has no side
+ * effects.
  *
  * @param declared what UPM's files set
  */

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 
 /**
  * Finds what will harm a running server, and says what to do. The messages contain no changing
- * numbers, because each change of a message is reported at once. Pure.
+ * numbers, because each change of a message is reported at once. Has no side effects.
  */
 final class HealthWarnings {
   private static final double GIB = 1 << 30;

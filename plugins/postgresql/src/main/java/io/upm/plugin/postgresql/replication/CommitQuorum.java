@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /**
  * The synchronous quorum: which standbys commits wait for, and what that proves when the primary is
- * lost. Pure.
+ * lost. Has no side effects.
  *
  * <p>The invariant of the recorded quorum is that each acknowledged commit is on the primary and on
  * {@code requiredAcks} other servers of the group, and that no server outside the group can

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Decides the next step for a PostgresReplication. Pure.
+ * Decides the next step for a PostgresReplication. Has no side effects.
  *
  * <p>It first brings the persisted state up to date with the servers, and chooses the first
  * primary. While the primary is writable, it maintains the standbys, the quorum and the slots.
@@ -24,8 +24,11 @@ import java.util.TreeSet;
  */
 record PostgresDecide(PostgresSituation situation) {
 
-  /** Key of the fact with the values that the primary was last restarted to lower. */
-  private static final String LOWERED = "lowered";
+  /**
+   * Key of the fact with the {@link PostgresState.HotStandbyLimits} that the primary had when UPM
+   * last restarted it to lower them. It keeps UPM from repeating a restart that had no effect.
+   */
+  private static final String LIMITS_BEFORE_RESTART = "lowered";
 
   /**
    * The maximum lag of a standby at the start of a switchover to it. Writes pause while it replays
@@ -65,7 +68,7 @@ record PostgresDecide(PostgresSituation situation) {
         .filter(
             request -> request.acceptDataLoss() && !request.to().equals(situation.primaryName()))
         .flatMap(request -> situation.known(request.to()))
-        .filter(server -> server.belongs() && server.hasForeignData())
+        .filter(server -> server.belongs() && server.hasUserSuppliedData())
         .isPresent();
   }
 
@@ -262,38 +265,39 @@ record PostgresDecide(PostgresSituation situation) {
    * The standbys must follow later.
    */
   private Optional<Decision> restartToLowerSettings(ReachableServer primary) {
-    PostgresState.Capacity capacity = primary.state().capacity();
+    PostgresState.HotStandbyLimits limits = primary.state().limits();
     Memory memory = situation.memory();
-    if (capacity.overridden().isEmpty()) {
+    if (limits.raisedOnCommandLine().isEmpty()) {
       return memory
-          .fact(LOWERED)
+          .fact(LIMITS_BEFORE_RESTART)
           .map(_ ->
               new Remember(
-                  memory.without(LOWERED), "the primary runs with its configured settings"));
+                  memory.without(LIMITS_BEFORE_RESTART),
+                  "the primary runs with its configured settings"));
     }
-    String values = new TreeMap<>(capacity.values()).values().toString();
+    String values = new TreeMap<>(limits.values()).values().toString();
     boolean canRestart =
         situation.unknown().isEmpty()
             && situation.isManaged(primary)
-            && !memory.fact(LOWERED).equals(Optional.of(values))
+            && !memory.fact(LIMITS_BEFORE_RESTART).equals(Optional.of(values))
             && situation.others(primary).stream()
                 .filter(ReachableServer::belongs)
                 .allMatch(server ->
                     situation.isStreaming(server, primary)
                         && server
                             .state()
-                            .capacity()
-                            .overridden()
-                            .containsAll(capacity.overridden()));
+                            .limits()
+                            .raisedOnCommandLine()
+                            .containsAll(limits.raisedOnCommandLine()));
     Intent intent =
         situation.intent(
             PostgresFailover.RESTART, primary.name(), PostgresFailover.TIMEOUT, Map.of());
     return canRestart
         ? Optional.of(
             new Remember(
-                memory.with(LOWERED, values).withIntent(intent),
+                memory.with(LIMITS_BEFORE_RESTART, values).withIntent(intent),
                 "%s must be lowered on the primary first"
-                    .formatted(String.join(", ", new TreeSet<>(capacity.overridden())))))
+                    .formatted(String.join(", ", new TreeSet<>(limits.raisedOnCommandLine())))))
         : Optional.empty();
   }
 }

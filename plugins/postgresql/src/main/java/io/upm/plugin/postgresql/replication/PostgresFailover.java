@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /**
  * Decides while there is no writable primary, or while the primary is being replaced. Failover,
  * switchover and the restart of a primary follow the same steps, because every server starts as a
- * standby. Pure.
+ * standby. Has no side effects.
  *
  * <ol>
  *   <li>An intent is recorded, which raises the epoch.
@@ -39,7 +39,11 @@ record PostgresFailover(PostgresSituation situation) {
 
   static final String FAILOVER = "failover";
   static final String SWITCHOVER = "switchover";
+
+  /** The promotion of the first primary, or one that the user has requested. */
   static final String PROMOTION = "promotion";
+
+  /** The old primary restarts as a standby, and is promoted again. */
   static final String RESTART = "restart";
 
   /** Key of the intent's note with the run id of the chosen server. */
@@ -85,24 +89,24 @@ record PostgresFailover(PostgresSituation situation) {
     return situation
         .known(request.to())
         .filter(ReachableServer::belongs)
-        .filter(candidate ->
+        .filter(server ->
             situation.writablePrimary().isEmpty()
                 || (acceptsDataLoss
-                    && candidate.hasForeignData()
-                    && !candidate.name().equals(situation.primaryName())))
-        .filter(candidate ->
+                    && server.hasUserSuppliedData()
+                    && !server.name().equals(situation.primaryName())))
+        .filter(server ->
             acceptsDataLoss || haveAllCommits(inSyncStandbys(), /* mayRelyOnQuorum= */ true))
-        .map(candidate ->
+        .map(server ->
             startOperation(
                 PROMOTION,
-                candidate.name(),
+                server.name(),
                 acceptsDataLoss
                     ? Map.of(
                         Intent.LOSS,
                         "any commits that %s acknowledged after %s"
-                            .formatted(situation.primaryName(), candidate.wal()))
+                            .formatted(situation.primaryName(), server.wal()))
                     : Map.of(),
-                "the user requested the promotion of %s".formatted(candidate.name())));
+                "the user requested the promotion of %s".formatted(server.name())));
   }
 
   private Decision onPrimaryUnavailable() {
@@ -139,11 +143,11 @@ record PostgresFailover(PostgresSituation situation) {
    */
   private Optional<Decision> resumeStreaming() {
     return situation
-        .first(candidate ->
-            inSyncStandbys().contains(candidate)
-                && !situation.isConfiguredToFollow(candidate)
-                && candidate.wal().timeline() == situation.timeline())
-        .map(candidate -> situation.steps().follow(candidate, situation.primaryName()));
+        .first(server ->
+            inSyncStandbys().contains(server)
+                && !situation.isConfiguredToFollow(server)
+                && server.wal().timeline() == situation.timeline())
+        .map(server -> situation.steps().follow(server, situation.primaryName()));
   }
 
   private Decision startOperation(
@@ -163,12 +167,12 @@ record PostgresFailover(PostgresSituation situation) {
     boolean stillNeeded =
         switch (intent.kind()) {
           case SWITCHOVER -> intent.target().equals(situation.preferredPrimary());
-          case RESTART -> !primary.state().capacity().overridden().isEmpty();
+          case RESTART -> !primary.state().limits().raisedOnCommandLine().isEmpty();
           default ->
               intent.notes().containsKey(Intent.LOSS)
                   && situation
                       .known(intent.target())
-                      .filter(ReachableServer::hasForeignData)
+                      .filter(ReachableServer::hasUserSuppliedData)
                       .isPresent();
         };
     if (!stillNeeded || isPastDeadline(intent)) {
@@ -195,7 +199,7 @@ record PostgresFailover(PostgresSituation situation) {
     Optional<ReachableServer> target = situation.known(intent.target());
     if (intent.notes().containsKey(Intent.LOSS)) {
       return target
-          .map(candidate -> forcePromotion(intent, candidate))
+          .map(server -> forcePromotion(intent, server))
           .orElseGet(() -> waitUntil(intent, intent.target() + " is reachable"));
     }
     boolean mayRelyOnQuorum = !intent.kind().equals(RESTART) && !isInGracePeriod(intent);
@@ -212,8 +216,7 @@ record PostgresFailover(PostgresSituation situation) {
     }
     boolean noTargetToAwait =
         target
-            .filter(
-                candidate -> inSyncStandbys().contains(candidate) && !detached.contains(candidate))
+            .filter(server -> inSyncStandbys().contains(server) && !detached.contains(server))
             .isEmpty();
     Optional<ReachableServer> best = detached.stream().max(candidateOrder(intent));
     if (noTargetToAwait
@@ -237,8 +240,8 @@ record PostgresFailover(PostgresSituation situation) {
    */
   private Optional<Decision> unblockReplay() {
     return inSyncStandbys().stream()
-        .filter(candidate ->
-            candidate.state().recovery().stalled() && !candidate.state().hasFinalWalPosition())
+        .filter(
+            server -> server.state().recovery().stalled() && !server.state().hasFinalWalPosition())
         .findFirst()
         .map(situation.steps()::unblockReplay);
   }
@@ -266,10 +269,10 @@ record PostgresFailover(PostgresSituation situation) {
   private Comparator<ReachableServer> candidateOrder(Intent intent) {
     return Comparator.comparing(ReachableServer::wal, WalPosition.ORDER)
         .thenComparing(ReachableServer::belongs)
-        .thenComparing(candidate -> candidate.name().equals(intent.target()))
-        .thenComparing(candidate -> candidate.name().equals(situation.primaryName()))
-        .thenComparing(candidate -> candidate.name().equals(situation.preferredPrimary()))
-        .thenComparingLong(candidate -> candidate.wal().replayed());
+        .thenComparing(server -> server.name().equals(intent.target()))
+        .thenComparing(server -> server.name().equals(situation.primaryName()))
+        .thenComparing(server -> server.name().equals(situation.preferredPrimary()))
+        .thenComparingLong(server -> server.wal().replayed());
   }
 
   /**
@@ -279,9 +282,7 @@ record PostgresFailover(PostgresSituation situation) {
    */
   private Decision forcePromotion(Intent intent, ReachableServer target) {
     Set<String> group =
-        situation
-            .where(candidate -> candidate.equals(target) || canFollow(candidate, target))
-            .stream()
+        situation.where(server -> server.equals(target) || canFollow(server, target)).stream()
             .map(ReachableServer::name)
             .collect(Collectors.toSet());
     Memory memory = new CommitQuorum(group, 0).writeTo(situation.memoryWithIdentityOf(target));
@@ -292,10 +293,8 @@ record PostgresFailover(PostgresSituation situation) {
 
   private Optional<Decision> detachStandbys() {
     List<ReachableServer> attached =
-        situation.where(candidate ->
-            situation.isSameCluster(candidate)
-                && !candidate.isPrimary()
-                && !hasStoppedReceiving(candidate));
+        situation.where(server ->
+            situation.isSameCluster(server) && !server.isPrimary() && !hasStoppedReceiving(server));
     return attached.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -308,10 +307,9 @@ record PostgresFailover(PostgresSituation situation) {
   /** Records the server as the primary, with its new timeline. This is the point of no return. */
   Decision recordNewPrimary(ReachableServer server, Intent intent, Memory memory) {
     int timeline = Integer.parseInt(memory.fact(PostgresSituation.TIMELINE).orElseThrow());
-    for (ReachableServer candidate :
-        situation.where(
-            candidate -> candidate.state().systemId().equals(server.state().systemId()))) {
-      timeline = Math.max(timeline, candidate.wal().newestTimeline());
+    for (ReachableServer other :
+        situation.where(other -> other.state().systemId().equals(server.state().systemId()))) {
+      timeline = Math.max(timeline, other.wal().newestTimeline());
     }
     if (situation.isSameCluster(server) && !server.isPrimary()) {
       timeline = Math.max(timeline, situation.highestTimeline());
@@ -323,8 +321,7 @@ record PostgresFailover(PostgresSituation situation) {
     }
     situation
         .known()
-        .forEach(
-            candidate -> notes.put("position." + candidate.name(), candidate.wal().toString()));
+        .forEach(other -> notes.put("position." + other.name(), other.wal().toString()));
     Memory next = memory;
     if (intent.kind().equals(SWITCHOVER) && !intent.target().equals(server.name())) {
       next =
@@ -355,8 +352,7 @@ record PostgresFailover(PostgresSituation situation) {
     Optional<ReachableServer> chosen =
         situation
             .known(situation.primaryName())
-            .filter(
-                candidate -> candidate.state().runId().equals(intent.notes().get(CHOSEN_RUN_ID)));
+            .filter(server -> server.state().runId().equals(intent.notes().get(CHOSEN_RUN_ID)));
     if (isPastDeadline(intent) && chosen.filter(this::isReplayingForPromotion).isPresent()) {
       return new PostgresWaits(situation).overduePromotion();
     }
@@ -369,10 +365,10 @@ record PostgresFailover(PostgresSituation situation) {
     // The user's choice may already be a primary, whose commits wait for other standbys.
     boolean forced = intent.notes().containsKey(Intent.LOSS);
     return chosen
-        .filter(candidate ->
-            !candidate.isPrimary()
+        .filter(server ->
+            !server.isPrimary()
                 || (forced
-                    && !candidate
+                    && !server
                         .state()
                         .commits()
                         .synchronousStandbyNames()
@@ -384,7 +380,7 @@ record PostgresFailover(PostgresSituation situation) {
                     server,
                     situation.timeline(),
                     synchronousStandbys,
-                    situation.where(candidate -> canFollow(candidate, server))))
+                    situation.where(other -> canFollow(other, server))))
         .orElseGet(() ->
             new Remember(
                 situation.memory().withoutIntent(),
@@ -406,16 +402,16 @@ record PostgresFailover(PostgresSituation situation) {
    * Whether a standby was detached for this election, and can follow the chosen server without a
    * rewind.
    */
-  private boolean canFollow(ReachableServer candidate, ReachableServer chosen) {
-    return !candidate.equals(chosen)
-        && candidate.belongs()
-        && candidate.state().systemId().equals(chosen.state().systemId())
-        && candidate.state().restoreId().equals(chosen.state().restoreId())
-        && !candidate.hasForeignData()
-        && candidate.state().hasFinalWalPosition()
-        && hasStoppedReceiving(candidate, situation.memory().epoch() - 1)
-        && WalPosition.ORDER.compare(candidate.wal(), chosen.wal()) <= 0
-        && candidate.wal().isAncestorOf(chosen.wal(), candidate.wal().end());
+  private boolean canFollow(ReachableServer server, ReachableServer chosen) {
+    return !server.equals(chosen)
+        && server.belongs()
+        && server.state().systemId().equals(chosen.state().systemId())
+        && server.state().restoreId().equals(chosen.state().restoreId())
+        && !server.hasUserSuppliedData()
+        && server.state().hasFinalWalPosition()
+        && hasStoppedReceiving(server, situation.memory().epoch() - 1)
+        && WalPosition.ORDER.compare(server.wal(), chosen.wal()) <= 0
+        && server.wal().isAncestorOf(chosen.wal(), server.wal().end());
   }
 
   /** Aborts at a new epoch, which cancels a restart that hasn't started yet. */
@@ -433,11 +429,11 @@ record PostgresFailover(PostgresSituation situation) {
    * primary before its first promotion.
    */
   private List<ReachableServer> inSyncStandbys() {
-    return situation.where(candidate ->
-        situation.isSameCluster(candidate)
-            && !candidate.isPrimary()
-            && (candidate.isMarkedInSync() || candidate.isMarkedEmpty())
-            && candidate.wal().timeline() <= situation.timeline());
+    return situation.where(server ->
+        situation.isSameCluster(server)
+            && !server.isPrimary()
+            && (server.isMarkedInSync() || server.isMarkedEmpty())
+            && server.wal().timeline() <= situation.timeline());
   }
 
   /**
@@ -456,7 +452,7 @@ record PostgresFailover(PostgresSituation situation) {
   }
 
   private boolean includesOldPrimary(List<ReachableServer> servers) {
-    return servers.stream().anyMatch(candidate -> candidate.name().equals(situation.primaryName()));
+    return servers.stream().anyMatch(server -> server.name().equals(situation.primaryName()));
   }
 
   private boolean isStreamingFromPrimary(ReachableServer server) {

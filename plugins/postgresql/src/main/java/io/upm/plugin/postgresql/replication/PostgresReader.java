@@ -317,7 +317,8 @@ final class PostgresReader {
     return new PostgresState.Commits(text(row, "awaited"), unsafeSetting, lags, caughtUp, backlogs);
   }
 
-  private static PostgresState.Capacity capacity(PostgresSession session) throws SQLException {
+  private static PostgresState.HotStandbyLimits capacity(PostgresSession session)
+      throws SQLException {
     var values = new HashMap<String, Integer>();
     var raised = new HashSet<String>();
     for (Map<String, String> setting : session.rows(CAPACITY)) {
@@ -326,7 +327,7 @@ final class PostgresReader {
         raised.add(text(setting, "name"));
       }
     }
-    return new PostgresState.Capacity(values, raised);
+    return new PostgresState.HotStandbyLimits(values, raised);
   }
 
   private static String text(Map<String, String> row, String column) {

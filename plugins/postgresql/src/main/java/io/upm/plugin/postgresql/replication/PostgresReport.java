@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Builds the status that users see, and the routes of the Services. Pure. */
+/** Builds the status that users see, and the routes of the Services. Has no side effects. */
 record PostgresReport(PostgresSituation situation) {
 
   static final String PRIMARY = "Primary";

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The input of a decision: the spec, one observation of its servers, and the persisted state. Pure.
+ * The input of a decision: the spec, one observation of its servers, and the persisted state. Has
+ * no side effects.
  */
 final class PostgresSituation
     extends Survey<
@@ -68,7 +69,7 @@ final class PostgresSituation
      * Whether its data didn't come from UPM's replication, but from a restore, for example. Such
      * data is never replaced automatically.
      */
-    boolean hasForeignData() {
+    boolean hasUserSuppliedData() {
       return state.dataMarker().isEmpty() || (isMarkedEmpty() && !isEmpty());
     }
 
@@ -136,9 +137,9 @@ final class PostgresSituation
   Optional<ReachableServer> writablePrimary() {
     return known(primaryName())
         .filter(ReachableServer::isPrimary)
-        .filter(candidate ->
-            candidate.isMarkedInSync()
-                || (isSameCluster(candidate) && candidate.wal().timeline() == timeline()));
+        .filter(server ->
+            server.isMarkedInSync()
+                || (isSameCluster(server) && server.wal().timeline() == timeline()));
   }
 
   /** Whether the server has the set's system identifier, so that its data is a copy of any age. */
@@ -206,8 +207,8 @@ final class PostgresSituation
     var lags = new HashMap<String, Long>();
     writablePrimary()
         .ifPresent(primary ->
-            where(candidate -> candidate.isMarkedInSync() && isStreaming(candidate, primary))
-                .forEach(candidate -> lags.put(candidate.name(), lagSeconds(candidate, primary))));
+            where(server -> server.isMarkedInSync() && isStreaming(server, primary))
+                .forEach(server -> lags.put(server.name(), lagSeconds(server, primary))));
     return Lagging.of(spec.service().maxLagSeconds(), lags, memory());
   }
 

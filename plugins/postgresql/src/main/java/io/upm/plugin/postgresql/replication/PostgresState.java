@@ -30,7 +30,7 @@ record PostgresState(
     Commits commits,
     Map<String, Slot> slots,
     int freeSlots,
-    Capacity capacity) {
+    HotStandbyLimits limits) {
 
   /** How a server gets its WAL. */
   enum ReceiverState {
@@ -102,12 +102,14 @@ record PostgresState(
   record Slot(long restartLsn, boolean active, boolean stale) {}
 
   /**
-   * The settings that must not be lower on a standby than on its primary.
+   * The settings, such as {@code max_connections}, that must not be lower on a standby than on its
+   * primary.
    *
-   * @param overridden the settings that the command line raises above their configured values
+   * @param raisedOnCommandLine the settings that the command line raises above their configured
+   *     values
    */
-  record Capacity(Map<String, Integer> values, Set<String> overridden) {
-    boolean exceeds(Capacity other, Collection<String> names) {
+  record HotStandbyLimits(Map<String, Integer> values, Set<String> raisedOnCommandLine) {
+    boolean exceeds(HotStandbyLimits other, Collection<String> names) {
       return names.stream()
           .anyMatch(name -> values.getOrDefault(name, 0) > other.values.getOrDefault(name, 0));
     }

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Builds the steps for {@link PostgresAct} and the calls to the agents, at one epoch. Pure. */
+/**
+ * Builds the steps for {@link PostgresAct} and the calls to the agents, at one epoch. Has no side
+ * effects.
+ */
 record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
 
   static final ServerIdentity<PostgresState> IDENTITY =

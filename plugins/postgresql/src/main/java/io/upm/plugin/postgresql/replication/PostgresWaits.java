@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Describes what the topology waits for while a server can't be read, and what the user can do.
- * Pure.
+ * Describes what the topology waits for while a server can't be read, and what the user can do. Has
+ * no side effects.
  *
  * <p>A server that responds with an error is running. The hint is then about that error, and never
  * offers a promotion that loses data.
@@ -64,7 +64,7 @@ record PostgresWaits(PostgresSituation situation) {
         hasAllCommits ? "spec.failover.automatic is false" : dataLossRisk(inSyncStandbys);
     Optional<ReachableServer> lossless =
         inSyncStandbys.stream()
-            .filter(candidate -> hasAllCommits && candidate.belongs())
+            .filter(server -> hasAllCommits && server.belongs())
             .max(Comparator.comparing(ReachableServer::wal, WalPosition.ORDER));
     return awaitFirstRefusingServer(
             List.of(primary), refusal -> lossless.isEmpty() || !refusal.isStartingOrStopping())
@@ -77,9 +77,9 @@ record PostgresWaits(PostgresSituation situation) {
                 "%s is back with its data. Failover is blocked because %s"
                     .formatted(primary, reason),
                 lossless
-                    .map(candidate ->
+                    .map(server ->
                         "Bring %s back, or promote %s without data loss: upm promote --to %<s"
-                            .formatted(primary, candidate.name()))
+                            .formatted(primary, server.name()))
                     .orElseGet(this::forcedPromotionHint)));
   }
 
@@ -110,11 +110,11 @@ record PostgresWaits(PostgresSituation situation) {
   private String forcedPromotionHint() {
     String primary = situation.primaryName();
     return situation
-        .where(candidate ->
-            candidate.belongs()
-                && (situation.isSameCluster(candidate)
-                    || !candidate.state().restoreId().isEmpty()
-                    || (candidate.name().equals(primary) && !candidate.isEmpty())))
+        .where(server ->
+            server.belongs()
+                && (situation.isSameCluster(server)
+                    || !server.state().restoreId().isEmpty()
+                    || (server.name().equals(primary) && !server.isEmpty())))
         .stream()
         .max(
             Comparator.comparing(situation::isSameCluster)

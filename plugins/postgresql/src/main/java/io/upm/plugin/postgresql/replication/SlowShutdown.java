@@ -8,8 +8,8 @@ import java.util.Optional;
 
 /**
  * Times the shutdown of the primary. Its standbys stay connected until the very end, although it
- * refuses all clients, so after a grace period their connection no longer prevents a failover.
- * Pure.
+ * refuses all clients, so after a grace period their connection no longer prevents a failover. Has
+ * no side effects.
  */
 record SlowShutdown(PostgresSituation situation) {
 

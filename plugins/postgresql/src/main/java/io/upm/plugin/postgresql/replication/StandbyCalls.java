@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Decides which agent calls the standbys need: re-clones and restarts. Pure.
+ * Decides which agent calls the standbys need: re-clones and restarts. Has no side effects.
  *
  * <p>A decision doesn't learn that a call has failed, and the runtime doesn't retry calls. So
  * pending calls are issued in rotation, and a re-clone that is still needed is requested again with
@@ -141,13 +141,13 @@ final class StandbyCalls {
               "timeline-" + primary.wal().timeline(),
               "the standby may be waiting for an abandoned timeline"));
     }
-    PostgresState.Capacity current = server.state().capacity();
-    PostgresState.Capacity primaryCapacity = primary.state().capacity();
+    PostgresState.HotStandbyLimits current = server.state().limits();
+    PostgresState.HotStandbyLimits primaryLimits = primary.state().limits();
     boolean paused =
         !server.state().recovery().delayReason().isEmpty()
-            && primaryCapacity.exceeds(current, primaryCapacity.values().keySet());
+            && primaryLimits.exceeds(current, primaryLimits.values().keySet());
     boolean hasUnneededOverrides =
-        current.exceeds(primaryCapacity, current.overridden())
+        current.exceeds(primaryLimits, current.raisedOnCommandLine())
             && PostgresSituation.lagSeconds(server, primary) == 0
             && situation.unknown().isEmpty()
             && maintenance.standbys().allMatch(standby -> situation.isCaughtUp(standby, primary));

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Keeps the other servers streaming from a writable primary, and maintains the replication slots.
- * Pure.
+ * Has no side effects.
  */
 record StandbyMaintenance(PostgresSituation situation, ReachableServer primary) {
 
@@ -89,7 +89,7 @@ record StandbyMaintenance(PostgresSituation situation, ReachableServer primary) 
 
   private boolean isRestoredByUser(ReachableServer server) {
     String restore = server.state().restoreId();
-    return server.hasForeignData()
+    return server.hasUserSuppliedData()
         && !restore.isEmpty()
         && !restore.equals(primary.state().restoreId());
   }
@@ -100,13 +100,12 @@ record StandbyMaintenance(PostgresSituation situation, ReachableServer primary) 
    */
   Optional<Decision> unblockReplay() {
     List<String> missing = CommitQuorum.readFrom(situation.memory()).missingStandbys(primary);
-    PostgresState.Capacity required = primary.state().capacity();
+    PostgresState.HotStandbyLimits required = primary.state().limits();
     return standbys()
         .filter(standby -> missing.contains(standby.name()) && standby.state().recovery().stalled())
         // A standby that has paused because its settings are too low would shut down. StandbyCalls
         // restarts it.
-        .filter(
-            standby -> !required.exceeds(standby.state().capacity(), required.values().keySet()))
+        .filter(standby -> !required.exceeds(standby.state().limits(), required.values().keySet()))
         .filter(standby -> dataProblem(standby).isEmpty())
         .findFirst()
         .map(situation.steps()::unblockReplay);
@@ -305,7 +304,7 @@ record StandbyMaintenance(PostgresSituation situation, ReachableServer primary) 
                 .memory()
                 .fact(PostgresSituation.PREVIOUS_SYSTEM_ID)
                 .equals(Optional.of(server.state().systemId()));
-    return isFromThisSet && situation.isManaged(server) && !server.hasForeignData();
+    return isFromThisSet && situation.isManaged(server) && !server.hasUserSuppliedData();
   }
 
   Stream<ReachableServer> standbys() {

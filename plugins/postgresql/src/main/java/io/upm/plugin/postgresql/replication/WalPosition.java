@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 /**
  * The position and the timeline history of one server's WAL. No two promotions get the same
  * timeline ({@link PostgresFailover}), so a timeline and a position identify the WAL completely.
- * Pure.
+ * Has no side effects.
  *
  * @param timeline the latest timeline of which the server has any WAL
  * @param forks the switch point of each earlier timeline

@@ -52,7 +52,7 @@ class WalReplayPathTest {
   }
 
   @Test
-  void leavesOutWhatAFormerPrimaryWroteOn() {
+  void leavesOutWhatAnOldPrimaryWroteOn() {
     WalReplayPath route =
         route(BASE, Optional.of(SECOND), "1 0 3", "1 0 4", "1 0 5", "1 0 6", "1 0 7", "2 0 5");
     assertThat(route.names()).containsExactlyElementsOf(names("1 0 3", "1 0 4", "2 0 5"));

@@ -112,7 +112,7 @@ class WalUploaderTest implements AgentContext {
   }
 
   @Test
-  void copyOutlivesARewindAndIsOfTheSameLife() throws IOException {
+  void copyOutlivesARewindAndKeepsItsArchiveGeneration() throws IOException {
     ArchiveGeneration.startNew(ready.data());
     ready.copyInto(Files.createDirectory(ready.data().resolveSibling("replaced-1-wal")));
     Files.writeString(ready.file(NAME), "");

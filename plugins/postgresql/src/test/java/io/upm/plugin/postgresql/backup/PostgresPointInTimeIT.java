@@ -1,8 +1,8 @@
 package io.upm.plugin.postgresql.backup;
 
-import static io.upm.plugin.postgresql.backup.StoreBench.awaitArchived;
-import static io.upm.plugin.postgresql.backup.StoreBench.rows;
-import static io.upm.plugin.postgresql.backup.StoreBench.switchWal;
+import static io.upm.plugin.postgresql.backup.ObjectStoreFixture.awaitArchived;
+import static io.upm.plugin.postgresql.backup.ObjectStoreFixture.rows;
+import static io.upm.plugin.postgresql.backup.ObjectStoreFixture.switchWal;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -49,7 +49,7 @@ class PostgresPointInTimeIT {
   @ParameterizedTest
   @MethodSource("images")
   void restoreEndsAtItsTargetOrLeavesTheDataAlone(String image) throws Exception {
-    try (var bench = new StoreBench(image, directory)) {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit source = bench.archiving(bench.unit()).start();
       source.sql("CREATE TABLE t (n int PRIMARY KEY)", "INSERT INTO t VALUES (0)");
       Map<String, String> full = bench.backUp(source, "full");
@@ -113,7 +113,7 @@ class PostgresPointInTimeIT {
       matches = "true",
       disabledReason = "only with --long")
   void latestSaysThatTheArchiveWasBehind(String image) throws Exception {
-    try (var bench = new StoreBench(image, directory)) {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit source = bench.archiving(bench.unit()).start();
       source.sql("CREATE TABLE t (n int)");
       Map<String, String> full = bench.backUp(source, "full");
@@ -144,7 +144,7 @@ class PostgresPointInTimeIT {
       matches = "true",
       disabledReason = "only with --long")
   void replicaArchivesWhatItsLostPrimaryCouldNot(String image) throws Exception {
-    try (var bench = new StoreBench(image, directory)) {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit primary = bench.archiving(bench.unit()).start();
       primary.sql("CREATE TABLE t (n int)", "INSERT INTO t VALUES (0)");
       PostgresUnit replica = replica(bench.archiving(bench.unit()), primary);
@@ -194,7 +194,7 @@ class PostgresPointInTimeIT {
   }
 
   private static void rewindKeepsWhatIsOwed(
-      StoreBench bench, PostgresUnit former, PostgresUnit primary, String owed) {
+      ObjectStoreFixture bench, PostgresUnit former, PostgresUnit primary, String owed) {
     var wanted =
         new CloneStandby.Parameters(
             "pg-1",
@@ -227,7 +227,7 @@ class PostgresPointInTimeIT {
   @ParameterizedTest
   @MethodSource("images")
   void recoveryTakesTheSettingsThatTheWalAsksFor(String image) {
-    try (var bench = new StoreBench(image, directory)) {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit unit = bench.archiving(bench.unit()).start();
       unit.sql(
           "CREATE TABLE t (n int)",
@@ -273,7 +273,7 @@ class PostgresPointInTimeIT {
   }
 
   private static Map<String, String> incrementalHoldsItsBase(
-      StoreBench bench, PostgresUnit unit, Map<String, String> full) {
+      ObjectStoreFixture bench, PostgresUnit unit, Map<String, String> full) {
     var refusals = new CopyOnWriteArrayList<Throwable>();
     Map<String, String> made =
         bench.backUp(
@@ -291,7 +291,7 @@ class PostgresPointInTimeIT {
       matches = "true",
       disabledReason = "only with --long")
   void damageFailsTheCheckAndATablespaceTheBackup(String image) throws Exception {
-    try (var bench = new StoreBench(image, directory)) {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit unit = bench.unit().start();
       unit.sql(
           "CREATE TABLE t (n int PRIMARY KEY)", "INSERT INTO t SELECT generate_series(1, 1000)");
@@ -311,7 +311,7 @@ class PostgresPointInTimeIT {
   @ParameterizedTest
   @MethodSource("images")
   void dumpBecomesANewDatabaseWholeOrNotAtAll(String image) throws Exception {
-    try (var bench = new StoreBench(image, directory)) {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit unit = bench.unit().start();
       unit.sql(
           "CREATE ROLE \"the-shop\"",
@@ -323,7 +323,12 @@ class PostgresPointInTimeIT {
       }
       var wanted =
           new DatabaseDump.Parameters(
-              StoreBench.DESTINATION, bench.endpoint(unit), null, null, "AES256", "a=b \"c\"");
+              ObjectStoreFixture.DESTINATION,
+              bench.endpoint(unit),
+              null,
+              null,
+              "AES256",
+              "a=b \"c\"");
       String dump =
           requireNonNull(
               unit.run("logical-backup", wanted, bench.context(unit)).values().get("backup"));

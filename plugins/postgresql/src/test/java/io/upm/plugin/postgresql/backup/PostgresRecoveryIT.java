@@ -1,8 +1,8 @@
 package io.upm.plugin.postgresql.backup;
 
+import static io.upm.plugin.postgresql.backup.ObjectStoreFixture.awaitArchived;
+import static io.upm.plugin.postgresql.backup.ObjectStoreFixture.switchWal;
 import static io.upm.plugin.postgresql.backup.PostgresPointInTimeIT.assertRestoredRows;
-import static io.upm.plugin.postgresql.backup.StoreBench.awaitArchived;
-import static io.upm.plugin.postgresql.backup.StoreBench.switchWal;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -39,7 +39,7 @@ class PostgresRecoveryIT {
   @ParameterizedTest
   @MethodSource("images")
   void restoreToBeforeDropDatabaseKeepsItWithOriginsAndCommitTimes(String image) throws Exception {
-    try (var bench = new StoreBench(image, directory)) {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit unit = bench.archiving(bench.unit());
       String origins =
           PostgresEngine.majorVersion(unit.instance()) >= 18
@@ -73,17 +73,17 @@ class PostgresRecoveryIT {
   @ParameterizedTest
   @MethodSource("images")
   void latestAfterAKeyChangeAndACrashHasEveryCommit(String image) {
-    try (var bench = new StoreBench(image, directory)) {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit unit = bench.archiving(bench.unit()).start();
       unit.sql("CREATE TABLE t (n int)");
       Map<String, String> full = bench.backUp(unit, "full");
       awaitArchived(unit);
       try (var archiver = new WalArchiver(unit.agent())) {
         awaitAudit(archiver, unit, "1");
-        bench.setSecret(unit, "encryptionKey", StoreBench.KEY.replace("AAEC", "BBEC"));
+        bench.setSecret(unit, "encryptionKey", ObjectStoreFixture.KEY.replace("AAEC", "BBEC"));
         assertThat(awaitAudit(archiver, unit, "0")).contains("encryptionKey.1");
       }
-      bench.setSecret(unit, "encryptionKey.1", StoreBench.KEY);
+      bench.setSecret(unit, "encryptionKey.1", ObjectStoreFixture.KEY);
       unit.sql("INSERT INTO t VALUES (1)");
       switchWal(unit);
       awaitArchived(unit);
@@ -102,7 +102,7 @@ class PostgresRecoveryIT {
   @ParameterizedTest
   @MethodSource("images")
   void archiveThatEndsEarlyIsReportedAndIsKeptWhileInUse(String image) throws Exception {
-    try (var bench = new StoreBench(image, directory)) {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit unit = bench.archiving(bench.unit()).start();
       Map<String, String> full = bench.backUp(unit, "full");
       awaitArchived(unit);
@@ -127,7 +127,7 @@ class PostgresRecoveryIT {
   @ParameterizedTest
   @MethodSource("images")
   void restoreToBeforeAFailoverSurvivesTheNextOne(String image) throws Exception {
-    try (var bench = new StoreBench(image, directory)) {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit unit = bench.archiving(bench.unit()).start();
       unit.sql("CREATE TABLE t (n int)");
       Map<String, String> first = bench.backUp(unit, "full");
@@ -160,7 +160,7 @@ class PostgresRecoveryIT {
   @ParameterizedTest
   @MethodSource("images")
   void onlyAStreamingStandbyIsBackedUp(String image) {
-    try (var bench = new StoreBench(image, directory)) {
+    try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit blank = bench.unit(PostgresEngine.ASYNC, 9).start();
       assertThatThrownBy(() -> bench.backUp(blank, "full")).hasMessageContaining("not been cloned");
       blank.stop();
@@ -172,7 +172,12 @@ class PostgresRecoveryIT {
       awaitTrue(standby, "SELECT pg_last_wal_receive_lsn() >= '%s'".formatted(written));
       var dump =
           new DatabaseDump.Parameters(
-              StoreBench.DESTINATION, bench.endpoint(standby), null, null, null, "postgres");
+              ObjectStoreFixture.DESTINATION,
+              bench.endpoint(standby),
+              null,
+              null,
+              null,
+              "postgres");
       assertThat(standby.run("logical-backup", dump, bench.context(standby)).values())
           .containsEntry("emptyUnloggedTables", "1");
 

@@ -1,8 +1,8 @@
 package io.upm.plugin.postgresql.backup;
 
-import static io.upm.plugin.postgresql.backup.StoreBench.awaitArchived;
-import static io.upm.plugin.postgresql.backup.StoreBench.rows;
-import static io.upm.plugin.postgresql.backup.StoreBench.switchWal;
+import static io.upm.plugin.postgresql.backup.ObjectStoreFixture.awaitArchived;
+import static io.upm.plugin.postgresql.backup.ObjectStoreFixture.rows;
+import static io.upm.plugin.postgresql.backup.ObjectStoreFixture.switchWal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RestoredSetIT {
   @Test
   void newSetBeginsWithAllThatWasArchivedAcrossASwitchover(@TempDir Path directory) {
-    try (var bench = new StoreBench(PostgresUnit.IMAGES.all().getFirst(), directory)) {
+    try (var bench = new ObjectStoreFixture(PostgresUnit.IMAGES.all().getFirst(), directory)) {
       List<PostgresUnit> first = pair(bench);
       first.forEach(unit -> bench.archiving(unit).start());
       var loop = new PostgresLoop(first);
@@ -57,7 +57,7 @@ class RestoredSetIT {
     }
   }
 
-  private static List<PostgresUnit> pair(StoreBench bench) {
+  private static List<PostgresUnit> pair(ObjectStoreFixture bench) {
     var units = List.of(bench.unit(PostgresEngine.ASYNC, 0), bench.unit(PostgresEngine.ASYNC, 1));
     List<Peer> peers =
         units.stream()

@@ -310,7 +310,7 @@ class PostgresProvisionIT {
   }
 
   @Test
-  void refusesInOneSentenceAndLeavesNothingHalfMade() {
+  void refusesWithOneMessageAndLeavesNothingHalfMade() {
     assertThatThrownBy(() -> database("maps", null, null, "postgis"))
         .hasMessageStartingWith("spec.options.extensions: \"postgis\" is not allowed");
     assertThatThrownBy(() -> user("replication"))

@@ -172,6 +172,6 @@ final class ModelPostgres {
         slots.stream()
             .collect(Collectors.toMap(slot -> slot, _ -> new PostgresState.Slot(0, false, false))),
         mostSlots - slots.size(),
-        new PostgresState.Capacity(Map.of(), Set.of()));
+        new PostgresState.HotStandbyLimits(Map.of(), Set.of()));
   }
 }

@@ -134,7 +134,7 @@ enum PostgresMutant {
         state.commits(),
         state.slots(),
         state.freeSlots(),
-        state.capacity());
+        state.limits());
   }
 
   private Decision misdo(Step step) {

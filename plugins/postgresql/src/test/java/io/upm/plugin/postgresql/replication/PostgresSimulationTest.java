@@ -44,7 +44,7 @@ class PostgresSimulationTest {
   }
 
   @Test
-  void keepsItsPromises() {
+  void keepsItsInvariants() {
     Outcome outcome =
         run(PostgresEngine.SYNC, 3, new PostgresReplication()::decide, FIRST, HISTORIES);
 
@@ -74,7 +74,7 @@ class PostgresSimulationTest {
         .isEmpty();
   }
 
-  /** Those left out take three faults in one moment: {@link PostgresWitnessTest} has them. */
+  /** Those left out take three faults in one moment: {@link InSyncStandbyTest} has them. */
   @Tag("mutants")
   @ParameterizedTest
   @EnumSource(

@@ -204,7 +204,7 @@ class PostgresUpgradeIT {
       named = "upm.long",
       matches = "true",
       disabledReason = "only with --long")
-  void aReplicatedSetFollowsItsPrimaryAndAFormerOneConvertsNothing() throws Exception {
+  void aReplicatedSetFollowsItsPrimaryAndAnOldPrimaryConvertsNothing() throws Exception {
     var set =
         new ArrayList<>(List.of(member(series().getFirst(), 0), member(series().getFirst(), 1)));
     PostgresUnit former = set.getFirst();

@@ -82,16 +82,16 @@ public record InSyncReplicas(RedisSituation situation, ReachableServer source) {
   }
 
   private boolean hasReached(ReachableServer server, OptionalLong target) {
-    return server.state().history().offset() >= target.orElse(history().offset());
+    return server.state().replication().offset() >= target.orElse(history().offset());
   }
 
   private List<ReachableServer> connectedReplicas() {
     return situation.connectedReplicas(source).stream()
-        .filter(server -> server.state().history().id().equals(history().id()))
+        .filter(server -> server.state().replication().id().equals(history().id()))
         .toList();
   }
 
-  private RedisServerState.History history() {
-    return source.state().history();
+  private RedisServerState.ReplicationPosition history() {
+    return source.state().replication();
   }
 }

@@ -14,8 +14,8 @@ import java.util.Optional;
  */
 final class MostAdvanced {
   private static final Comparator<ReachableServer> BY_OFFSET =
-      Comparator.comparingLong((ReachableServer server) -> server.state().history().offset())
-          .thenComparing(server -> server.state().isPromotable());
+      Comparator.comparingLong((ReachableServer server) -> server.state().replication().offset())
+          .thenComparing(server -> server.state().hasNonzeroPriority());
 
   /** The largest tolerated difference between the clocks of two nodes. */
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
@@ -31,7 +31,7 @@ final class MostAdvanced {
     RedisServerState state = restarted.state();
     return !state.isLoading()
         && state.files().hasAof()
-        && (state.files().volume() == Volume.USED
+        && (state.files().volume() == Volume.CURRENT
             || state.files().volume() == Volume.NEW && state.keys() > 0);
   }
 
@@ -48,10 +48,12 @@ final class MostAdvanced {
     if (hasCompleteAof(restarted)) {
       return restarted;
     }
-    List<ReachableServer> sameHistory = withReplicationId(situation.facts().replicationId());
+    List<ReachableServer> sameReplicationId = withReplicationId(situation.facts().replicationId());
     // Its last snapshot may date from before it became the source.
     List<ReachableServer> comparable =
-        sameHistory.isEmpty() ? withReplicationId(state.history().id()) : sameHistory;
+        sameReplicationId.isEmpty()
+            ? withReplicationId(state.replication().id())
+            : sameReplicationId;
     ReachableServer best =
         comparable.stream()
             .max(BY_OFFSET.thenComparing(server -> server.name().equals(restarted.name())))
@@ -88,8 +90,8 @@ final class MostAdvanced {
         .orElse(restarted);
   }
 
-  private List<ReachableServer> withReplicationId(String history) {
+  private List<ReachableServer> withReplicationId(String replicationId) {
     return situation.where(
-        server -> server.belongs() && server.state().history().id().equals(history));
+        server -> server.belongs() && server.state().replication().id().equals(replicationId));
   }
 }

@@ -15,7 +15,10 @@ import java.util.Optional;
  * to it. Has no side effects.
  */
 record ReattachDelay(RedisSituation situation) {
+  /** Key of the fact with the replica that clients were routed to, and that was not promoted. */
   private static final String SERVER = "misled";
+
+  /** Key of the fact with the end of the delay. */
   private static final String UNTIL = "misledUntil";
 
   /** kube-proxy may wait a second between two updates. */

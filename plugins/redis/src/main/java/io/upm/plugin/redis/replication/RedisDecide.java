@@ -144,7 +144,8 @@ public final class RedisDecide {
         situation.facts().isMember(server)
             || situation.known().stream()
                 .filter(other -> !other.name().equals(server.name()))
-                .anyMatch(other -> other.state().history().isRelatedTo(server.state().history()));
+                .anyMatch(
+                    other -> other.state().replication().isRelatedTo(server.state().replication()));
     return server.state().isMaster() && server.state().keys() > 0 && !related;
   }
 
@@ -164,7 +165,7 @@ public final class RedisDecide {
    * previous history.
    */
   public Optional<Decision> recordReplicationId(ReachableServer source) {
-    String id = source.state().history().id();
+    String id = source.state().replication().id();
     Facts facts = situation.facts();
     return id.equals(facts.replicationId())
         ? Optional.empty()

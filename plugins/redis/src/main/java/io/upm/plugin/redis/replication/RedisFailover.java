@@ -73,7 +73,7 @@ public final class RedisFailover {
                 && !server.state().isMaster()
                 && !server.state().isLoading()
                 && !server.state().syncing()
-                && server.state().history().id().equals(facts.replicationId())
+                && server.state().replication().id().equals(facts.replicationId())
                 && facts.isInSync(server));
   }
 
@@ -224,7 +224,7 @@ public final class RedisFailover {
     List<ReachableServer> attached = attachedReplicas();
     if (!attached.isEmpty()) {
       // A step that a previous runtime started may have reattached a replica.
-      return detachedAt.isEmpty() ? detach(attached) : recordDetach(intent, Map.of());
+      return detachedAt.isEmpty() ? detach(attached) : clearDetachTime(intent);
     }
     if (!quorumHasAllWrites()) {
       return new Decision.WaitFor(
@@ -253,12 +253,12 @@ public final class RedisFailover {
   /**
    * Replaces the intent's notes about the detachment.
    *
-   * @param detachedAt the new notes; empty while a replica is still attached
+   * @param newNotes the new notes; empty while a replica is still attached
    */
-  private Decision recordDetach(Intent intent, Map<String, String> detachedAt) {
+  private Decision recordDetach(Intent intent, Map<String, String> newNotes) {
     var notes = new HashMap<>(intent.notes());
     notes.keySet().removeAll(List.of(DETACHED_AT, Intent.SUCCESSOR));
-    notes.putAll(detachedAt);
+    notes.putAll(newNotes);
     return new Decision.Remember(
         situation
             .memory()
@@ -270,9 +270,13 @@ public final class RedisFailover {
                     intent.began(),
                     intent.deadline(),
                     notes)),
-        detachedAt.isEmpty()
+        newNotes.isEmpty()
             ? "%s has a replica again, which must be detached".formatted(source)
             : "%s has too few replicas left to accept writes".formatted(source));
+  }
+
+  private Decision clearDetachTime(Intent intent) {
+    return recordDetach(intent, Map.of());
   }
 
   private Decision abort(String reason) {
@@ -312,12 +316,12 @@ public final class RedisFailover {
    */
   private ReachableServer bestCandidate() {
     Comparator<ReachableServer> order =
-        Comparator.comparingLong(one -> one.state().history().offset());
+        Comparator.comparingLong(one -> one.state().replication().offset());
     String preferred = situation.preferredSource();
     return inSyncReplicas.stream()
         .max(
             order
-                .thenComparing(one -> one.state().isPromotable())
+                .thenComparing(one -> one.state().hasNonzeroPriority())
                 .thenComparing(one -> -RedisReleaseSeries.number(one.state().version()))
                 .thenComparing(one -> one.name().equals(preferred)))
         .orElseThrow();

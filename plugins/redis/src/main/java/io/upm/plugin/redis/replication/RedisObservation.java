@@ -17,7 +17,8 @@ import java.util.Set;
  *     pings a replica misses and whose host accepts no connection
  * @param sentinels the state of each Sentinel that UPM manages, by the name of its Unit or of the
  *     server in the same Pod
- * @param dismissed the state of Sentinels that UPM configured and that are no longer in the spec
+ * @param removedSentinels the state of Sentinels that UPM configured and that are no longer in the
+ *     spec
  * @param announced the address that each server announces to its source; not read when Sentinels
  *     run in the servers' Pods
  */
@@ -27,14 +28,14 @@ public record RedisObservation(
     Set<String> ended,
     Set<String> hung,
     Map<String, Reading<SentinelState>> sentinels,
-    Map<String, Reading<SentinelState>> dismissed,
+    Map<String, Reading<SentinelState>> removedSentinels,
     Map<String, Address> announced) {
   public RedisObservation {
     servers = Map.copyOf(servers);
     ended = Set.copyOf(ended);
     hung = Set.copyOf(hung);
     sentinels = Map.copyOf(sentinels);
-    dismissed = Map.copyOf(dismissed);
+    removedSentinels = Map.copyOf(removedSentinels);
     announced = Map.copyOf(announced);
   }
 
@@ -46,7 +47,7 @@ public record RedisObservation(
 
   /** Returns a copy with another time and other server states. */
   RedisObservation with(Instant time, Map<String, Reading<RedisServerState>> others) {
-    return new RedisObservation(time, others, ended, hung, sentinels, dismissed, announced);
+    return new RedisObservation(time, others, ended, hung, sentinels, removedSentinels, announced);
   }
 
   /**
@@ -58,7 +59,7 @@ public record RedisObservation(
         ? readings.stream()
             .flatMap(reading -> reading.value().stream())
             .filter(RedisServerState::isMaster)
-            .mapToLong(state -> state.history().offset())
+            .mapToLong(state -> state.replication().offset())
             .max()
             .orElse(Long.MAX_VALUE)
         : Long.MAX_VALUE;

@@ -244,7 +244,7 @@ public final class RedisObserve {
     return agentFacts(node, state)
         .map(facts ->
             switch (facts.getOrDefault(RedisHealthFacts.VOLUME, "")) {
-              case RedisHealthFacts.USED -> Volume.USED;
+              case RedisHealthFacts.USED -> Volume.CURRENT;
               case RedisHealthFacts.STALE -> Volume.STALE;
               default -> Volume.NEW;
             })

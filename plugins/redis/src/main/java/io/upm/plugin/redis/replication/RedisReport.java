@@ -143,7 +143,7 @@ final class RedisReport {
 
   private NodeReport node(
       ReachableServer server, String role, String problem, Optional<Route> route) {
-    RedisServerState.History history = server.state().history();
+    RedisServerState.ReplicationPosition history = server.state().replication();
     String all = problem.isEmpty() ? sentinelProblem(server) : problem;
     return new NodeReport(
         server.name(),

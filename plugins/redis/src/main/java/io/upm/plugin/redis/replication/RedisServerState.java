@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param missedPings how many of the source's pings it has certainly missed; {@link #DISCONNECTED}
  *     if the link is down
  * @param syncing whether a full sync is in progress
- * @param history its replication ID and offset; meaningless while it is loading its data
+ * @param replication its replication ID and offset; meaningless while it is loading its data
  * @param keys the number of keys; while it is loading, the number loaded so far
  * @param files the state of its data files
  * @param minReplicas the replicas that it requires to accept a write
@@ -28,7 +28,7 @@ public record RedisServerState(
     Optional<Address> upstream,
     int missedPings,
     boolean syncing,
-    History history,
+    ReplicationPosition replication,
     long keys,
     Files files,
     MinReplicas minReplicas,
@@ -77,8 +77,8 @@ public record RedisServerState(
    * @param previousId {@code master_replid2}, the stream that this one continues
    * @param offset the offset in bytes
    */
-  public record History(String id, String previousId, long offset) {
-    boolean isRelatedTo(History other) {
+  public record ReplicationPosition(String id, String previousId, long offset) {
+    boolean isRelatedTo(ReplicationPosition other) {
       return id.equals(other.id) || id.equals(other.previousId) || previousId.equals(other.id);
     }
   }
@@ -112,7 +112,7 @@ public record RedisServerState(
     /** The server started with an empty volume and has received no data since. */
     NEW,
     /** The volume has the server's current data, even if there are no keys. */
-    USED,
+    CURRENT,
     /** The volume has the server's data, but the loaded files may lack later writes. */
     STALE,
     /** The agent has not reported since the server started. */
@@ -161,7 +161,7 @@ public record RedisServerState(
         upstream,
         missedPings(info, ping),
         info.is("master_sync_in_progress", "1"),
-        new History(
+        new ReplicationPosition(
             info.get("master_replid"),
             info.get("master_replid2"),
             info.number(master ? "master_repl_offset" : "slave_repl_offset")),
@@ -198,11 +198,11 @@ public record RedisServerState(
    * it was read.
    */
   boolean mayBeBehind(long sourceOffset) {
-    return !isMaster() && !isDetached() && history.offset() < sourceOffset;
+    return !isMaster() && !isDetached() && replication.offset() < sourceOffset;
   }
 
   /** A priority of 0 means that the user doesn't want it promoted. */
-  boolean isPromotable() {
+  boolean hasNonzeroPriority() {
     return priority != 0;
   }
 
@@ -228,7 +228,7 @@ public record RedisServerState(
         upstream,
         Math.max(missedPings, missedPing ? 1 : 0),
         syncing,
-        history,
+        replication,
         keys,
         new Files(files.loading(), files.hasAof(), volume, until),
         minReplicas,

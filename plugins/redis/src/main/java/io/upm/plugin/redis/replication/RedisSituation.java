@@ -100,7 +100,7 @@ public final class RedisSituation
    * own address until UPM changes that, so Sentinels may know it by either.
    */
   Address canonicalAddress(Address address) {
-    return standaloneSentinels || !observation.dismissed().isEmpty()
+    return standaloneSentinels || !observation.removedSentinels().isEmpty()
         ? members().stream()
             .filter(address::isEndpointOf)
             .map(Member::at)
@@ -120,7 +120,7 @@ public final class RedisSituation
    */
   public Sentinels allSentinels() {
     var readings = new HashMap<>(observation.sentinels());
-    readings.putAll(observation.dismissed());
+    readings.putAll(observation.removedSentinels());
     return sentinels(readings);
   }
 
@@ -140,10 +140,10 @@ public final class RedisSituation
     if (!replica.state().tls().used()) {
       return upstream.filter(source.at()::equals).isPresent();
     }
-    return upstream.filter(at -> at.host().equals(source.at().host())).isPresent()
+    return upstream.filter(address -> address.host().equals(source.at().host())).isPresent()
         && known(source.name())
             .map(one -> new Address(source.at().host(), one.state().tls().port()))
-            .map(at -> upstream.filter(at::equals).isPresent())
+            .map(address -> upstream.filter(address::equals).isPresent())
             .orElse(true);
   }
 
@@ -201,9 +201,14 @@ public final class RedisSituation
   }
 
   public Decision recordAsSource(ReachableServer source, Facts facts, String reason) {
-    Memory noted = new SourceWish(facts.withSource(source).memory()).noting(preferredSource());
+    Memory withPreference =
+        new SourceWish(facts.withSource(source).memory()).noting(preferredSource());
     return new Decision.Remember(
-        noted.withEpoch(noted.epoch() + 1).withSource(source.name()).withoutIntent(), reason);
+        withPreference
+            .withEpoch(withPreference.epoch() + 1)
+            .withSource(source.name())
+            .withoutIntent(),
+        reason);
   }
 
   /** Typed access to the persisted facts in {@code status.facts}. */
@@ -336,16 +341,18 @@ public final class RedisSituation
      * @param runId the server run that the target applies to; empty for a server that is being
      *     isolated
      */
-    Facts withCatchUpTarget(String server, String runId, RedisServerState.History source) {
+    Facts withCatchUpTarget(
+        String server, String runId, RedisServerState.ReplicationPosition source) {
       return with(
           CATCH_UP_TARGET + server, "%s/%s/%d".formatted(runId, source.id(), source.offset()));
     }
 
-    OptionalLong catchUpTarget(String server, String runId, RedisServerState.History source) {
-      String of = "%s/%s/".formatted(runId, source.id());
+    OptionalLong catchUpTarget(
+        String server, String runId, RedisServerState.ReplicationPosition source) {
+      String prefix = "%s/%s/".formatted(runId, source.id());
       String catchUpTarget = values().getOrDefault(CATCH_UP_TARGET + server, "");
-      return catchUpTarget.startsWith(of)
-          ? OptionalLong.of(Long.parseLong(catchUpTarget.substring(of.length())))
+      return catchUpTarget.startsWith(prefix)
+          ? OptionalLong.of(Long.parseLong(catchUpTarget.substring(prefix.length())))
           : OptionalLong.empty();
     }
 

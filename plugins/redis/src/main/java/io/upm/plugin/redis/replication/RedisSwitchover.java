@@ -151,8 +151,8 @@ public final class RedisSwitchover {
           : abort("%s did not catch up in time".formatted(candidate.name()));
     }
     boolean caughtUp =
-        candidate.state().history().isRelatedTo(oldSource.state().history())
-            && candidate.state().history().offset() >= oldSource.state().history().offset();
+        candidate.state().replication().isRelatedTo(oldSource.state().replication())
+            && candidate.state().replication().offset() >= oldSource.state().replication().offset();
     return caughtUp
         ? promotion
             .next(candidate, oldSource, intent)

@@ -13,13 +13,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the plugin takes for granted of a cluster's servers. */
 @ParameterizedClass(name = "{0}")
-@MethodSource("io.upm.plugin.redis.assumption.Bench#all")
+@MethodSource("io.upm.plugin.redis.assumption.RedisContainerFixture#all")
 final class ClusterAssumptionsIT {
   private static final String ELSEWHERE = "127.9.9.9";
 
-  private final Bench bench;
+  private final RedisContainerFixture bench;
 
-  ClusterAssumptionsIT(Bench bench) {
+  ClusterAssumptionsIT(RedisContainerFixture bench) {
     this.bench = bench;
   }
 

@@ -18,13 +18,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the plugin takes for granted of a server's files, and of its start. */
 @ParameterizedClass(name = "{0}")
-@MethodSource("io.upm.plugin.redis.assumption.Bench#all")
+@MethodSource("io.upm.plugin.redis.assumption.RedisContainerFixture#all")
 final class FileAssumptionsIT {
   private static final int KEYS = 100;
 
-  private final Bench bench;
+  private final RedisContainerFixture bench;
 
-  FileAssumptionsIT(Bench bench) {
+  FileAssumptionsIT(RedisContainerFixture bench) {
     this.bench = bench;
   }
 

@@ -23,12 +23,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  * says so.
  */
 @ParameterizedClass(name = "{0}")
-@MethodSource("io.upm.plugin.redis.assumption.Bench#all")
+@MethodSource("io.upm.plugin.redis.assumption.RedisContainerFixture#all")
 final class ServerAssumptionsIT {
-  private final Bench bench;
+  private final RedisContainerFixture bench;
   private final AskedRedis server;
 
-  ServerAssumptionsIT(Bench bench) {
+  ServerAssumptionsIT(RedisContainerFixture bench) {
     this.bench = bench;
     this.server = bench.shared();
   }

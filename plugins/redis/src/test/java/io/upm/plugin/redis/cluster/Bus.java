@@ -73,7 +73,7 @@ class Bus {
     }
   }
 
-  final Set<FormerRule> former = EnumSet.noneOf(FormerRule.class);
+  final Set<ClusterMutant> former = EnumSet.noneOf(ClusterMutant.class);
 
   /** What a server says that nobody told anything. */
   static final Announcement OWN =
@@ -118,7 +118,7 @@ class Bus {
   void restartWithoutKeys(Server server) {
     server.up = false;
     servers.values().stream()
-        .filter(one -> !former.contains(FormerRule.STARTS_A_KILLED_SOURCE_AT_ONCE))
+        .filter(one -> !former.contains(ClusterMutant.STARTS_A_KILLED_SOURCE_AT_ONCE))
         .filter(one -> one.up && one.master.filter(server.id::equals).isPresent())
         .filter(one -> FailoverBeforeStart.hasNewerData(info(one), Optional.empty(), Instant.EPOCH))
         .findFirst()
@@ -337,7 +337,7 @@ class Bus {
     return Reading.of(
         new ClusterMemberState(
             "7.0.15",
-            former.contains(FormerRule.BELIEVES_WHERE_A_SERVER_SAYS_IT_IS)
+            former.contains(ClusterMutant.BELIEVES_WHERE_A_SERVER_SAYS_IT_IS)
                 ? ""
                 : host(server.address),
             server.announced,

@@ -64,7 +64,7 @@ class ClusterDecideTest {
   }
 
   @Test
-  void spreadsSlotsAnewOnlyAsApproved() {
+  void rebalancesSlotsOnlyAsApproved() {
     model.settle();
     Server full = server(0);
     full.slots.stream().limit(2000).forEach(slot -> full.keys.put(slot, keys(slot)));

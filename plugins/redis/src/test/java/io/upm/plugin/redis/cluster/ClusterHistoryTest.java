@@ -39,7 +39,7 @@ class ClusterHistoryTest {
   /** What passes has earned that. */
   @ParameterizedTest
   @EnumSource
-  void noticesWhatOnceLostData(FormerRule rule) {
+  void noticesWhatOnceLostData(ClusterMutant rule) {
     assertThat(LongStream.range(0, HISTORIES).boxed())
         .anyMatch(seed -> {
           var history = new History(seed);

@@ -54,7 +54,7 @@ final class ClusterModel extends Bus {
 
   ClusterModel(int units) {
     this.wanted = units;
-    this.spec = wish(Optional.empty());
+    this.spec = desiredSpec(Optional.empty());
     reconcile();
   }
 
@@ -67,13 +67,13 @@ final class ClusterModel extends Bus {
   /** What the runtime does about a UnitSet now and then. */
   void reconcile() {
     IntStream.range(0, wanted).forEach(at -> servers.computeIfAbsent("db-" + at, this::fresh));
-    spec = wish(Optional.of(spec));
+    spec = desiredSpec(Optional.of(spec));
     Set<String> listed =
         manager.endpoints(spec).stream().map(Endpoint::name).collect(Collectors.toSet());
     servers.keySet().retainAll(listed);
   }
 
-  private RedisClusterSpec wish(Optional<RedisClusterSpec> current) {
+  private RedisClusterSpec desiredSpec(Optional<RedisClusterSpec> current) {
     var set =
         new SetView(
             "db",

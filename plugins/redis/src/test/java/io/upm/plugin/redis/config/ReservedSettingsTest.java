@@ -33,7 +33,7 @@ class ReservedSettingsTest {
     "list_max_ziplist_size, list-max-listpack-size",
     "slave-serve-stale-data, replica-serve-stale-data"
   })
-  void leadsFormerNamesToPresentOnes(String former, String present) {
+  void leadsPreviousNamesToPresentOnes(String former, String present) {
     assertThat(ReservedSettings.alternativeTo(former, VERSION)).hasValue("write " + present);
   }
 

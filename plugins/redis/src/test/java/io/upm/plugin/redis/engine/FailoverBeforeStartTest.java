@@ -39,7 +39,7 @@ class FailoverBeforeStartTest {
   }
 
   @Test
-  void aReplicaThatHeardItsSourceSinceTheSnapshotHasMore() {
+  void aReplicaThatWasConnectedSinceTheSnapshotHasMore() {
     RedisInfo silent =
         RedisInfo.parse("role:slave\nmaster_link_down_since_seconds:60\ndb0:keys=3,expires=0");
 

@@ -54,7 +54,7 @@ class InterruptedRestoreTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void finishesWhatAFormerBuildLeftBetweenItsRenames(boolean byRestore) throws IOException {
+  void finishesWhatAnOlderVersionLeftBetweenItsRenames(boolean byRestore) throws IOException {
     snapshot("restored", "new");
     snapshot("replaced-20261122T101500.123Z", "old");
 
@@ -69,7 +69,7 @@ class InterruptedRestoreTest {
   }
 
   @Test
-  void keepsDataThatAFormerBuildHadNotMovedYet() throws IOException {
+  void keepsDataThatAnOlderVersionHadNotMovedYet() throws IOException {
     snapshot("restored", "new");
     snapshot("redis", "old");
 
@@ -82,7 +82,7 @@ class InterruptedRestoreTest {
 
   /** A folder in the way stops the exchange at its note, the last step before the data move. */
   @Test
-  void aFormerBuildFindsNewDataFromBeforeThePresentOnesAreMoved() throws IOException {
+  void anOlderVersionFindsNewDataFromBeforeThePresentOnesAreMoved() throws IOException {
     snapshot("redis", "old");
     DataExchange.Filler filler =
         (made, staging) -> {
@@ -100,7 +100,7 @@ class InterruptedRestoreTest {
   }
 
   @Test
-  void aRestoreThatEndsLeavesNothingForAFormerBuild() throws IOException {
+  void aRestoreThatEndsLeavesNothingForAnOlderVersion() throws IOException {
     snapshot("redis", "old");
 
     layout

@@ -65,7 +65,7 @@ class NewerFormatFilesTest {
   }
 
   @Test
-  void asksNoProgramAboutWhatItsOwnSeriesOrAFormerOneWrote() throws IOException {
+  void asksNoProgramAboutWhatItsOwnSeriesOrAPreviousOneWrote() throws IOException {
     write(layout.server().resolve(RedisDataLayout.SNAPSHOT));
 
     Instance later = RedisInstances.anInstance().version("8.8.3").root(root).build();
@@ -73,7 +73,7 @@ class NewerFormatFilesTest {
   }
 
   @Test
-  void looksAtWhatAnAppendOnlyFileBeginsWith() throws IOException {
+  void checksWhatAnAppendOnlyFileBeginsWith() throws IOException {
     Path base = layout.manifest().resolveSibling("appendonly.aof.3.base.rdb");
     write(base);
     Files.writeString(
@@ -90,7 +90,7 @@ class NewerFormatFilesTest {
 
   /** A server leaves out what it doesn't understand of the commands there, and starts. */
   @Test
-  void whatALaterSeriesAppendedToAFormerSnapshotIsItsOwn() throws IOException {
+  void whatALaterSeriesAppendedToAPreviousSnapshotIsItsOwn() throws IOException {
     Path base = layout.manifest().resolveSibling("appendonly.aof.1.base.rdb");
     Files.write(base, HEAD.replace("8.8.0", "8.6.1").getBytes(StandardCharsets.ISO_8859_1));
     Files.writeString(layout.manifest(), "file appendonly.aof.1.base.rdb seq 1 type b\n");
@@ -136,7 +136,7 @@ class NewerFormatFilesTest {
   }
 
   @Test
-  void aUnitKeepsItsDataWhileNobodyCanGiveThemAnew() throws IOException {
+  void aUnitKeepsItsDataWhileNoServerCanReseedIt() throws IOException {
     write(layout.server().resolve(RedisDataLayout.SNAPSHOT));
     String found = unable().findNewerWriter(instance).orElseThrow();
 

@@ -17,7 +17,7 @@ class RedisHealthFactsTest {
     "slave, 0, down, -1, true",
     "master, 1, '', 0, true"
   })
-  void aReplicaInAClusterIsReadyOnceItHasHeardItsMaster(
+  void aReplicaInAClusterIsReadyOnceItHasConnectedToItsMaster(
       String role, String cluster, String link, String downSince, boolean ready) {
     RedisInfo info =
         RedisInfo.parse(

@@ -37,7 +37,7 @@ final class DeclaredUserIT {
     try (RedisUnit unit = RedisUnit.running(image, RedisEngine.REPLICATION_MODE, 0)) {
       unit.call("ACL", "SETUSER", "guest", "on", ">guest", "+ping");
       isMadeAndMayDoWhatIsDeclared(unit);
-      takesTheFormerPasswordForAWhile(unit);
+      takesThePreviousPasswordForAWhile(unit);
       outlivesAStart(unit);
       othersAreLeftAlone(unit);
       isDropped(unit);
@@ -66,7 +66,7 @@ final class DeclaredUserIT {
     }
   }
 
-  private void takesTheFormerPasswordForAWhile(RedisUnit unit) throws RedisFailure {
+  private void takesThePreviousPasswordForAWhile(RedisUnit unit) throws RedisFailure {
     String former = password();
     try (RedisSession loggedIn = unit.session("shop", former)) {
       secret.put("shop", "next");

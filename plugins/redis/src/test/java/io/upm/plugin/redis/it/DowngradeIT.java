@@ -64,7 +64,7 @@ final class DowngradeIT {
   }
 
   @Test
-  void aReplicaGetsItsDataAnewFromASourceThatItCanRead() {
+  void aReplicaIsReseededFromASourceThatItCanRead() {
     try {
       start(RedisEngine.REPLICATION_MODE, 3);
       var loop = new RedisLoop(List.copyOf(units));

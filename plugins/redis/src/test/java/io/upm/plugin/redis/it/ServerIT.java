@@ -191,7 +191,7 @@ final class ServerIT {
   }
 
   @Test
-  void aChangedPasswordIsTakenBesideTheFormerOne() throws RedisFailure {
+  void aChangedPasswordIsAcceptedAlongWithThePreviousOne() throws RedisFailure {
     LiveAccounts live = unit.lifecycle().liveAccounts().orElseThrow();
     Accounts former = user -> unit.accounts().password(user);
     String old = Optional.ofNullable(unit.passwords().get("admin")).orElseThrow();

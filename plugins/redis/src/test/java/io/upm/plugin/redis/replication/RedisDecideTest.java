@@ -31,7 +31,7 @@ class RedisDecideTest {
   }
 
   @Test
-  void nobodyIsOpenedBeforeAllWereSeen() {
+  void noServerIsMadeWritableBeforeAllWereObserved() {
     model.server("c").up = false;
 
     assertThat(model.settle()).isInstanceOf(Decision.WaitFor.class);
@@ -144,7 +144,7 @@ class RedisDecideTest {
   }
 
   @Test
-  void aRestartedReplicaCountsAgainThoughItIsBehindAtEveryLook() {
+  void aRestartedReplicaCountsAgainThoughItIsBehindAtEveryObservation() {
     running();
     model.server("b").restart();
     turnBehindTheSource();
@@ -156,7 +156,7 @@ class RedisDecideTest {
   }
 
   @Test
-  void anIsolatedReplicaCountsNoMoreThoughOthersAreBehindAtEveryLook() {
+  void anIsolatedReplicaCountsNoMoreThoughOthersAreBehindAtEveryObservation() {
     running();
     model.spec = model.isolating("c");
     turnBehindTheSource();
@@ -193,7 +193,7 @@ class RedisDecideTest {
   }
 
   @Test
-  void whoeverLooksIsNoReasonToStopAHealthySource() {
+  void anObserverIsNoReasonToStopAHealthySource() {
     running();
     model.server("a").unseen = true;
 
@@ -222,7 +222,7 @@ class RedisDecideTest {
   }
 
   @Test
-  void anotherWishIsASwitchoverAndNothingFailsBack() {
+  void aChangedPreferenceIsASwitchoverAndNothingFailsBack() {
     running();
     model.write(model.server("a"), List.of());
     model.spec = model.preferring("b");
@@ -343,7 +343,7 @@ class RedisDecideTest {
           new RedisServerState.Files(false, true, RedisServerState.Volume.STALE, three.now);
       three.server("c").files =
           new RedisServerState.Files(
-              false, true, RedisServerState.Volume.USED, three.now.plusSeconds(seconds));
+              false, true, RedisServerState.Volume.CURRENT, three.now.plusSeconds(seconds));
 
       three.settle();
 

@@ -5,7 +5,7 @@ import io.upm.plugin.redis.replication.RedisReplicationSpec.Replica;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.SecretRef;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.Source;
 import io.upm.plugin.redis.replication.RedisServerState.Files;
-import io.upm.plugin.redis.replication.RedisServerState.History;
+import io.upm.plugin.redis.replication.RedisServerState.ReplicationPosition;
 import io.upm.plugin.redis.replication.RedisServerState.Volume;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 /** Servers as far as decisions see them, with clients that write and wait for replicas. */
 public final class RedisModel {
   /** Of a server that has read its append-only file. */
-  public static final Files READ = new Files(false, true, Volume.USED);
+  public static final Files READ = new Files(false, true, Volume.CURRENT);
 
   final Map<String, Server> servers = new LinkedHashMap<>();
   final List<String> journal = new ArrayList<>();
@@ -146,7 +146,7 @@ public final class RedisModel {
     /** It still reads its files, and has read none of its keys. */
     void beginsToRead() {
       restart();
-      files = new Files(true, files.hasAof(), Volume.USED);
+      files = new Files(true, files.hasAof(), Volume.CURRENT);
     }
 
     void hasRead() {
@@ -159,7 +159,7 @@ public final class RedisModel {
       restart();
       history = place;
       data = new ArrayList<>(data.subList(0, keys));
-      files = new Files(false, false, Volume.USED);
+      files = new Files(false, false, Volume.CURRENT);
     }
 
     /** It keeps its data, but not its place in a history, as with an append-only file. */
@@ -178,7 +178,7 @@ public final class RedisModel {
       return up && !cut && !unseen && !mute && busy.isEmpty();
     }
 
-    boolean hears(Server source) {
+    boolean isConnectedTo(Server source) {
       return up
           && source.up
           && !cut
@@ -201,7 +201,7 @@ public final class RedisModel {
     }
 
     RedisServerState state() {
-      boolean linked = servers.values().stream().anyMatch(this::hears);
+      boolean linked = servers.values().stream().anyMatch(this::isConnectedTo);
       long keys = files.loading() ? 0 : data.size();
       return new RedisServerState(
           run,
@@ -209,11 +209,11 @@ public final class RedisModel {
           upstream,
           linked ? 0 : RedisServerState.DISCONNECTED,
           false,
-          new History(history, former, keys),
+          new ReplicationPosition(history, former, keys),
           keys,
           files,
           new RedisServerState.MinReplicas(needed, lag),
-          (int) servers.values().stream().filter(other -> other.hears(this)).count(),
+          (int) servers.values().stream().filter(other -> other.isConnectedTo(this)).count(),
           priority,
           RedisServerState.Tls.NONE);
     }
@@ -243,7 +243,7 @@ public final class RedisModel {
           && replica.upstream.filter(new Address(source.name, 6379)::equals).isPresent()) {
         source.heard.put(replica.name, now);
       }
-      if (replica.hears(source)) {
+      if (replica.isConnectedTo(source)) {
         replica.data = new ArrayList<>(source.data);
         replica.history = source.history;
         replica.former = source.former;
@@ -263,7 +263,7 @@ public final class RedisModel {
     server.data.add(writes);
     long have =
         inTime.stream()
-            .filter(replica -> replica.hears(server))
+            .filter(replica -> replica.isConnectedTo(server))
             .filter(replica -> replicate(replica) == 1)
             .count();
     if (have > 0) {
@@ -279,7 +279,7 @@ public final class RedisModel {
   }
 
   Decision turn() {
-    Decision decision = RedisDecide.decide(new RedisSituation(spec, eyes.apply(look()), memory));
+    Decision decision = RedisDecide.decide(new RedisSituation(spec, eyes.apply(observe()), memory));
     switch (decision) {
       case Decision.Perform perform -> {
         journal.add(perform.step().kind() + " " + perform.step().node());
@@ -314,7 +314,7 @@ public final class RedisModel {
     throw new AssertionError("it doesn't settle: " + journal);
   }
 
-  private RedisObservation look() {
+  private RedisObservation observe() {
     Map<String, Reading<RedisServerState>> readings = new LinkedHashMap<>();
     servers.forEach((name, server) ->
         readings.put(

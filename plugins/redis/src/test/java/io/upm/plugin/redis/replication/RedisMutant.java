@@ -1,8 +1,8 @@
 package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.redis.replication.RedisServerState.Files;
-import io.upm.plugin.redis.replication.RedisServerState.History;
 import io.upm.plugin.redis.replication.RedisServerState.MinReplicas;
+import io.upm.plugin.redis.replication.RedisServerState.ReplicationPosition;
 import io.upm.plugin.redis.replication.RedisServerState.Volume;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Perform;
@@ -40,7 +40,9 @@ enum RedisMutant {
     RedisObservation see(RedisObservation observed, Memory memory) {
       return with(
           observed,
-          state -> new History(state.history().id(), state.history().previousId(), Long.MAX_VALUE));
+          state ->
+              new ReplicationPosition(
+                  state.replication().id(), state.replication().previousId(), Long.MAX_VALUE));
     }
   },
 
@@ -75,7 +77,8 @@ enum RedisMutant {
     @Override
     RedisObservation see(RedisObservation observed, Memory memory) {
       String history = memory.facts().getOrDefault("history", "");
-      return with(observed, state -> new History(history, "", state.history().offset()));
+      return with(
+          observed, state -> new ReplicationPosition(history, "", state.replication().offset()));
     }
   },
 
@@ -83,11 +86,11 @@ enum RedisMutant {
   TAKES_LOADING_FOR_LOADED {
     @Override
     RedisObservation see(RedisObservation observed, Memory memory) {
-      return changed(observed, state -> in(state.history(), read(state), state));
+      return changed(observed, state -> in(state.replication(), read(state), state));
     }
 
     private static Files read(RedisServerState state) {
-      Volume volume = state.keys() == 0 ? Volume.NEW : Volume.USED;
+      Volume volume = state.keys() == 0 ? Volume.NEW : Volume.CURRENT;
       return new Files(false, state.files().hasAof(), volume);
     }
   },
@@ -116,7 +119,7 @@ enum RedisMutant {
           observed,
           state ->
               state.minReplicas().lag() == 0
-                  ? with(state, new MinReplicas(SimulatedNeed.BY_HAND, FencingDelay.MAX_LAG))
+                  ? with(state, new MinReplicas(SimulatedMinReplicas.BY_HAND, FencingDelay.MAX_LAG))
                   : state);
     }
   };
@@ -135,7 +138,7 @@ enum RedisMutant {
   }
 
   private static RedisObservation with(
-      RedisObservation observed, Function<RedisServerState, History> history) {
+      RedisObservation observed, Function<RedisServerState, ReplicationPosition> history) {
     return changed(observed, state -> in(history.apply(state), state.files(), state));
   }
 
@@ -153,21 +156,22 @@ enum RedisMutant {
   private static RedisServerState trusted(RedisServerState state, boolean appends) {
     Volume volume = state.files().volume();
     return in(
-        state.history(),
-        new Files(state.isLoading(), appends, volume == Volume.STALE ? Volume.USED : volume),
+        state.replication(),
+        new Files(state.isLoading(), appends, volume == Volume.STALE ? Volume.CURRENT : volume),
         state);
   }
 
-  private static RedisServerState in(History history, Files files, RedisServerState state) {
+  private static RedisServerState in(
+      ReplicationPosition history, Files files, RedisServerState state) {
     return copy(state, history, files, state.minReplicas());
   }
 
   private static RedisServerState with(RedisServerState state, MinReplicas need) {
-    return copy(state, state.history(), state.files(), need);
+    return copy(state, state.replication(), state.files(), need);
   }
 
   private static RedisServerState copy(
-      RedisServerState state, History history, Files files, MinReplicas need) {
+      RedisServerState state, ReplicationPosition history, Files files, MinReplicas need) {
     return new RedisServerState(
         state.runId(),
         state.version(),

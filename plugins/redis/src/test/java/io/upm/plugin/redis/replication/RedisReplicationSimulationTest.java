@@ -33,7 +33,7 @@ class RedisReplicationSimulationTest {
   }
 
   @Test
-  void keepsItsPromises() {
+  void keepsItsInvariants() {
     Outcome outcome = of("a", "b", "c").run(FIRST, HISTORIES);
 
     assertThat(outcome.failure()).isEmpty();
@@ -74,7 +74,7 @@ class RedisReplicationSimulationTest {
   @Tag("mutants")
   @ParameterizedTest
   @EnumSource
-  void noticesWhatOnceLostData(FormerWay way) {
+  void noticesWhatOnceLostData(AgentMutant way) {
     var simulation =
         new Simulation<>(
             world -> new SimulatedServers(world, List.of("a", "b", "c"), Set.of(way)),

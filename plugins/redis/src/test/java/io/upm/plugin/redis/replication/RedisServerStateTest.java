@@ -12,7 +12,7 @@ class RedisServerStateTest {
   /** redis.conf: "Setting one or the other to 0 disables the feature." */
   @ParameterizedTest
   @CsvSource({"0, 0", "3, 1", "4, 0"})
-  void aSourceThatDoesNotMindItsReplicasInTimePromisesNothing(String lag, int needed) {
+  void aSourceThatDoesNotCheckItsReplicasInTimeRequiresNoAcks(String lag, int needed) {
     var settings = Map.of("min-replicas-to-write", "1", "min-replicas-max-lag", lag);
 
     assertThat(RedisServerState.of(RedisInfo.parse("role:master"), settings).requiredReplicas())

@@ -77,7 +77,7 @@ class RedisSpecForTest {
   }
 
   @Test
-  void setPrefersWhoTookOverUnlessItsWishWasJustChanged() {
+  void setPrefersWhoTookOverUnlessItsPreferenceWasJustChanged() {
     RedisReplicationSpec spec = manager.specFor(set, Optional.empty()).orElseThrow();
     assertThat(spec.source().name()).isEqualTo("cache-0");
 

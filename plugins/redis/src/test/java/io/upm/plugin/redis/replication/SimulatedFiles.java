@@ -18,7 +18,7 @@ final class SimulatedFiles {
   private static final Duration LONGEST = Duration.ofSeconds(8);
 
   private final World world;
-  private final Set<FormerWay> ways;
+  private final Set<AgentMutant> ways;
 
   /** Whether it is to have an append-only file; otherwise it writes snapshots. */
   private boolean wanted;
@@ -50,7 +50,7 @@ final class SimulatedFiles {
   private Instant began = Instant.EPOCH;
   private Instant ends = Instant.EPOCH;
 
-  SimulatedFiles(World world, boolean appends, Set<FormerWay> ways) {
+  SimulatedFiles(World world, boolean appends, Set<AgentMutant> ways) {
     this.world = world;
     this.ways = ways;
     this.wanted = appends;
@@ -101,7 +101,7 @@ final class SimulatedFiles {
   /** Somebody changes {@code appendonly}, be it while the server runs or not. */
   void want(boolean log, boolean runs) {
     wanted = log;
-    boolean may = placed || ways.contains(FormerWay.SWITCHES_BEFORE_IT_IS_COMPARED);
+    boolean may = placed || ways.contains(AgentMutant.SWITCHES_BEFORE_IT_IS_COMPARED);
     if (runs && may && enabled != wanted) {
       change();
     }
@@ -139,7 +139,7 @@ final class SimulatedFiles {
   /** What was under way ends with the process. */
   void end() {
     switches++;
-    if (ways.contains(FormerWay.SAVES_BEFORE_IT_IS_COMPARED) && appends && !placed && !blank) {
+    if (ways.contains(AgentMutant.SAVES_BEFORE_IT_IS_COMPARED) && appends && !placed && !blank) {
       appends = false;
       lost = true;
     }
@@ -174,7 +174,7 @@ final class SimulatedFiles {
     began = world.now();
     ends = began.plus(world.chance().between(Duration.ZERO, LONGEST));
     placed = false;
-    if (blank || ways.contains(FormerWay.READS_THE_CONFIGURED_FILE)) {
+    if (blank || ways.contains(AgentMutant.READS_THE_CONFIGURED_FILE)) {
       return startAsConfigured();
     }
     if (!appends && outdated.size() > data.size()) {
@@ -182,7 +182,7 @@ final class SimulatedFiles {
       appends = true;
     }
     enabled = appends;
-    old |= !appends && !ways.contains(FormerWay.SWITCHES_BEFORE_IT_IS_COMPARED);
+    old |= !appends && !ways.contains(AgentMutant.SWITCHES_BEFORE_IT_IS_COMPARED);
     return !appends && !lost;
   }
 
@@ -214,6 +214,6 @@ final class SimulatedFiles {
   }
 
   Files state() {
-    return new Files(loading(), enabled, blank ? Volume.NEW : old ? Volume.STALE : Volume.USED);
+    return new Files(loading(), enabled, blank ? Volume.NEW : old ? Volume.STALE : Volume.CURRENT);
   }
 }

@@ -1,6 +1,6 @@
 package io.upm.plugin.redis.replication;
 
-import io.upm.plugin.redis.replication.RedisServerState.History;
+import io.upm.plugin.redis.replication.RedisServerState.ReplicationPosition;
 import io.upm.testkit.simulation.World;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +38,7 @@ final class SimulatedServer {
   /** Empty for a master. */
   Optional<Address> upstream = Optional.of(Address.NO_SOURCE);
 
-  final SimulatedNeed need = new SimulatedNeed();
+  final SimulatedMinReplicas need = new SimulatedMinReplicas();
   final SimulatedFiles files;
   final SimulatedUsers users;
 
@@ -115,7 +115,9 @@ final class SimulatedServer {
         upstream,
         connectedTo >= 0 ? silence : RedisServerState.DISCONNECTED,
         syncedAt != null,
-        isLoading() ? new History(runId(), "", 0) : new History(id, former, offset),
+        isLoading()
+            ? new ReplicationPosition(runId(), "", 0)
+            : new ReplicationPosition(id, former, offset),
         files.keys(),
         files.state(),
         need.state(),
@@ -149,11 +151,11 @@ final class SimulatedServer {
     upstream = Optional.of(source);
     // Those who wait for replicas are told that it is no source any more.
     clients.clear();
-    sendAway();
+    disconnectReplicas();
     disconnect();
   }
 
-  private void sendAway() {
+  private void disconnectReplicas() {
     links++;
     followers.clear();
   }
@@ -171,12 +173,12 @@ final class SimulatedServer {
     former = id;
     shared = offset;
     id = freshHistory();
-    sendAway();
+    disconnectReplicas();
   }
 
   /** {@code CLIENT PAUSE} until the successor has everything, then follows nobody. */
   boolean handOver(SimulatedServer successor) {
-    if (!successor.hears(this) || !world.network().carries(successor.name, name)) {
+    if (!successor.isConnectedTo(this) || !world.network().carries(successor.name, name)) {
       return false;
     }
     successor.receive(this);
@@ -199,7 +201,7 @@ final class SimulatedServer {
     life++;
     files.end();
     clients.clear();
-    sendAway();
+    disconnectReplicas();
     disconnect();
   }
 
@@ -305,7 +307,7 @@ final class SimulatedServer {
     }
   }
 
-  private boolean hears(SimulatedServer source) {
+  private boolean isConnectedTo(SimulatedServer source) {
     return upstream.filter(source.address()::equals).isPresent()
         && connectedTo == source.links
         && syncedAt == null
@@ -313,7 +315,7 @@ final class SimulatedServer {
   }
 
   private void listen(SimulatedServer source) {
-    boolean gone = connectedTo != source.links || source.isClosed();
+    boolean gone = connectedTo != source.links || source.isDetached();
     boolean told = world.network().connects(name, source.name);
     if (gone && told || world.now().isAfter(heard.plus(TIMEOUT))) {
       disconnect();
@@ -329,12 +331,12 @@ final class SimulatedServer {
       }
       syncedAt = null;
       files.empty();
-      sendAway();
+      disconnectReplicas();
     }
     receive(source);
   }
 
-  private boolean isClosed() {
+  private boolean isDetached() {
     return upstream.filter(Address.NO_SOURCE::equals).isPresent();
   }
 
@@ -342,7 +344,7 @@ final class SimulatedServer {
   private void receive(SimulatedServer source) {
     files.take(source.files, (int) (source.offset - offset));
     if (!id.equals(source.id)) {
-      sendAway();
+      disconnectReplicas();
     }
     id = source.id;
     former = source.former;
@@ -376,7 +378,7 @@ final class SimulatedServer {
   boolean confirms() {
     return takesWrites()
         && servers.values().stream()
-                .filter(one -> one.hears(this) && world.network().carries(one.name, name))
+                .filter(one -> one.isConnectedTo(this) && world.network().carries(one.name, name))
                 .count()
             >= confirmations();
   }

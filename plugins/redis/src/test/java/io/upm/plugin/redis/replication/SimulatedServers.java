@@ -63,7 +63,7 @@ final class SimulatedServers
   /**
    * @param ways mistakes that are made beside the servers
    */
-  SimulatedServers(World world, List<String> names, Set<FormerWay> ways) {
+  SimulatedServers(World world, List<String> names, Set<AgentMutant> ways) {
     this.world = world;
     this.wish = names.getFirst();
     this.appends = world.chance().oneIn(2);

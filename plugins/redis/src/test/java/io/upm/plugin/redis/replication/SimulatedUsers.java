@@ -17,9 +17,9 @@ final class SimulatedUsers {
   private boolean used;
   private boolean letIn;
 
-  SimulatedUsers(World world, Set<FormerWay> ways) {
+  SimulatedUsers(World world, Set<AgentMutant> ways) {
     this.world = world;
-    this.late = ways.contains(FormerWay.LETS_NEW_USERS_IN_LATER);
+    this.late = ways.contains(AgentMutant.LETS_NEW_USERS_IN_LATER);
   }
 
   /** The Secret gets one. */

@@ -63,9 +63,9 @@ public record JoinEnsemble(InstantSource clock) implements AgentAction<JoinEnsem
   public ActionResult run(Parameters parameters, ActionContext context) {
     MemberDirectory folder = MemberDirectory.of(context.instance());
     folder.exchange().finish();
-    Optional<ZookeeperVolumeState> note =
+    Optional<ZookeeperVolumeState> volume =
         folder.state().filter(one -> one.token().equals(parameters.token()));
-    if (note.isEmpty()) {
+    if (volume.isEmpty()) {
       return new ActionResult(
           "the volume has changed since this call was decided, so nothing was done", Map.of());
     }
@@ -78,7 +78,7 @@ public record JoinEnsemble(InstantSource clock) implements AgentAction<JoinEnsem
                 + parameters.ensemble(),
             Map.of());
     if (bootstraps) {
-      FileWork.run(UNWRITABLE, () -> folder.bootstrap(note.get(), members, clock.instant()));
+      FileWork.run(UNWRITABLE, () -> folder.bootstrap(volume.get(), members, clock.instant()));
       return result;
     }
     if (!Files.exists(folder.versionDirectory())) {

@@ -24,14 +24,14 @@ record EnsembleBootstrap(EnsembleSituation situation) {
     EnsembleMemory recorded = situation.recorded();
     String ensemble = recorded.ensemble();
     return situation
-        .firstWithVolume(note -> note.token().equals(ensemble))
+        .firstWithVolume(volume -> volume.token().equals(ensemble))
         .map(this::bootstrap)
         .or(this::admitReaddedUnit)
         .or(() ->
             situation
-                .firstWithVolume(note ->
-                    note.status() == Status.CHOSEN
-                        && !recorded.ignoredTokens().contains(note.token()))
+                .firstWithVolume(volume ->
+                    volume.status() == Status.CHOSEN
+                        && !recorded.ignoredTokens().contains(volume.token()))
                 .filter(one -> !recorded.isReleased(one.name()))
                 .map(one -> selectSeed(one, "with the data that a user chose")))
         .or(() -> ensemble.isEmpty() ? firstBootstrap() : Optional.empty());
@@ -44,12 +44,12 @@ record EnsembleBootstrap(EnsembleSituation situation) {
   private Optional<Decision> admitReaddedUnit() {
     EnsembleMemory recorded = situation.recorded();
     for (ListedServer server : situation.spec().members()) {
-      Optional<ZookeeperVolumeState> note = situation.observation().volume(server);
-      if (note.isPresent() && recorded.isReleased(server.name())) {
-        boolean staleChoice = note.get().status() == Status.CHOSEN;
+      Optional<ZookeeperVolumeState> volume = situation.observation().volume(server);
+      if (volume.isPresent() && recorded.isReleased(server.name())) {
+        boolean staleChoice = volume.get().status() == Status.CHOSEN;
         var next =
             recorded.withKept(
-                server.name(), note.filter(_ -> staleChoice).map(ZookeeperVolumeState::token));
+                server.name(), volume.filter(_ -> staleChoice).map(ZookeeperVolumeState::token));
         return Optional.of(
             new Decision.Remember(
                 situation.memory().withFacts(next.facts()),
@@ -77,7 +77,7 @@ record EnsembleBootstrap(EnsembleSituation situation) {
                     || situation
                         .observation()
                         .volume(server)
-                        .filter(note -> note.status() == Status.MEMBER)
+                        .filter(volume -> volume.status() == Status.MEMBER)
                         .isPresent());
     if (ensembleExists) {
       return awaitAgents(lowest, "the existing ensemble is adopted");
@@ -86,7 +86,7 @@ record EnsembleBootstrap(EnsembleSituation situation) {
         awaitAgents(lowest, BOOTSTRAPPED)
             .orElseGet(() ->
                 situation
-                    .firstWithVolume(note -> note.status() == Status.RESTORED)
+                    .firstWithVolume(volume -> volume.status() == Status.RESTORED)
                     .map(one -> selectSeed(one, "with its restored data"))
                     .orElseGet(() -> selectSeed(lowest, "because no unit has data"))));
   }

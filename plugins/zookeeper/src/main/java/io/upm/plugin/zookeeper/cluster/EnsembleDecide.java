@@ -43,19 +43,12 @@ record EnsembleDecide(EnsembleSituation situation, EnsembleSituation.Leader curr
     EnsembleMemory recorded = situation.recorded();
     List<String> unitsNotRemovable =
         situation.spec().all().stream()
-            .filter(server -> isAdded(server) || membership().contains(idOf(server)))
+            .filter(server -> isAdmitted(server) || membership().contains(idOf(server)))
             .map(ListedServer::name)
             .toList();
     if (membership().version() == recorded.version()
-        && !unitsNotRemovable.containsAll(recorded.kept())) {
-      // Each step is conditional on one configuration version. Raising the version ensures that no
-      // delayed step can still make the Unit a voter.
-      int id = idOf(currentLeader.server());
-      return step(
-          PROMOTE,
-          "server." + id + "=" + membership().servers().get(id),
-          "the configuration version is raised, so that no delayed step can give a vote to a"
-              + " unit that is being removed");
+        && !unitsNotRemovable.containsAll(recorded.unitsNotRemovable())) {
+      return bumpConfigVersion();
     }
     Map<String, String> facts =
         new EnsembleMemory(
@@ -79,10 +72,22 @@ record EnsembleDecide(EnsembleSituation situation, EnsembleSituation.Leader curr
   }
 
   /**
-   * A Unit counts as added only once the state of its volume is known. See {@link
-   * EnsembleBootstrap}.
+   * Raises the configuration version by listing the leader as the voter that it already is. Each
+   * step is conditional on one version, so no delayed step can then make a removed Unit a voter.
    */
-  private boolean isAdded(ListedServer server) {
+  private Decision bumpConfigVersion() {
+    int id = idOf(currentLeader.server());
+    return step(
+        PROMOTE,
+        "server." + id + "=" + membership().servers().get(id),
+        "the configuration version is raised, so that no delayed step can give a vote to a"
+            + " unit that is being removed");
+  }
+
+  /**
+   * A Unit is admitted only once the state of its volume is known. See {@link EnsembleBootstrap}.
+   */
+  private boolean isAdmitted(ListedServer server) {
     return situation.spec().members().contains(server)
         && (!situation.recorded().isReleased(server.name())
             || situation.serving(server).isPresent());

@@ -12,12 +12,13 @@ import java.util.stream.Stream;
  *
  * @param ensemble the id of the authoritative ensemble; empty before the first bootstrap
  * @param version the latest configuration version observed; -1 before the first leader
- * @param kept the Units that were voters at that version, or may have become voters since
+ * @param unitsNotRemovable the Units that were voters at that version, or may have become voters
+ *     since
  * @param ignoredTokens the tokens of restore or recover requests that came after their Units were
  *     released
  */
 record EnsembleMemory(
-    String ensemble, long version, List<String> kept, List<String> ignoredTokens) {
+    String ensemble, long version, List<String> unitsNotRemovable, List<String> ignoredTokens) {
   static EnsembleMemory of(Memory memory) {
     Map<String, String> facts = memory.facts();
     return new EnsembleMemory(
@@ -34,7 +35,7 @@ record EnsembleMemory(
         "version",
         Long.toString(version, 16),
         "members",
-        String.join(",", kept),
+        String.join(",", unitsNotRemovable),
         "passed",
         String.join(",", ignoredTokens));
   }
@@ -43,12 +44,12 @@ record EnsembleMemory(
     return new EnsembleMemory(
         ensemble,
         version,
-        Stream.concat(kept.stream(), Stream.of(unit)).toList(),
+        Stream.concat(unitsNotRemovable.stream(), Stream.of(unit)).toList(),
         Stream.concat(ignoredTokens.stream(), staleToken.stream()).toList());
   }
 
   /** Whether a Unit's Pod may be deleted. */
   boolean isReleased(String unit) {
-    return version >= 0 && !kept.contains(unit);
+    return version >= 0 && !unitsNotRemovable.contains(unit);
   }
 }

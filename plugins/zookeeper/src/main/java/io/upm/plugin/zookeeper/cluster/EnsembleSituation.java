@@ -38,16 +38,17 @@ record EnsembleSituation(EnsembleSpec spec, EnsembleObservation observation, Mem
 
   /** Whether the Units belong to different ensembles, so that only the user can choose one. */
   boolean hasConflictingEnsembles() {
-    Stream<String> noted =
+    Stream<String> onVolumes =
         spec.all().stream()
             .flatMap(server -> observation.volume(server).stream())
-            .filter(note -> note.status() == ZookeeperVolumeState.Status.MEMBER)
+            .filter(volume -> volume.status() == ZookeeperVolumeState.Status.MEMBER)
             .map(ZookeeperVolumeState::ensemble);
     Stream<String> served =
         spec.all().stream()
             .flatMap(server -> observation.serving(server).stream())
             .map(ServingMember::ensemble);
-    return recorded().ensemble().isEmpty() && Stream.concat(noted, served).distinct().count() > 1;
+    return recorded().ensemble().isEmpty()
+        && Stream.concat(onVolumes, served).distinct().count() > 1;
   }
 
   /** The members whose agents have not reported the state of their volumes. */
@@ -93,7 +94,7 @@ record EnsembleSituation(EnsembleSpec spec, EnsembleObservation observation, Mem
     return serving(server).isEmpty()
         && observation
             .volume(server)
-            .filter(note -> !note.belongsTo(recorded().ensemble()))
+            .filter(volume -> !volume.belongsTo(recorded().ensemble()))
             .isPresent();
   }
 

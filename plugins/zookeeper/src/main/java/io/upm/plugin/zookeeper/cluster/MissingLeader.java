@@ -87,8 +87,8 @@ record MissingLeader(EnsembleSituation situation) {
     if (!situation.recorded().ensemble().isEmpty()) {
       return situation.lacksEnsembleData(server);
     }
-    Optional<ZookeeperVolumeState> note = situation.observation().volume(server);
-    return note.filter(one -> one.status() != ZookeeperVolumeState.Status.MEMBER).isPresent();
+    Optional<ZookeeperVolumeState> volume = situation.observation().volume(server);
+    return volume.filter(one -> one.status() != ZookeeperVolumeState.Status.MEMBER).isPresent();
   }
 
   private boolean isUnit(int id) {

@@ -64,8 +64,8 @@ public record MemberDirectory(Path path) {
     return read(path.resolve(STATE_FILE)).map(ZookeeperVolumeState::parse);
   }
 
-  public void write(ZookeeperVolumeState note) throws IOException {
-    Directories.write(Files.createDirectories(path).resolve(STATE_FILE), note.text() + "\n");
+  public void write(ZookeeperVolumeState volumeState) throws IOException {
+    Directories.write(Files.createDirectories(path).resolve(STATE_FILE), volumeState.text() + "\n");
     Directories.flush(path.resolveSibling(""));
   }
 
@@ -108,10 +108,10 @@ public record MemberDirectory(Path path) {
    * epoch too, because a server rejects clients that have seen a higher zxid, as those of a deleted
    * UnitSet have.
    */
-  public void bootstrap(ZookeeperVolumeState note, Membership singleMember, Instant now)
+  public void bootstrap(ZookeeperVolumeState volumeState, Membership singleMember, Instant now)
       throws IOException {
     new ZookeeperDataFiles(Files.createDirectories(versionDirectory())).beginEpoch(now);
-    join(note.token(), singleMember);
+    join(volumeState.token(), singleMember);
   }
 
   /**

@@ -97,7 +97,7 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     MemberDirectory folder = MemberDirectory.of(instance);
     // A member starts even without a topology, because the others may need its vote. A copied
     // volume must not, because it would vote as the original.
-    if (folder.state().filter(note -> note.status() == Status.MEMBER).isPresent()) {
+    if (folder.state().filter(volumeState -> volumeState.status() == Status.MEMBER).isPresent()) {
       return folder
           .ownerOtherThan(instance.identity().host())
           .map(
@@ -128,14 +128,15 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
     int id = ZookeeperEngine.id(instance);
     String host = instance.identity().host();
     int port = ZookeeperEngine.port(instance, ZookeeperEngine.CLIENT);
-    ZookeeperVolumeState note =
+    ZookeeperVolumeState volumeState =
         folder.state().orElseGet(() -> ZookeeperVolumeState.unassigned(Status.EMPTY));
-    String ensemble = note.status() == Status.MEMBER ? note.ensemble() : note.token();
+    String ensemble =
+        volumeState.status() == Status.MEMBER ? volumeState.ensemble() : volumeState.token();
     if (!rendered(instance).contains("\nautopurge.purgeInterval=0\n")) {
       folder.purgeIfNearlyFull();
     }
-    if (note.status() != Status.MEMBER) {
-      folder.bootstrap(note, Membership.of(id, host, port), clock.instant());
+    if (volumeState.status() != Status.MEMBER) {
+      folder.bootstrap(volumeState, Membership.of(id, host, port), clock.instant());
     }
     folder.recordOwner(host);
     Membership known = folder.membership();
@@ -199,8 +200,10 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
   }
 
   private static Health withVolumeState(Health health, Instance instance) {
-    Optional<ZookeeperVolumeState> note = MemberDirectory.of(instance).state();
-    return note.isEmpty() ? health : health.withFact(ZookeeperVolumeState.FACT, note.get().text());
+    Optional<ZookeeperVolumeState> volumeState = MemberDirectory.of(instance).state();
+    return volumeState.isEmpty()
+        ? health
+        : health.withFact(ZookeeperVolumeState.FACT, volumeState.get().text());
   }
 
   /** Adds what only the volume can show while the server is not serving. */

@@ -12,7 +12,7 @@ import io.upm.plugin.zookeeper.client.FourLetterWords;
 import io.upm.plugin.zookeeper.client.Membership;
 import io.upm.plugin.zookeeper.engine.MemberDirectory;
 import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState;
-import io.upm.plugin.zookeeper.it.EnsembleBench;
+import io.upm.plugin.zookeeper.it.EnsembleFixture;
 import io.upm.plugin.zookeeper.it.ZnodeClient;
 import io.upm.plugin.zookeeper.it.ZookeeperUnit;
 import io.upm.spi.Password;
@@ -52,7 +52,7 @@ class ZookeeperAssumptionsIT {
   private static final int LAST = Order.DEFAULT + 1;
 
   @org.junit.jupiter.params.Parameter String image;
-  private EnsembleBench bench;
+  private EnsembleFixture bench;
   private TestCertificate certificate;
   private TestCertificate renewed;
 
@@ -68,7 +68,7 @@ class ZookeeperAssumptionsIT {
 
   @BeforeParameterizedClassInvocation
   void start(String ofImage) throws Exception {
-    bench = new EnsembleBench(ofImage);
+    bench = new EnsembleFixture(ofImage);
     for (int at = 0; at < 2; at++) {
       certificate.write(bench.unit(at).certificate());
       bench.unit(at).parameters().putAll(Map.of("quorum_tls", "require", "require_sasl", "true"));
@@ -84,7 +84,8 @@ class ZookeeperAssumptionsIT {
   /** EnsembleDecide: every step is for one version. PrepRequestProcessor, case reconfig. */
   @Test
   void refusesAChangeOfMembersThatAreNoLongerThese() throws IOException {
-    try (AdminSession session = AdminSession.open(bench.leader().letters(), EnsembleBench.ADMIN)) {
+    try (AdminSession session =
+        AdminSession.open(bench.leader().letters(), EnsembleFixture.ADMIN)) {
       assertThatThrownBy(() -> session.reconfigure("", "2", version() - 1))
           .hasMessageContaining("version has changed");
     }
@@ -94,7 +95,7 @@ class ZookeeperAssumptionsIT {
   @Test
   void givesNoVoteToAnObserverThatTheMajorityWouldNeed() throws IOException {
     Endpoint second = bench.unit(1).endpoint();
-    try (AdminSession session = AdminSession.open(bench.unit(0).letters(), EnsembleBench.ADMIN)) {
+    try (AdminSession session = AdminSession.open(bench.unit(0).letters(), EnsembleFixture.ADMIN)) {
       session.reconfigure(
           Membership.observer(2, second.host(), second.port()).text(""), "", version());
       await()
@@ -118,7 +119,7 @@ class ZookeeperAssumptionsIT {
     assertThatThrownBy(() -> AdminSession.open(server, new Credential("admin", wrong)))
         .hasMessageContaining("rejects the user or password");
     AdminSession.open(
-            server, new Credential("admin", wrong, List.of(EnsembleBench.ADMIN.password())))
+            server, new Credential("admin", wrong, List.of(EnsembleFixture.ADMIN.password())))
         .close();
     try (AdminSession session =
             AdminSession.open(server, new Credential("client", Password.of("for-clients")));

@@ -38,12 +38,13 @@ class EnsembleBootstrapTest {
     var leader = new ServingMember(3, "old", "leader", 9, Membership.of(3, "zk-2", 2181));
     servers.put("zk-2", Reading.of(Optional.of(leader), Instant.EPOCH));
     assertThat(awaited().predicate()).contains("an answer from zk-0");
-    assertThat(manager.report(spec, look(), memory).nodes().getLast().ready()).isTrue();
+    assertThat(manager.report(spec, observation(), memory).nodes().getLast().ready()).isTrue();
 
     volumes.put("zk-0", ZookeeperVolumeState.member("new"));
     assertThat(awaited().predicate()).contains("different ensembles");
     assertThat(awaited().unblock()).contains("recover");
-    assertThat(manager.report(spec, look(), memory).message()).contains("different ensembles");
+    assertThat(manager.report(spec, observation(), memory).message())
+        .contains("different ensembles");
 
     volumes.put("zk-0", ZookeeperVolumeState.unassigned(Status.EMPTY));
     assertThat(remembered().fact("ensemble")).contains("old");
@@ -131,10 +132,10 @@ class EnsembleBootstrapTest {
 
     member("zk-1", 9, Map.of("stored.startFailure", "CRC", "stored.damage", "log.1"));
     assertThat(awaited().unblock()).contains("\"recover\" for zk-0", "0x8");
-    assertThat(manager.report(spec, look(), memory).nodes())
+    assertThat(manager.report(spec, observation(), memory).nodes())
         .extracting(NodeReport::position)
         .containsExactly("0x8", "0x9", "0x7");
-    assertThat(manager.report(spec, look(), memory).message()).doesNotContain("PVC");
+    assertThat(manager.report(spec, observation(), memory).message()).doesNotContain("PVC");
   }
 
   private void member(String unit, int zxid, Map<String, String> more) {
@@ -162,10 +163,10 @@ class EnsembleBootstrapTest {
   }
 
   private Decision decide() {
-    return manager.decide(spec, look(), memory);
+    return manager.decide(spec, observation(), memory);
   }
 
-  private EnsembleObservation look() {
+  private EnsembleObservation observation() {
     return new EnsembleObservation(volumes, servers, stored);
   }
 

@@ -36,18 +36,18 @@ import org.junit.jupiter.api.TestInstance;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EnsembleStoryIT {
-  private EnsembleBench bench;
+  private EnsembleFixture bench;
   private ZnodeWriter writer;
 
   @BeforeAll
   void isFoundedWhenEveryUnitHasSaidThatItIsEmpty() {
-    bench = new EnsembleBench(new LocalImages("zookeeper").all().getLast());
-    bench.away().add("zk-2");
+    bench = new EnsembleFixture(new LocalImages("zookeeper").all().getLast());
+    bench.unavailable().add("zk-2");
     bench.follow(bench.set(3));
     bench.settleWaiting("an answer from zk-2");
     assertThat(bench.unit(0).box().isRunning()).isFalse();
 
-    bench.away().clear();
+    bench.unavailable().clear();
     bench.settle();
     assertThat(bench.lastReport().message())
         .isEqualTo("the ensemble has 3 voters and tolerates the failure of 1");
@@ -73,7 +73,7 @@ class EnsembleStoryIT {
   }
 
   @Test
-  void growsAndShrinksAndTakesFormerVolumesBack() throws Exception {
+  void growsAndShrinksAndTakesPreviousVolumesBack() throws Exception {
     bench.scale(5);
     assertAllHave(5, writer.acknowledged(5));
     bench.scale(2);
@@ -116,20 +116,20 @@ class EnsembleStoryIT {
   /** The writes are on two servers; one of these loses them while the other is away. */
   @Test
   void electsNobodyWithAMemberThatLostItsVolume() throws Exception {
-    bench.away().add("zk-2");
+    bench.unavailable().add("zk-2");
     bench.until(last -> last instanceof Decision.Nothing && !bench.unit(2).box().isRunning());
     Set<String> acknowledged = writer.acknowledged(10);
-    bench.away().add("zk-0");
+    bench.unavailable().add("zk-0");
     bench.turnOrRetry();
     bench.unit(1).loseVolume();
-    bench.away().remove("zk-2");
+    bench.unavailable().remove("zk-2");
 
     bench.until(last -> bench.unit(2).tend().alive());
     bench.settleWaiting("a leader");
     assertThat(bench.report("zk-1").problem()).isEqualTo("its volume is empty");
     assertThat(bench.unit(1).box().isRunning()).isFalse();
 
-    bench.away().clear();
+    bench.unavailable().clear();
     bench.settle();
     assertThat(bench.journal().stream().map(step -> step.split(" ", -1)[0]))
         .containsSubsequence("strike", "list-as-observer", "join", "give-vote");

@@ -37,13 +37,13 @@ class SingleMemberIT {
   private static final int LAST = Order.DEFAULT + 1;
 
   private String image;
-  private EnsembleBench bench;
+  private EnsembleFixture bench;
   private ZookeeperUnit unit;
 
   @BeforeAll
   void start() {
     image = new LocalImages("zookeeper").all().getLast();
-    bench = new EnsembleBench(image, 512, 16);
+    bench = new EnsembleFixture(image, 512, 16);
     unit = bench.unit(0);
     unit.parameters().put("extended_types_enabled", "true");
     bench.scale(1);
@@ -116,7 +116,7 @@ class SingleMemberIT {
 
   @Test
   void outlivesRepeatedLargeWritesWithTheMemoryOfTheExample() throws Exception {
-    try (var large = new EnsembleBench(image, 3072, 0)) {
+    try (var large = new EnsembleFixture(image, 3072, 0)) {
       large.scale(1);
       try (var client = new ZnodeClient(large.unit(0))) {
         assertThat(client.create("one")).isTrue();

@@ -38,11 +38,11 @@ class UnevenMembersIT {
   private static final String BUFFER = "jute_maxbuffer";
   private static final String JUST_ENOUGH = "1501000";
 
-  private EnsembleBench bench;
+  private EnsembleFixture bench;
 
   @BeforeAll
   void startOne() {
-    bench = new EnsembleBench(new LocalImages("zookeeper").all().getFirst());
+    bench = new EnsembleFixture(new LocalImages("zookeeper").all().getFirst());
     bench.unit(0).parameters().put(BUFFER, "4000000");
     bench.scale(1);
   }

@@ -100,10 +100,10 @@ final class SimulatedQuorum {
     }
     boxes.stream()
         .filter(box -> box.leader == null && runs(box) && world.chance().oneIn(3))
-        .forEach(this::look);
+        .forEach(this::lookForLeader);
   }
 
-  private void look(Box box) {
+  private void lookForLeader(Box box) {
     // The one with the greater id connects, and logs in only at those that it lists.
     List<Box> met =
         boxes.stream()

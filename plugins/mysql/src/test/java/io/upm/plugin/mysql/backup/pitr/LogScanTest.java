@@ -64,7 +64,7 @@ class LogScanTest {
 
   /** Ends are those of a file that was cut anywhere. */
   @Property
-  void whatIsCutOrSpoiltEndsInASentence(
+  void whatIsCutOrSpoiltEndsWithAMessage(
       @ForAll @IntRange(max = 400) int end,
       @ForAll @Size(3) List<@IntRange(max = 255) Integer> junk)
       throws IOException {

@@ -62,7 +62,7 @@ public final class StandaloneSentinels {
 
   private Optional<Decision> release(String unit) {
     Optional<Reading<SentinelState>> reading =
-        Optional.ofNullable(situation.observation().dismissed().get(unit));
+        Optional.ofNullable(situation.observation().removedSentinels().get(unit));
     if (reading.filter(server -> !server.known()).isPresent()) {
       return Optional.empty();
     }
@@ -202,7 +202,7 @@ public final class StandaloneSentinels {
                 .filter(_ -> situation.hasStandaloneSentinels())
                 .flatMap(sentinel -> problem(sentinel).stream());
     Stream<String> removed =
-        situation.observation().dismissed().keySet().stream()
+        situation.observation().removedSentinels().keySet().stream()
             .sorted()
             .map(
                 ("Sentinel %s was removed from the spec but may still start a failover."

@@ -10,7 +10,7 @@ import io.upm.plugin.redis.replication.RedisReplication;
 import io.upm.plugin.redis.replication.RedisReplicationSpec;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.Monitor;
 import io.upm.plugin.redis.replication.RedisServerState;
-import io.upm.plugin.redis.replication.RedisServerState.History;
+import io.upm.plugin.redis.replication.RedisServerState.ReplicationPosition;
 import io.upm.plugin.redis.replication.RedisSteps;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
@@ -75,7 +75,7 @@ class ManagedSentinelsTest {
         upstream,
         0,
         false,
-        new History(HISTORY, "", 7),
+        new ReplicationPosition(HISTORY, "", 7),
         3,
         RedisModel.READ,
         new RedisServerState.MinReplicas(1, FencingDelay.MAX_LAG),
@@ -223,7 +223,7 @@ class ManagedSentinelsTest {
         state.upstream(),
         state.missedPings(),
         state.syncing(),
-        state.history(),
+        state.replication(),
         state.keys(),
         state.files(),
         state.minReplicas(),

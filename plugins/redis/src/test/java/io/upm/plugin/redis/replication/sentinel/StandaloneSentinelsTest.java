@@ -69,7 +69,7 @@ class StandaloneSentinelsTest {
             upstream,
             missed,
             false,
-            new RedisServerState.History("f".repeat(40), "", 7),
+            new RedisServerState.ReplicationPosition("f".repeat(40), "", 7),
             3,
             RedisModel.READ,
             new RedisServerState.MinReplicas(1, FencingDelay.MAX_LAG),
@@ -280,7 +280,7 @@ class StandaloneSentinelsTest {
   }
 
   @Test
-  void aSentinelThatTakesOneServerForTwoFindsAllAnewAlsoWhileAnotherIsAway() {
+  void aSentinelThatTakesOneServerForTwoRediscoversAllAlsoWhileAnotherIsUnavailable() {
     sentinels.put("s-0", Reading.unknown(NOW, "no answer in time"));
     sentinels.put("s-2", Reading.of(knowing(at(1), own(1), at(2)), NOW));
 
@@ -288,7 +288,7 @@ class StandaloneSentinelsTest {
   }
 
   @Test
-  void aSourceThatWasToldToFollowItselfIsOpenedAgain() {
+  void aSourceThatWasToldToFollowItselfIsMadeWritableAgain() {
     server(0, Optional.of(own(0)), RedisServerState.DISCONNECTED);
     all(knowing(own(0), at(1), at(2)));
     assertThat(next()).isEqualTo("reset-sentinel s-0");

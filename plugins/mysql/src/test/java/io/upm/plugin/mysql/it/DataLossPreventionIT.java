@@ -1,0 +1,103 @@
+package io.upm.plugin.mysql.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.upm.plugin.kit.Directories;
+import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.testkit.DataSafety;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What real servers do that could lose rows, and what keeps them. */
+@ParameterizedClass(name = "{0}")
+@MethodSource("io.upm.plugin.mysql.it.Trio#ofOldestUnlessLong")
+final class DataLossPreventionIT {
+  private final Trio trio;
+  private final MysqlLoop loop;
+
+  DataLossPreventionIT(Trio trio) {
+    this.trio = trio;
+    this.loop = trio.loop();
+  }
+
+  @BeforeEach
+  void heal() {
+    prefer(trio.a(), trio.b(), trio.c());
+    loop.settle();
+    loop.journal().clear();
+  }
+
+  private void prefer(MysqlUnit source, MysqlUnit... others) {
+    var units = new ArrayList<>(List.of(source));
+    units.addAll(List.of(others));
+    loop.use(MysqlLoop.withoutFailover(MysqlLoop.spec(MysqlEngine.SEMI_SYNC, units)));
+  }
+
+  /**
+   * A replica throws away what was written under its own {@code server_id}: manual, 19.1.6.3,
+   * replicate-same-server-id.
+   */
+  @Test
+  void aNewVolumeUnderAnOldNameGetsWhatItsPredecessorWrote() throws IOException {
+    prefer(trio.c(), trio.a(), trio.b());
+    loop.settle();
+    trio.insert(trio.c(), 1);
+    prefer(trio.a(), trio.b(), trio.c());
+    loop.settle();
+
+    trio.c().stop();
+    for (String directory : List.of("data", "binlog", "relaylog")) {
+      Directories.delete(trio.c().data().resolve(directory));
+    }
+    trio.c().lifecycle().initialize(trio.c().instance());
+    trio.c().start();
+    loop.settle();
+
+    trio.awaitRow(trio.c(), 1);
+  }
+
+  /** {@code super_read_only} lets FLUSH through, and it is logged: manual, 15.7.8.3. */
+  @Test
+  void aFlushOnAReplicaIsNoTransactionThatOthersLack() {
+    trio.b().run("FLUSH PRIVILEGES");
+
+    loop.settle();
+
+    assertThat(loop.journal()).contains("adopt-flushes db-0");
+    String executed = "SELECT @@global.gtid_executed";
+    DataSafety.verify(
+        "the replica has the same transactions as the source",
+        () -> await().until(() -> trio.b().value(executed).equals(trio.a().value(executed))));
+  }
+
+  /** What is prepared can be committed on a closed server, too, as 8.0.33 and 9.6.0 do. */
+  @Test
+  void anotherTakesOverOnlyOnceNoXaTransactionIsPrepared() throws SQLException {
+    try (MysqlSession session = trio.a().admin()) {
+      session.run("XA START 'order'");
+      session.run("INSERT INTO shop.orders VALUES (2, 'x')");
+      session.run("XA END 'order'");
+      session.run("XA PREPARE 'order'");
+    }
+    prefer(trio.b(), trio.a(), trio.c());
+    await()
+        .until(() -> {
+          loop.turnOrRetry();
+          return loop.journal().stream().anyMatch(line -> line.contains("an XA transaction"));
+        });
+
+    trio.a().run("XA COMMIT 'order'");
+    loop.settle();
+
+    assertThat(loop.memory().source()).contains("db-1");
+    trio.awaitRow(trio.b(), 2);
+  }
+}

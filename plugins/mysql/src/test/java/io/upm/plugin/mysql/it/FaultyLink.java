@@ -1,0 +1,128 @@
+package io.upm.plugin.mysql.it;
+
+import io.upm.testkit.engine.EngineBox;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** The only way from a container to a port of this machine, and what happens on it. */
+final class FaultyLink implements AutoCloseable {
+  private static final int PIECE = 64 << 10;
+
+  private final int port;
+  private final ServerSocket listener;
+  private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+  private volatile boolean ended;
+  private long left = Long.MAX_VALUE;
+  private Runnable event = () -> {};
+
+  FaultyLink(int port) {
+    this(port, null, 0);
+  }
+
+  /**
+   * @param port where it leads
+   * @param address where it begins; null for any
+   * @param at the port there; 0 for any
+   */
+  FaultyLink(int port, @Nullable String address, int at) {
+    this.port = port;
+    try {
+      this.listener =
+          new ServerSocket(at, 0, address == null ? null : InetAddress.getByName(address));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    Thread.ofVirtual().start(this::serve);
+  }
+
+  String endpoint(EngineBox box) {
+    return "http://%s:%d".formatted(box.gateway(), listener.getLocalPort());
+  }
+
+  /** Has something happen when so many bytes more have gone through, whichever way. */
+  synchronized void after(long bytes, Runnable what) {
+    left = bytes;
+    event = what;
+  }
+
+  /** Nothing gets through from now on. */
+  void end() {
+    ended = true;
+    open.forEach(FaultyLink::close);
+  }
+
+  void repair() {
+    ended = false;
+  }
+
+  private void serve() {
+    while (!listener.isClosed()) {
+      try {
+        Socket near = listener.accept();
+        if (ended) {
+          near.close();
+          continue;
+        }
+        var far = new Socket(InetAddress.getLoopbackAddress(), port);
+        open.add(near);
+        open.add(far);
+        Thread.ofVirtual().start(() -> carry(near, far));
+        Thread.ofVirtual().start(() -> carry(far, near));
+      } catch (IOException e) {
+        // Who called, calls again.
+      }
+    }
+  }
+
+  private void carry(Socket from, Socket to) {
+    try (from;
+        to) {
+      InputStream in = from.getInputStream();
+      OutputStream out = to.getOutputStream();
+      byte[] piece = new byte[PIECE];
+      for (int n = in.read(piece); n >= 0; n = in.read(piece)) {
+        count(n);
+        out.write(piece, 0, n);
+      }
+    } catch (IOException e) {
+      // Its end, for both sides.
+    } finally {
+      open.remove(from);
+      open.remove(to);
+    }
+  }
+
+  private synchronized void count(int bytes) {
+    left -= bytes;
+    if (left < 0) {
+      left = Long.MAX_VALUE;
+      event.run();
+    }
+  }
+
+  private static void close(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    end();
+    try {
+      listener.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.upm.plugin.mysql.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.spi.instance.StopRequest.Signal;
+import io.upm.testkit.DataSafety;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Shuts a real source down while its clients are writing. */
+@ParameterizedClass(name = "{0}")
+@MethodSource("io.upm.plugin.mysql.it.Trio#ofNewestUnlessLong")
+final class SourceShutdownIT {
+  private final Trio trio;
+
+  SourceShutdownIT(Trio trio) {
+    this.trio = trio;
+  }
+
+  /** It keeps the source from being closed, as commits without a replica would. */
+  @Test
+  void aLongStatementIsEndedInOrderAndNothingAcknowledgedIsLost() {
+    trio.insert(1);
+    Thread.ofVirtual().start(this::updateSlowly);
+    await()
+        .until(() ->
+            trio.a().rows("SHOW PROCESSLIST").stream()
+                .anyMatch(row -> "User sleep".equals(row.get("state"))));
+    try (var writer = MysqlWriter.to(List.of(trio.a()), 1000)) {
+      await().until(() -> writer.count() > 20);
+
+      assertThat(trio.a().lifecycle().stop(trio.a().instance(), MysqlUnit.PATIENCE).signal())
+          .isEqualTo(Signal.TERM);
+
+      trio.a().stop();
+      List<String> acknowledged = writer.acknowledged().stream().map(String::valueOf).toList();
+      DataSafety.verify(
+          "the replica has every acknowledged row",
+          () -> await().untilAsserted(() -> assertThat(rows(trio.b())).containsAll(acknowledged)));
+    }
+  }
+
+  private void updateSlowly() {
+    try (MysqlSession session = trio.a().admin()) {
+      session.within(MysqlUnit.PATIENCE);
+      session.run("UPDATE shop.orders SET note = SLEEP(100) WHERE id = 1");
+    } catch (SQLException e) {
+      // It is ended with its server.
+    }
+  }
+
+  private static List<String> rows(MysqlUnit unit) {
+    return unit.rows("SELECT id FROM shop.orders").stream()
+        .map(row -> row.getOrDefault("id", ""))
+        .toList();
+  }
+}

@@ -1,0 +1,126 @@
+package io.upm.plugin.mysql.simulation;
+
+import io.upm.plugin.mysql.client.Channel;
+import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.client.MysqlServerState;
+import io.upm.plugin.mysql.client.MysqlServerState.SemiSync;
+import io.upm.plugin.mysql.replication.MysqlObservation;
+import io.upm.spi.topology.Reading;
+import java.util.HashMap;
+import java.util.function.BiFunction;
+
+/** Observations that say something else than what is, for mutants. */
+final class FalseObservations {
+  private FalseObservations() {}
+
+  /** With another state for each server that answered; the function is given its name. */
+  static MysqlObservation with(
+      MysqlObservation observed, BiFunction<String, MysqlServerState, MysqlServerState> change) {
+    var servers = new HashMap<>(observed.servers());
+    servers.replaceAll((name, reading) ->
+        reading
+            .value()
+            .map(state -> Reading.of(change.apply(name, state), reading.at()))
+            .orElse(reading));
+    return new MysqlObservation(
+        observed.at(), servers, observed.evidence(), observed.heldAtStart());
+  }
+
+  /** With those transactions in the states that only flushed something, and nobody knows it. */
+  static MysqlObservation flushes(MysqlObservation observed) {
+    MysqlObservation.Evidence signs = observed.evidence();
+    return with(
+        new MysqlObservation(
+            observed.at(),
+            observed.servers(),
+            new MysqlObservation.Evidence(
+                signs.managed(),
+                signs.processEnded(),
+                signs.podDeleted(),
+                signs.agentConnected(),
+                signs.caughtUp(),
+                GtidSet.EMPTY,
+                signs.events())),
+        (name, state) ->
+            state.withExecuted(
+                state
+                    .gtids()
+                    .executed()
+                    .plus(
+                        signs
+                            .errantFlushes()
+                            .minus(signs.errantFlushes().withoutOrigin(state.identity().uuid())))));
+  }
+
+  /** As if the Pods of all were gone. */
+  static MysqlObservation withdrawn(MysqlObservation observed) {
+    MysqlObservation.Evidence signs = observed.evidence();
+    return new MysqlObservation(
+        observed.at(),
+        observed.servers(),
+        new MysqlObservation.Evidence(
+            signs.managed(),
+            signs.processEnded(),
+            signs.managed(),
+            signs.agentConnected(),
+            signs.caughtUp(),
+            signs.errantFlushes(),
+            signs.events()),
+        observed.heldAtStart());
+  }
+
+  static MysqlServerState readOnly(MysqlServerState state) {
+    return new MysqlServerState(
+        state.identity(),
+        true,
+        true,
+        state.gtids(),
+        state.channel(),
+        state.otherChannels(),
+        state.semiSync());
+  }
+
+  static MysqlServerState replicating(
+      MysqlServerState state, Channel.Receiver receiver, GtidSet retrieved) {
+    return new MysqlServerState(
+        state.identity(),
+        state.readOnly(),
+        state.superReadOnly(),
+        state.gtids(),
+        state
+            .channel()
+            .map(channel ->
+                new Channel(
+                    channel.source(),
+                    receiver,
+                    channel.applier(),
+                    retrieved,
+                    channel.lagSeconds(),
+                    channel.delaySeconds(),
+                    channel.receiverError(),
+                    channel.applierError())),
+        state.otherChannels(),
+        state.semiSync());
+  }
+
+  static MysqlServerState inSync(MysqlServerState state) {
+    SemiSync semiSync = state.semiSync();
+    return new MysqlServerState(
+        state.identity(),
+        state.readOnly(),
+        state.superReadOnly(),
+        state.gtids(),
+        state.channel(),
+        state.otherChannels(),
+        new SemiSync(
+            semiSync.loaded(),
+            semiSync.sourceEnabled(),
+            semiSync.sourceActive(),
+            semiSync.clients(),
+            semiSync.waiting(),
+            semiSync.requiredAcks(),
+            semiSync.waitsForever(),
+            true,
+            semiSync.replicaActive()));
+  }
+}

@@ -1,0 +1,58 @@
+package io.upm.plugin.redis.assumption;
+
+import io.upm.testkit.engine.EngineBox;
+import io.upm.testkit.engine.LocalImages;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A container of one series, with servers that have no configuration but what a test names. */
+final class RedisContainerFixture implements AutoCloseable {
+  private static final int FIRST_PORT = 7001;
+
+  private final EngineBox box;
+  private int servers;
+  private @Nullable AskedRedis shared;
+
+  private RedisContainerFixture(String image) {
+    this.box = new EngineBox(image, "redis-server", 512, 0);
+  }
+
+  /** One of each series that there is an image of. */
+  static Stream<RedisContainerFixture> all() {
+    return new LocalImages("redis").all().stream().map(RedisContainerFixture::new);
+  }
+
+  EngineBox box() {
+    return box;
+  }
+
+  /** The one for tests that leave it as it was. */
+  AskedRedis shared() {
+    AskedRedis server = shared;
+    if (server == null) {
+      server = start();
+      shared = server;
+    }
+    return server;
+  }
+
+  /** Another one, with a directory of its own. */
+  AskedRedis start(String... settings) {
+    Path directory = box.root().resolve("DATA_MOUNT").resolve(String.valueOf(servers));
+    var server = new AskedRedis(box, FIRST_PORT + servers, directory);
+    servers++;
+    server.start(settings);
+    return server;
+  }
+
+  @Override
+  public void close() {
+    box.close();
+  }
+
+  @Override
+  public String toString() {
+    return box.image();
+  }
+}
