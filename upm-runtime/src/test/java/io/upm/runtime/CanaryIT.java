@@ -185,16 +185,16 @@ class CanaryIT {
   @Test
   @Order(4)
   void isTakenBackWhenMoreCallsFailThanTheBudgetAllows() {
-    roll("1.3.0", share("1h", 5));
+    roll("1.3.0", share("1h", 1));
     scene.awaitRollout(RolloutPhase.CANARY);
     awaitVersions(first, "1.3.0", "1.1.0");
 
     failCalls(4, one(first));
 
     scene.awaitRollout(RolloutPhase.ROLLED_BACK);
-    // The first may be more than five percent already.
+    // Four failures don't trip the circuit breaker. The first may exceed the budget already.
     assertThat(scene.rollout().reason())
-        .matches("[1-4] of its [0-9]+ calls failed, and the budget is 5 percent");
+        .matches("[1-4] of its [0-9]+ calls failed, and the budget is 1 percent");
     awaitVersions(Set.of(), "", "1.1.0");
   }
 
