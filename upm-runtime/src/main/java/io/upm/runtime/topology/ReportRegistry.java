@@ -178,7 +178,7 @@ final class ReportRegistry {
      *
      * @return how long it waited
      */
-    Duration awaitFollowers(Duration timeout) throws InterruptedException {
+    Duration awaitDrainedFollowers(Duration timeout) throws InterruptedException {
       return draining.await(timeout);
     }
 

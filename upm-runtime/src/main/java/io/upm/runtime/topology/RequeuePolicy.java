@@ -54,6 +54,13 @@ final class RequeuePolicy {
     return expiredDeadlines == 1 ? MIN_DELAY : min(backoff(expiredDeadlines), interval);
   }
 
+  /**
+   * Returns the delay for an invalid spec. It is long, because an edit triggers a reconciliation.
+   */
+  Duration afterInvalidSpec(Instant now) {
+    return afterIdle(/* healthy= */ true, Optional.empty(), now);
+  }
+
   /** Returns the delay while an intent is in progress and there is no step to perform yet. */
   Duration duringOperation(Optional<Instant> deadline, Instant now) {
     lastStep = null;

@@ -156,7 +156,8 @@ final class TopologyReconciler implements AutoCloseable {
   private void run() {
     try {
       while (!closed) {
-        Duration delay = observer.prepareForDelay(reconcileOnce());
+        Duration planned = reconcileOnce();
+        Duration delay = observer.prepareForDelay(planned);
         if (!retrying) {
           subscription.reconciled();
         }
@@ -273,7 +274,8 @@ final class TopologyReconciler implements AutoCloseable {
       return delayWhenIdle(result, Optional.empty());
     }
     // Let proxies pause their clients first, because both a step and a call can stop the primary.
-    if (subscription.awaitFollowers(FollowedTopology.FOLLOWER_TIMEOUT).compareTo(STALE_AFTER) > 0) {
+    if (subscription.awaitDrainedFollowers(FollowedTopology.FOLLOWER_TIMEOUT).compareTo(STALE_AFTER)
+        > 0) {
       return requeue.afterProgress();
     }
     return executeDecision(context, actions.reconcileCalls(context, result), routingProblems);
@@ -349,18 +351,18 @@ final class TopologyReconciler implements AutoCloseable {
     try {
       observer.act(context.topology(), step, result);
     } catch (PluginException | PluginFault e) {
-      TopologyFailure now =
+      TopologyFailure failure =
           TopologyFailure.of(e, context.topology().plugin(), Optional.of(step.kind()));
       failoverRecorder.onStepAttempted(
-          observation(context, result), step, since(startNanos), Optional.of(now.message()));
-      logFailure(now, e);
-      lastFailure = now;
+          observation(context, result), step, since(startNanos), Optional.of(failure.message()));
+      logFailure(failure, e);
+      lastFailure = failure;
       dependencies.meters().countStep(kind, step.kind(), false);
       writeStatus(
           written,
-          TopologyConditions.observed(written, result, routingProblems, Optional.of(now)),
-          List.of(TopologyConditions.note(step, Optional.of(now.message()))));
-      return delayAfterFailure(now);
+          TopologyConditions.observed(written, result, routingProblems, Optional.of(failure)),
+          List.of(TopologyConditions.note(step, Optional.of(failure.message()))));
+      return delayAfterFailure(failure);
     }
     lastFailure = null;
     failoverRecorder.onStepAttempted(
@@ -384,7 +386,7 @@ final class TopologyReconciler implements AutoCloseable {
 
   private Duration delayAfterFailure(TopologyFailure lastFailure) {
     return switch (lastFailure.kind()) {
-      case SPEC -> requeue.afterIdle(true, Optional.empty(), now());
+      case SPEC -> requeue.afterInvalidSpec(now());
       case INPUT -> requeue.afterIdle(false, Optional.empty(), now());
       case TRANSIENT, FAULT -> requeue.afterFailure();
     };

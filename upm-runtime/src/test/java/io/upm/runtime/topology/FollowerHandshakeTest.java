@@ -30,27 +30,27 @@ class FollowerHandshakeTest {
   @Test
   void aReconcileThatBeganEarlierDoesNotCountAndTheWaitHappensOnce() throws InterruptedException {
     proxy.reconciled();
-    assertThat(database.awaitFollowers(TIMEOUT)).isGreaterThanOrEqualTo(TIMEOUT);
+    assertThat(database.awaitDrainedFollowers(TIMEOUT)).isGreaterThanOrEqualTo(TIMEOUT);
     database.publish(FollowedSamples.of(Phase.SWITCHOVER, "-RR"));
-    assertThat(database.awaitFollowers(TIMEOUT)).isZero();
+    assertThat(database.awaitDrainedFollowers(TIMEOUT)).isZero();
   }
 
   @Test
   void aReconcileThatSawItEndsTheWait() throws InterruptedException {
     proxy.follow(List.of("db"));
     proxy.reconciled();
-    assertThat(database.awaitFollowers(TIMEOUT)).isZero();
+    assertThat(database.awaitDrainedFollowers(TIMEOUT)).isZero();
   }
 
   @Test
   void aDeletedFollowerIsNotAwaited() throws InterruptedException {
     proxy.close();
-    assertThat(database.awaitFollowers(TIMEOUT)).isZero();
+    assertThat(database.awaitDrainedFollowers(TIMEOUT)).isZero();
   }
 
   @Test
   void aFailoverNeverWaits() throws InterruptedException {
     database.publish(FollowedSamples.of(Phase.NO_PRIMARY, "?RR"));
-    assertThat(database.awaitFollowers(TIMEOUT)).isZero();
+    assertThat(database.awaitDrainedFollowers(TIMEOUT)).isZero();
   }
 }

@@ -101,7 +101,7 @@ final class ReportRegistryTest {
     shop.publish(in(Phase.SWITCHOVER, Route.READWRITE, 1));
     proxy.reconciled();
     Duration timeout = Duration.ofMillis(20);
-    assertThat(shop.awaitFollowers(timeout)).isGreaterThanOrEqualTo(timeout);
+    assertThat(shop.awaitDrainedFollowers(timeout)).isGreaterThanOrEqualTo(timeout);
   }
 
   private static FollowedTopology in(Phase phase, Route route, long epoch) {

@@ -36,6 +36,8 @@ public final class FailoverRecordBuilder {
   /** Later steps are dropped, so that an endless retry doesn't make the record grow. */
   private static final int MAX_STEPS = 200;
 
+  private static final int MAX_CONSECUTIVE_WAITS = 5;
+
   private static final int MAX_POSITION_LENGTH = 4096;
 
   /** What is known when the change starts. */
@@ -256,8 +258,8 @@ public final class FailoverRecordBuilder {
   /**
    * Whether the step replaces the previous one. A reason may contain values that change with each
    * reconciliation, such as how much is left to apply, and it is never parsed. So attempts are
-   * identified by their kind, node and failure, and consecutive waits are reduced to the first and
-   * the latest.
+   * identified by their kind, node and failure, and a long series of waits is reduced to the first
+   * four and the latest.
    */
   private boolean continuesLastStep(RecordedStep next) {
     if (steps.isEmpty() || !steps.getLast().kind().equals(next.kind())) {
@@ -265,7 +267,7 @@ public final class FailoverRecordBuilder {
     }
     RecordedStep last = steps.getLast();
     return switch (next.kind()) {
-      case WAIT -> last.reason().equals(next.reason()) || endsWithTwoWaits();
+      case WAIT -> last.reason().equals(next.reason()) || endsWithMaxWaits();
       case REMEMBER -> last.reason().equals(next.reason());
       default ->
           Objects.equals(last.node(), next.node())
@@ -273,8 +275,9 @@ public final class FailoverRecordBuilder {
     };
   }
 
-  private boolean endsWithTwoWaits() {
-    return steps.reversed().stream().limit(2).filter(step -> step.kind().equals(WAIT)).count() == 2;
+  private boolean endsWithMaxWaits() {
+    return steps.reversed().stream().takeWhile(step -> step.kind().equals(WAIT)).count()
+        >= MAX_CONSECUTIVE_WAITS;
   }
 
   private List<Phase> phases() {

@@ -66,7 +66,7 @@ final class FailoverRecordBuilderTest {
   }
 
   @Test
-  void consecutiveWaitsKeepTheFirstAndTheLatestWhateverTheirWording() {
+  void consecutiveWaitsKeepTheFirstFourAndTheLatestWhateverTheirWording() {
     int writes = 0;
     for (int time = 1; time <= 300; time++) {
       var wait = WaitFor.forUser("db-1 has applied %d more".formatted(301 - time), "nothing");
@@ -76,11 +76,14 @@ final class FailoverRecordBuilderTest {
     chronicle.recordWait(WaitFor.forUser("db-1 is ready; a", "nothing"), after(302));
     chronicle.recordWait(WaitFor.forUser("db-1 is ready; b", "nothing"), after(303));
 
-    assertThat(writes).isEqualTo(2);
+    assertThat(writes).isEqualTo(5);
     assertThat(chronicle.spec().steps())
         .extracting(RecordedStep::reason)
         .containsExactly(
             "db-1 has applied 300 more",
+            "db-1 has applied 299 more",
+            "db-1 has applied 298 more",
+            "db-1 has applied 297 more",
             "db-1 has applied 1 more",
             FENCE.reason(),
             "db-1 is ready; a",
