@@ -68,7 +68,8 @@ record TimeZonesIT(String image) {
               PluginException.class,
               refused -> assertThat(refused.kind()).isEqualTo(PluginException.Kind.TRANSIENT))
           .hasMessageContaining("default_time_zone could not be set to \"Asia/Tokyo\"")
-          .hasMessageContaining("all variables have their previous values; load-time-zones");
+          .hasMessageContaining("all variables have their previous values; to load the time zones")
+          .hasMessageEndingWith("run load-time-zones on the source");
 
       Files.copy(
           wanted.resolve("my.cnf"), former.resolve("my.cnf"), StandardCopyOption.REPLACE_EXISTING);

@@ -166,7 +166,8 @@ class EnsembleStoryIT {
     ZookeeperUnit damaged = bench.unit(1);
     damageLatestLog(damaged);
     damaged.failToStart();
-    bench.until(last -> last instanceof Decision.WaitFor wait && wait.unblock().contains("on zk-"));
+    bench.until(
+        last -> last instanceof Decision.WaitFor wait && wait.unblock().contains("for zk-"));
     assertThat(bench.report("zk-1").problem()).contains("CRC check failed").doesNotContain("PVC");
     assertThat(bench.report("zk-2").position()).startsWith("0x");
     assertThatThrownBy(() -> recover(damaged, null, null))
