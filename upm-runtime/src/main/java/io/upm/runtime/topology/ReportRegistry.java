@@ -82,24 +82,32 @@ final class ReportRegistry {
   }
 
   /**
-   * Returns the fields whose changes are notified. Lag and positions change all the time. While the
-   * primary changes, each step changes a role. Followers poll for those, because a reconciliation
-   * for each would slow down the steps, and might still be running when the new primary is ready.
+   * Whether followers are notified of a change. While the primary changes, each step changes a
+   * role. Followers poll for those, because a reconciliation for each would slow down the steps,
+   * and might still be running when the new primary is ready.
    */
+  private static boolean isSignificant(
+      Reading<FollowedTopology> before, Reading<FollowedTopology> next) {
+    if (isPrimaryChanging(before) && isPrimaryChanging(next)) {
+      return isIn(Phase.SWITCHOVER, next) && !isIn(Phase.SWITCHOVER, before);
+    }
+    return !significantFields(before).equals(significantFields(next));
+  }
+
+  /** Returns the fields whose changes are notified. Lag and positions change all the time. */
   private static Optional<List<?>> significantFields(Reading<FollowedTopology> reading) {
     return reading
         .value()
         .map(one ->
-            one.phase() != Phase.STEADY
-                ? List.of(one.phase(), one.primary())
-                : List.of(
-                    one.epoch(),
-                    one.unreachable(),
-                    one.endpoints(),
-                    one.report().ready(),
-                    one.report().nodes().stream()
-                        .map(node -> List.of(node.name(), node.role(), node.ready(), node.route()))
-                        .toList()));
+            List.of(
+                one.epoch(),
+                one.phase(),
+                one.unreachable(),
+                one.endpoints(),
+                one.report().ready(),
+                one.report().nodes().stream()
+                    .map(node -> List.of(node.name(), node.role(), node.ready(), node.route()))
+                    .toList()));
   }
 
   /** Copies a report without the plugin's objects, which would keep its class loader alive. */
@@ -222,7 +230,7 @@ final class ReportRegistry {
         rerouting.expect(followersOf(key));
       }
       last = next;
-      if (!significantFields(before).equals(significantFields(next))) {
+      if (isSignificant(before, next)) {
         notifyFollowers(key);
       }
     }

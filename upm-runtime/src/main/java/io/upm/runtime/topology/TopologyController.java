@@ -17,8 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -38,9 +40,13 @@ final class TopologyController implements AutoCloseable, TopologyReconciler.Cont
   private static final Logger LOG = LoggerFactory.getLogger(TopologyController.class);
   private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
+  /** Most switchovers end within this time. See {@link StatusNotifier}. */
+  private static final Duration NOTIFICATION_DELAY = Duration.ofSeconds(2);
+
   private final TopologyDependencies dependencies;
   private final CrdInstaller crdInstaller;
   private final Consumer<ObjectKey> statusChanged;
+  private final StatusNotifier statusNotifier;
   private final Map<ObjectKey, TopologyReconciler> reconcilers = new ConcurrentHashMap<>();
   private final SharedIndexInformer<GenericKubernetesResource> informer;
   private final Thread starter;
@@ -69,6 +75,11 @@ final class TopologyController implements AutoCloseable, TopologyReconciler.Cont
     this.dependencies = dependencies;
     this.crdInstaller = new CrdInstaller(dependencies.client());
     this.statusChanged = statusChanged;
+    this.statusNotifier =
+        new StatusNotifier(
+            statusChanged,
+            CompletableFuture.delayedExecutor(
+                NOTIFICATION_DELAY.toMillis(), TimeUnit.MILLISECONDS));
     this.informer =
         dependencies
             .client()
@@ -340,8 +351,13 @@ final class TopologyController implements AutoCloseable, TopologyReconciler.Cont
       if (!Objects.equals(
           before.getAdditionalProperties().get("status"),
           after.getAdditionalProperties().get("status"))) {
-        statusChanged.accept(object.key());
+        statusNotifier.onStatusChanged(
+            object.key(), hasIntent(object) || hasIntent(new TopologyResource(before)));
       }
+    }
+
+    private static boolean hasIntent(TopologyResource object) {
+      return MemoryFields.read(object.status()).intent().isPresent();
     }
 
     @Override

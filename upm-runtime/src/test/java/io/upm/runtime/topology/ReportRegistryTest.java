@@ -63,13 +63,17 @@ final class ReportRegistryTest {
   }
 
   @Test
-  void whileThePrimaryChangesAFollowerIsWokenOnlyForThePhaseAndThePrimary() {
+  void whileThePrimaryChangesAFollowerIsWokenOnlyForASwitchoverAndTheNewPrimary() {
     read("shop");
     shop.publish(in(Phase.NO_PRIMARY, Route.READONLY, 1));
     shop.publish(in(Phase.NO_PRIMARY, Route.READONLY, 2));
     assertThat(woken).hasValue(1);
-    shop.publish(in(Phase.STEADY, Route.READWRITE, 2));
+    shop.publish(in(Phase.SWITCHOVER, Route.READWRITE, 2));
+    shop.publish(in(Phase.SWITCHOVER, Route.READONLY, 2));
+    shop.publish(in(Phase.NO_PRIMARY, Route.READONLY, 3));
     assertThat(woken).hasValue(2);
+    shop.publish(in(Phase.STEADY, Route.READWRITE, 3));
+    assertThat(woken).hasValue(3);
   }
 
   @Test
