@@ -151,7 +151,7 @@ class PostgresProvisionIT {
 
     assertThat(dropUser(name)).contains("can no longer log in");
     unit.run("drop-database", new DropPostgresDatabase.Parameters(name));
-    assertThat(dropUser(name)).startsWith("no longer exists");
+    assertThat(dropUser(name)).matches("user .* no longer exists");
     assertThat(unit.value("SELECT count(*) FROM pg_database WHERE datname LIKE '-A%'"))
         .isEqualTo("0");
   }
@@ -165,7 +165,7 @@ class PostgresProvisionIT {
 
     apply("books-2", PASSWORD, asOwner);
     as("books-1", "books", "INSERT INTO public.titles VALUES (1)");
-    assertThat(dropUser("books-1")).startsWith("no longer exists");
+    assertThat(dropUser("books-1")).matches("user .* no longer exists");
 
     as("books-2", "books", "ALTER TABLE public.titles ADD y int");
     assertThat(apply("books-2", PASSWORD, asOwner)).endsWith("is up to date");
@@ -227,9 +227,9 @@ class PostgresProvisionIT {
         .hasMessageNotContaining("hunter2");
     rotate(List.of("cashier-d\n", "last"), false);
     assertThatThrownBy(() -> user("cashier-d")).hasMessageContaining("no other user has taken");
-    assertThat(dropUser("cashier-d")).startsWith("no longer exists");
+    assertThat(dropUser("cashier-d")).matches("user .* no longer exists");
     sell(List.of("cashier-d", "last"), "DROP TABLE public.sales");
-    assertThat(dropUser("cashier")).startsWith("no longer exists");
+    assertThat(dropUser("cashier")).matches("user .* no longer exists");
     assertThat(
             unit.value("SELECT string_agg(rolname, ' ') FROM pg_roles WHERE rolname ~ '^cashier'"))
         .isEqualTo("cashier-boss");
@@ -285,7 +285,7 @@ class PostgresProvisionIT {
     assertThat(ask("idle", "lab", "TABLE public.results")).isEqualTo("42");
     assertThatThrownBy(() -> as("busy", "lab", "SELECT"))
         .hasMessageContaining("authentication failed");
-    assertThat(dropUser("idle")).startsWith("no longer exists");
+    assertThat(dropUser("idle")).matches("user .* no longer exists");
     assertThat(unit.value("SELECT to_regrole('idle')")).isEmpty();
   }
 
