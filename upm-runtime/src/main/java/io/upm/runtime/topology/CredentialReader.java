@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the credentials of one topology object for one reconciliation. Secrets are fetched by name,
  * so the runtime needs no permission to list or watch them. The next reconciliation picks up a
- * changed Secret.
+ * changed Secret, unless clients are waiting for it: then that can take a few seconds.
  */
 final class CredentialReader implements Function<String, Credential> {
   /** A Secret, or the reason why it couldn't be read. */
