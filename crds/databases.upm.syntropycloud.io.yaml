@@ -64,6 +64,11 @@ spec:
                   type: string
                 description: "Engine-specific settings of the database, by name. Omitted settings use the engine's defaults."
                 type: object
+              owner:
+                description: "Name of a user that owns the database. UPM creates it as the DatabaseUser <name>-owner, with a generated password and a connection Secret."
+                maxLength: 253
+                minLength: 1
+                type: string
               unitSet:
                 description: "Name of the UnitSet that hosts the database, in the same namespace."
                 maxLength: 63
@@ -100,6 +105,13 @@ spec:
                       type: string
                     description: "State in the engine, by name."
                     type: object
+                type: object
+              binding:
+                description: "The connection Secret of the user, or of the database's owner."
+                properties:
+                  name:
+                    description: Name of the Secret.
+                    type: string
                 type: object
               call:
                 description: GrpcCall that is in progress or has failed.

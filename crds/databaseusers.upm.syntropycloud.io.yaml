@@ -48,6 +48,11 @@ spec:
         properties:
           spec:
             properties:
+              database:
+                description: Database in the user's connection Secret. Defaults to that of the first grant.
+                maxLength: 253
+                minLength: 1
+                type: string
               deletionPolicy:
                 description: "What happens when this object is deleted: Retain (the default) keeps the user, and Delete drops it."
                 enum:
@@ -93,7 +98,7 @@ spec:
                 description: "Engine-specific settings by name, such as ACL rules. The engine's page lists them."
                 type: object
               secretRef:
-                description: Secret key that holds the user's password.
+                description: "Secret key that holds the user's password. Without it, UPM generates one in the Secret <name>-password."
                 properties:
                   key:
                     description: Key in the Secret whose value is the password.
@@ -115,7 +120,6 @@ spec:
                 minLength: 1
                 type: string
             required:
-            - secretRef
             - unitSet
             type: object
           status:
@@ -146,6 +150,13 @@ spec:
                       type: string
                     description: "State in the engine, by name."
                     type: object
+                type: object
+              binding:
+                description: "The connection Secret of the user, or of the database's owner."
+                properties:
+                  name:
+                    description: Name of the Secret.
+                    type: string
                 type: object
               call:
                 description: GrpcCall that is in progress or has failed.

@@ -66,6 +66,9 @@ spec:
                     minimum: 1.0
                     type: integer
                 type: object
+              hibernate:
+                description: "If true, the engine is shut down and the Pod is deleted. The volumes are kept."
+                type: boolean
               maintenance:
                 default: false
                 description: "If true, UPM doesn't create, change or replace the Pod, and sends it no configuration or plugin. The annotation unit-operator/maintenance: \"true\" does the same, also on a UnitSet."

@@ -14,14 +14,6 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
-    - jsonPath: .spec.type
-      name: TYPE
-      priority: 1
-      type: string
-    - jsonPath: .spec.version
-      name: VERSION
-      priority: 1
-      type: string
     - jsonPath: .spec.units
       name: EXPECTED
       priority: 0
@@ -34,6 +26,22 @@ spec:
       name: READY
       priority: 0
       type: integer
+    - jsonPath: .spec.type
+      name: TYPE
+      priority: 0
+      type: string
+    - jsonPath: .status.version
+      name: VERSION
+      priority: 0
+      type: string
+    - jsonPath: .status.primary
+      name: PRIMARY
+      priority: 0
+      type: string
+    - jsonPath: .status.state
+      name: STATE
+      priority: 0
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: AGE
       priority: 0
@@ -233,6 +241,772 @@ spec:
                 x-kubernetes-validations:
                 - message: "loadBalancerClass can't be changed while the type is LoadBalancer: remove the Service, then add it with another class"
                   rule: "!has(self.type) || self.type != 'LoadBalancer' || !has(oldSelf.type) || oldSelf.type != 'LoadBalancer' || (has(oldSelf.loadBalancerClass) ? oldSelf.loadBalancerClass : '') == (has(self.loadBalancerClass) ? self.loadBalancerClass : '')"
+              extraContainers:
+                description: Additional containers in each Pod. A unit is ready only while they are. A change is rolled out unit by unit.
+                items:
+                  properties:
+                    args:
+                      items:
+                        type: string
+                      type: array
+                      description: "See: kubectl explain pod.spec.containers.args"
+                    command:
+                      items:
+                        type: string
+                      type: array
+                      description: "See: kubectl explain pod.spec.containers.command"
+                    env:
+                      items:
+                        properties:
+                          name:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.env.name"
+                          value:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.env.value"
+                          valueFrom:
+                            properties:
+                              configMapKeyRef:
+                                properties:
+                                  key:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.env.valueFrom.configMapKeyRef.key"
+                                  name:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.env.valueFrom.configMapKeyRef.name"
+                                  optional:
+                                    type: boolean
+                                    description: "See: kubectl explain pod.spec.containers.env.valueFrom.configMapKeyRef.optional"
+                                type: object
+                                description: "See: kubectl explain pod.spec.containers.env.valueFrom.configMapKeyRef"
+                              fieldRef:
+                                properties:
+                                  apiVersion:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.env.valueFrom.fieldRef.apiVersion"
+                                  fieldPath:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.env.valueFrom.fieldRef.fieldPath"
+                                type: object
+                                description: "See: kubectl explain pod.spec.containers.env.valueFrom.fieldRef"
+                              fileKeyRef:
+                                properties:
+                                  key:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.env.valueFrom.fileKeyRef.key"
+                                  optional:
+                                    type: boolean
+                                    description: "See: kubectl explain pod.spec.containers.env.valueFrom.fileKeyRef.optional"
+                                  path:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.env.valueFrom.fileKeyRef.path"
+                                  volumeName:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.env.valueFrom.fileKeyRef.volumeName"
+                                type: object
+                                description: "See: kubectl explain pod.spec.containers.env.valueFrom.fileKeyRef"
+                              resourceFieldRef:
+                                properties:
+                                  containerName:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.env.valueFrom.resourceFieldRef.containerName"
+                                  divisor:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    x-kubernetes-int-or-string: true
+                                    description: "See: kubectl explain pod.spec.containers.env.valueFrom.resourceFieldRef.divisor"
+                                  resource:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.env.valueFrom.resourceFieldRef.resource"
+                                type: object
+                                description: "See: kubectl explain pod.spec.containers.env.valueFrom.resourceFieldRef"
+                              secretKeyRef:
+                                properties:
+                                  key:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.env.valueFrom.secretKeyRef.key"
+                                  name:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.env.valueFrom.secretKeyRef.name"
+                                  optional:
+                                    type: boolean
+                                    description: "See: kubectl explain pod.spec.containers.env.valueFrom.secretKeyRef.optional"
+                                type: object
+                                description: "See: kubectl explain pod.spec.containers.env.valueFrom.secretKeyRef"
+                            type: object
+                            description: "See: kubectl explain pod.spec.containers.env.valueFrom"
+                        type: object
+                      type: array
+                      description: "See: kubectl explain pod.spec.containers.env"
+                    envFrom:
+                      items:
+                        properties:
+                          configMapRef:
+                            properties:
+                              name:
+                                type: string
+                                description: "See: kubectl explain pod.spec.containers.envFrom.configMapRef.name"
+                              optional:
+                                type: boolean
+                                description: "See: kubectl explain pod.spec.containers.envFrom.configMapRef.optional"
+                            type: object
+                            description: "See: kubectl explain pod.spec.containers.envFrom.configMapRef"
+                          prefix:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.envFrom.prefix"
+                          secretRef:
+                            properties:
+                              name:
+                                type: string
+                                description: "See: kubectl explain pod.spec.containers.envFrom.secretRef.name"
+                              optional:
+                                type: boolean
+                                description: "See: kubectl explain pod.spec.containers.envFrom.secretRef.optional"
+                            type: object
+                            description: "See: kubectl explain pod.spec.containers.envFrom.secretRef"
+                        type: object
+                      type: array
+                      description: "See: kubectl explain pod.spec.containers.envFrom"
+                    image:
+                      type: string
+                      description: "See: kubectl explain pod.spec.containers.image"
+                    imagePullPolicy:
+                      type: string
+                      description: "See: kubectl explain pod.spec.containers.imagePullPolicy"
+                    lifecycle:
+                      properties:
+                        postStart:
+                          properties:
+                            exec:
+                              properties:
+                                command:
+                                  items:
+                                    type: string
+                                  type: array
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.postStart.exec.command"
+                              type: object
+                              description: "See: kubectl explain pod.spec.containers.lifecycle.postStart.exec"
+                            httpGet:
+                              properties:
+                                host:
+                                  type: string
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.postStart.httpGet.host"
+                                httpHeaders:
+                                  items:
+                                    properties:
+                                      name:
+                                        type: string
+                                        description: "See: kubectl explain pod.spec.containers.lifecycle.postStart.httpGet.httpHeaders.name"
+                                      value:
+                                        type: string
+                                        description: "See: kubectl explain pod.spec.containers.lifecycle.postStart.httpGet.httpHeaders.value"
+                                    type: object
+                                  type: array
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.postStart.httpGet.httpHeaders"
+                                path:
+                                  type: string
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.postStart.httpGet.path"
+                                port:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  x-kubernetes-int-or-string: true
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.postStart.httpGet.port"
+                                scheme:
+                                  type: string
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.postStart.httpGet.scheme"
+                              type: object
+                              description: "See: kubectl explain pod.spec.containers.lifecycle.postStart.httpGet"
+                            sleep:
+                              properties:
+                                seconds:
+                                  type: integer
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.postStart.sleep.seconds"
+                              type: object
+                              description: "See: kubectl explain pod.spec.containers.lifecycle.postStart.sleep"
+                            tcpSocket:
+                              properties:
+                                host:
+                                  type: string
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.postStart.tcpSocket.host"
+                                port:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  x-kubernetes-int-or-string: true
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.postStart.tcpSocket.port"
+                              type: object
+                              description: "See: kubectl explain pod.spec.containers.lifecycle.postStart.tcpSocket"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.lifecycle.postStart"
+                        preStop:
+                          properties:
+                            exec:
+                              properties:
+                                command:
+                                  items:
+                                    type: string
+                                  type: array
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.preStop.exec.command"
+                              type: object
+                              description: "See: kubectl explain pod.spec.containers.lifecycle.preStop.exec"
+                            httpGet:
+                              properties:
+                                host:
+                                  type: string
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.preStop.httpGet.host"
+                                httpHeaders:
+                                  items:
+                                    properties:
+                                      name:
+                                        type: string
+                                        description: "See: kubectl explain pod.spec.containers.lifecycle.preStop.httpGet.httpHeaders.name"
+                                      value:
+                                        type: string
+                                        description: "See: kubectl explain pod.spec.containers.lifecycle.preStop.httpGet.httpHeaders.value"
+                                    type: object
+                                  type: array
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.preStop.httpGet.httpHeaders"
+                                path:
+                                  type: string
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.preStop.httpGet.path"
+                                port:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  x-kubernetes-int-or-string: true
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.preStop.httpGet.port"
+                                scheme:
+                                  type: string
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.preStop.httpGet.scheme"
+                              type: object
+                              description: "See: kubectl explain pod.spec.containers.lifecycle.preStop.httpGet"
+                            sleep:
+                              properties:
+                                seconds:
+                                  type: integer
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.preStop.sleep.seconds"
+                              type: object
+                              description: "See: kubectl explain pod.spec.containers.lifecycle.preStop.sleep"
+                            tcpSocket:
+                              properties:
+                                host:
+                                  type: string
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.preStop.tcpSocket.host"
+                                port:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  x-kubernetes-int-or-string: true
+                                  description: "See: kubectl explain pod.spec.containers.lifecycle.preStop.tcpSocket.port"
+                              type: object
+                              description: "See: kubectl explain pod.spec.containers.lifecycle.preStop.tcpSocket"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.lifecycle.preStop"
+                        stopSignal:
+                          type: string
+                          description: "See: kubectl explain pod.spec.containers.lifecycle.stopSignal"
+                      type: object
+                      description: "See: kubectl explain pod.spec.containers.lifecycle"
+                    livenessProbe:
+                      properties:
+                        exec:
+                          properties:
+                            command:
+                              items:
+                                type: string
+                              type: array
+                              description: "See: kubectl explain pod.spec.containers.livenessProbe.exec.command"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.livenessProbe.exec"
+                        failureThreshold:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.livenessProbe.failureThreshold"
+                        grpc:
+                          properties:
+                            port:
+                              type: integer
+                              description: "See: kubectl explain pod.spec.containers.livenessProbe.grpc.port"
+                            service:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.livenessProbe.grpc.service"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.livenessProbe.grpc"
+                        httpGet:
+                          properties:
+                            host:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.livenessProbe.httpGet.host"
+                            httpHeaders:
+                              items:
+                                properties:
+                                  name:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.livenessProbe.httpGet.httpHeaders.name"
+                                  value:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.livenessProbe.httpGet.httpHeaders.value"
+                                type: object
+                              type: array
+                              description: "See: kubectl explain pod.spec.containers.livenessProbe.httpGet.httpHeaders"
+                            path:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.livenessProbe.httpGet.path"
+                            port:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              x-kubernetes-int-or-string: true
+                              description: "See: kubectl explain pod.spec.containers.livenessProbe.httpGet.port"
+                            scheme:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.livenessProbe.httpGet.scheme"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.livenessProbe.httpGet"
+                        initialDelaySeconds:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.livenessProbe.initialDelaySeconds"
+                        periodSeconds:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.livenessProbe.periodSeconds"
+                        successThreshold:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.livenessProbe.successThreshold"
+                        tcpSocket:
+                          properties:
+                            host:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.livenessProbe.tcpSocket.host"
+                            port:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              x-kubernetes-int-or-string: true
+                              description: "See: kubectl explain pod.spec.containers.livenessProbe.tcpSocket.port"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.livenessProbe.tcpSocket"
+                        terminationGracePeriodSeconds:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.livenessProbe.terminationGracePeriodSeconds"
+                        timeoutSeconds:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.livenessProbe.timeoutSeconds"
+                      type: object
+                      description: "See: kubectl explain pod.spec.containers.livenessProbe"
+                    name:
+                      type: string
+                      description: "See: kubectl explain pod.spec.containers.name"
+                    ports:
+                      items:
+                        properties:
+                          containerPort:
+                            type: integer
+                            description: "See: kubectl explain pod.spec.containers.ports.containerPort"
+                          hostIP:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.ports.hostIP"
+                          hostPort:
+                            type: integer
+                            description: "See: kubectl explain pod.spec.containers.ports.hostPort"
+                          name:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.ports.name"
+                          protocol:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.ports.protocol"
+                        type: object
+                      type: array
+                      description: "See: kubectl explain pod.spec.containers.ports"
+                    readinessProbe:
+                      properties:
+                        exec:
+                          properties:
+                            command:
+                              items:
+                                type: string
+                              type: array
+                              description: "See: kubectl explain pod.spec.containers.readinessProbe.exec.command"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.readinessProbe.exec"
+                        failureThreshold:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.readinessProbe.failureThreshold"
+                        grpc:
+                          properties:
+                            port:
+                              type: integer
+                              description: "See: kubectl explain pod.spec.containers.readinessProbe.grpc.port"
+                            service:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.readinessProbe.grpc.service"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.readinessProbe.grpc"
+                        httpGet:
+                          properties:
+                            host:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.readinessProbe.httpGet.host"
+                            httpHeaders:
+                              items:
+                                properties:
+                                  name:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.readinessProbe.httpGet.httpHeaders.name"
+                                  value:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.readinessProbe.httpGet.httpHeaders.value"
+                                type: object
+                              type: array
+                              description: "See: kubectl explain pod.spec.containers.readinessProbe.httpGet.httpHeaders"
+                            path:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.readinessProbe.httpGet.path"
+                            port:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              x-kubernetes-int-or-string: true
+                              description: "See: kubectl explain pod.spec.containers.readinessProbe.httpGet.port"
+                            scheme:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.readinessProbe.httpGet.scheme"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.readinessProbe.httpGet"
+                        initialDelaySeconds:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.readinessProbe.initialDelaySeconds"
+                        periodSeconds:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.readinessProbe.periodSeconds"
+                        successThreshold:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.readinessProbe.successThreshold"
+                        tcpSocket:
+                          properties:
+                            host:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.readinessProbe.tcpSocket.host"
+                            port:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              x-kubernetes-int-or-string: true
+                              description: "See: kubectl explain pod.spec.containers.readinessProbe.tcpSocket.port"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.readinessProbe.tcpSocket"
+                        terminationGracePeriodSeconds:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.readinessProbe.terminationGracePeriodSeconds"
+                        timeoutSeconds:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.readinessProbe.timeoutSeconds"
+                      type: object
+                      description: "See: kubectl explain pod.spec.containers.readinessProbe"
+                    resizePolicy:
+                      items:
+                        properties:
+                          resourceName:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.resizePolicy.resourceName"
+                          restartPolicy:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.resizePolicy.restartPolicy"
+                        type: object
+                      type: array
+                      description: "See: kubectl explain pod.spec.containers.resizePolicy"
+                    resources:
+                      properties:
+                        claims:
+                          items:
+                            properties:
+                              name:
+                                type: string
+                                description: "See: kubectl explain pod.spec.containers.resources.claims.name"
+                              request:
+                                type: string
+                                description: "See: kubectl explain pod.spec.containers.resources.claims.request"
+                            type: object
+                          type: array
+                          description: "See: kubectl explain pod.spec.containers.resources.claims"
+                        limits:
+                          additionalProperties:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            x-kubernetes-int-or-string: true
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.resources.limits"
+                        requests:
+                          additionalProperties:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            x-kubernetes-int-or-string: true
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.resources.requests"
+                      type: object
+                      description: "See: kubectl explain pod.spec.containers.resources"
+                    restartPolicy:
+                      type: string
+                      description: "See: kubectl explain pod.spec.containers.restartPolicy"
+                    restartPolicyRules:
+                      items:
+                        properties:
+                          action:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.restartPolicyRules.action"
+                          exitCodes:
+                            properties:
+                              operator:
+                                type: string
+                                description: "See: kubectl explain pod.spec.containers.restartPolicyRules.exitCodes.operator"
+                              values:
+                                items:
+                                  type: integer
+                                type: array
+                                description: "See: kubectl explain pod.spec.containers.restartPolicyRules.exitCodes.values"
+                            type: object
+                            description: "See: kubectl explain pod.spec.containers.restartPolicyRules.exitCodes"
+                        type: object
+                      type: array
+                      description: "See: kubectl explain pod.spec.containers.restartPolicyRules"
+                    securityContext:
+                      properties:
+                        allowPrivilegeEscalation:
+                          type: boolean
+                          description: "See: kubectl explain pod.spec.containers.securityContext.allowPrivilegeEscalation"
+                        appArmorProfile:
+                          properties:
+                            localhostProfile:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.securityContext.appArmorProfile.localhostProfile"
+                            type:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.securityContext.appArmorProfile.type"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.securityContext.appArmorProfile"
+                        capabilities:
+                          properties:
+                            add:
+                              items:
+                                type: string
+                              type: array
+                              description: "See: kubectl explain pod.spec.containers.securityContext.capabilities.add"
+                            drop:
+                              items:
+                                type: string
+                              type: array
+                              description: "See: kubectl explain pod.spec.containers.securityContext.capabilities.drop"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.securityContext.capabilities"
+                        privileged:
+                          type: boolean
+                          description: "See: kubectl explain pod.spec.containers.securityContext.privileged"
+                        procMount:
+                          type: string
+                          description: "See: kubectl explain pod.spec.containers.securityContext.procMount"
+                        readOnlyRootFilesystem:
+                          type: boolean
+                          description: "See: kubectl explain pod.spec.containers.securityContext.readOnlyRootFilesystem"
+                        runAsGroup:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.securityContext.runAsGroup"
+                        runAsNonRoot:
+                          type: boolean
+                          description: "See: kubectl explain pod.spec.containers.securityContext.runAsNonRoot"
+                        runAsUser:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.securityContext.runAsUser"
+                        seLinuxOptions:
+                          properties:
+                            level:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.securityContext.seLinuxOptions.level"
+                            role:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.securityContext.seLinuxOptions.role"
+                            type:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.securityContext.seLinuxOptions.type"
+                            user:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.securityContext.seLinuxOptions.user"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.securityContext.seLinuxOptions"
+                        seccompProfile:
+                          properties:
+                            localhostProfile:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.securityContext.seccompProfile.localhostProfile"
+                            type:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.securityContext.seccompProfile.type"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.securityContext.seccompProfile"
+                        windowsOptions:
+                          properties:
+                            gmsaCredentialSpec:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.securityContext.windowsOptions.gmsaCredentialSpec"
+                            gmsaCredentialSpecName:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.securityContext.windowsOptions.gmsaCredentialSpecName"
+                            hostProcess:
+                              type: boolean
+                              description: "See: kubectl explain pod.spec.containers.securityContext.windowsOptions.hostProcess"
+                            runAsUserName:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.securityContext.windowsOptions.runAsUserName"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.securityContext.windowsOptions"
+                      type: object
+                      description: "See: kubectl explain pod.spec.containers.securityContext"
+                    startupProbe:
+                      properties:
+                        exec:
+                          properties:
+                            command:
+                              items:
+                                type: string
+                              type: array
+                              description: "See: kubectl explain pod.spec.containers.startupProbe.exec.command"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.startupProbe.exec"
+                        failureThreshold:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.startupProbe.failureThreshold"
+                        grpc:
+                          properties:
+                            port:
+                              type: integer
+                              description: "See: kubectl explain pod.spec.containers.startupProbe.grpc.port"
+                            service:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.startupProbe.grpc.service"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.startupProbe.grpc"
+                        httpGet:
+                          properties:
+                            host:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.startupProbe.httpGet.host"
+                            httpHeaders:
+                              items:
+                                properties:
+                                  name:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.startupProbe.httpGet.httpHeaders.name"
+                                  value:
+                                    type: string
+                                    description: "See: kubectl explain pod.spec.containers.startupProbe.httpGet.httpHeaders.value"
+                                type: object
+                              type: array
+                              description: "See: kubectl explain pod.spec.containers.startupProbe.httpGet.httpHeaders"
+                            path:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.startupProbe.httpGet.path"
+                            port:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              x-kubernetes-int-or-string: true
+                              description: "See: kubectl explain pod.spec.containers.startupProbe.httpGet.port"
+                            scheme:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.startupProbe.httpGet.scheme"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.startupProbe.httpGet"
+                        initialDelaySeconds:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.startupProbe.initialDelaySeconds"
+                        periodSeconds:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.startupProbe.periodSeconds"
+                        successThreshold:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.startupProbe.successThreshold"
+                        tcpSocket:
+                          properties:
+                            host:
+                              type: string
+                              description: "See: kubectl explain pod.spec.containers.startupProbe.tcpSocket.host"
+                            port:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              x-kubernetes-int-or-string: true
+                              description: "See: kubectl explain pod.spec.containers.startupProbe.tcpSocket.port"
+                          type: object
+                          description: "See: kubectl explain pod.spec.containers.startupProbe.tcpSocket"
+                        terminationGracePeriodSeconds:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.startupProbe.terminationGracePeriodSeconds"
+                        timeoutSeconds:
+                          type: integer
+                          description: "See: kubectl explain pod.spec.containers.startupProbe.timeoutSeconds"
+                      type: object
+                      description: "See: kubectl explain pod.spec.containers.startupProbe"
+                    stdin:
+                      type: boolean
+                      description: "See: kubectl explain pod.spec.containers.stdin"
+                    stdinOnce:
+                      type: boolean
+                      description: "See: kubectl explain pod.spec.containers.stdinOnce"
+                    terminationMessagePath:
+                      type: string
+                      description: "See: kubectl explain pod.spec.containers.terminationMessagePath"
+                    terminationMessagePolicy:
+                      type: string
+                      description: "See: kubectl explain pod.spec.containers.terminationMessagePolicy"
+                    tty:
+                      type: boolean
+                      description: "See: kubectl explain pod.spec.containers.tty"
+                    volumeDevices:
+                      items:
+                        properties:
+                          devicePath:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.volumeDevices.devicePath"
+                          name:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.volumeDevices.name"
+                        type: object
+                      type: array
+                      description: "See: kubectl explain pod.spec.containers.volumeDevices"
+                    volumeMounts:
+                      items:
+                        properties:
+                          mountPath:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.volumeMounts.mountPath"
+                          mountPropagation:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.volumeMounts.mountPropagation"
+                          name:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.volumeMounts.name"
+                          readOnly:
+                            type: boolean
+                            description: "See: kubectl explain pod.spec.containers.volumeMounts.readOnly"
+                          recursiveReadOnly:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.volumeMounts.recursiveReadOnly"
+                          subPath:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.volumeMounts.subPath"
+                          subPathExpr:
+                            type: string
+                            description: "See: kubectl explain pod.spec.containers.volumeMounts.subPathExpr"
+                        type: object
+                      type: array
+                      description: "See: kubectl explain pod.spec.containers.volumeMounts"
+                    workingDir:
+                      type: string
+                      description: "See: kubectl explain pod.spec.containers.workingDir"
+                  type: object
+                maxItems: 8
+                type: array
               extraVolume:
                 description: "Additional volumes, mounted into the engine's container."
                 items:
@@ -1222,6 +1996,14 @@ spec:
                   type: object
                 maxItems: 16
                 type: array
+              hibernate:
+                description: "Shuts the database down and deletes its Pods, the primary last. Volumes, Secrets and Services are kept."
+                type: boolean
+              image:
+                description: "Image of the engine, instead of the installation's. It must contain the engine in spec.version, and {version} stands for that. A change is rolled out unit by unit."
+                maxLength: 512
+                minLength: 1
+                type: string
               imagePullSecrets:
                 description: Secrets with credentials for the image registries.
                 items:
@@ -1244,6 +2026,152 @@ spec:
                 maximum: 86400.0
                 minimum: 0.0
                 type: integer
+              networkPolicy:
+                description: "Creates a NetworkPolicy for the Pods. Write {} for the defaults. Removing this field removes it."
+                properties:
+                  clients:
+                    description: "Who may connect to the engine's client ports, as in a NetworkPolicy's ingress rule. Defaults to all Pods of the set's namespace."
+                    items:
+                      properties:
+                        ipBlock:
+                          properties:
+                            cidr:
+                              type: string
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.ipBlock.cidr"
+                            except:
+                              items:
+                                type: string
+                              type: array
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.ipBlock.except"
+                          type: object
+                          description: "See: kubectl explain networkpolicy.spec.ingress.from.ipBlock"
+                        namespaceSelector:
+                          properties:
+                            matchExpressions:
+                              items:
+                                properties:
+                                  key:
+                                    type: string
+                                    description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchExpressions.key"
+                                  operator:
+                                    type: string
+                                    description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchExpressions.operator"
+                                  values:
+                                    items:
+                                      type: string
+                                    type: array
+                                    description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchExpressions.values"
+                                type: object
+                              type: array
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchExpressions"
+                            matchLabels:
+                              additionalProperties:
+                                type: string
+                              type: object
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchLabels"
+                          type: object
+                          description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector"
+                        podSelector:
+                          properties:
+                            matchExpressions:
+                              items:
+                                properties:
+                                  key:
+                                    type: string
+                                    description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchExpressions.key"
+                                  operator:
+                                    type: string
+                                    description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchExpressions.operator"
+                                  values:
+                                    items:
+                                      type: string
+                                    type: array
+                                    description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchExpressions.values"
+                                type: object
+                              type: array
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchExpressions"
+                            matchLabels:
+                              additionalProperties:
+                                type: string
+                              type: object
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchLabels"
+                          type: object
+                          description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector"
+                      type: object
+                    maxItems: 32
+                    type: array
+                  monitoring:
+                    description: Who may read the metrics. Defaults to all Pods of the cluster.
+                    items:
+                      properties:
+                        ipBlock:
+                          properties:
+                            cidr:
+                              type: string
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.ipBlock.cidr"
+                            except:
+                              items:
+                                type: string
+                              type: array
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.ipBlock.except"
+                          type: object
+                          description: "See: kubectl explain networkpolicy.spec.ingress.from.ipBlock"
+                        namespaceSelector:
+                          properties:
+                            matchExpressions:
+                              items:
+                                properties:
+                                  key:
+                                    type: string
+                                    description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchExpressions.key"
+                                  operator:
+                                    type: string
+                                    description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchExpressions.operator"
+                                  values:
+                                    items:
+                                      type: string
+                                    type: array
+                                    description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchExpressions.values"
+                                type: object
+                              type: array
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchExpressions"
+                            matchLabels:
+                              additionalProperties:
+                                type: string
+                              type: object
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector.matchLabels"
+                          type: object
+                          description: "See: kubectl explain networkpolicy.spec.ingress.from.namespaceSelector"
+                        podSelector:
+                          properties:
+                            matchExpressions:
+                              items:
+                                properties:
+                                  key:
+                                    type: string
+                                    description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchExpressions.key"
+                                  operator:
+                                    type: string
+                                    description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchExpressions.operator"
+                                  values:
+                                    items:
+                                      type: string
+                                    type: array
+                                    description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchExpressions.values"
+                                type: object
+                              type: array
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchExpressions"
+                            matchLabels:
+                              additionalProperties:
+                                type: string
+                              type: object
+                              description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector.matchLabels"
+                          type: object
+                          description: "See: kubectl explain networkpolicy.spec.ingress.from.podSelector"
+                      type: object
+                    maxItems: 32
+                    type: array
+                type: object
               nodeAffinityPreset:
                 description: Labels that a node must have; a node has to satisfy all entries.
                 items:
@@ -1264,6 +2192,11 @@ spec:
                   - values
                   type: object
                 type: array
+              nodeSelector:
+                additionalProperties:
+                  type: string
+                description: Labels that a node must have. A change is rolled out unit by unit.
+                type: object
               parameters:
                 additionalProperties:
                   x-kubernetes-preserve-unknown-fields: true
@@ -1533,7 +2466,7 @@ spec:
                     type: object
                 type: object
               secret:
-                description: Secret with the passwords of the database accounts.
+                description: "Secret with the passwords of the database accounts. Without it, UPM generates them in the Secret <unitset>-secret."
                 properties:
                   cipher:
                     description: "Encryption key for encrypted passwords. Omit it if the values are plain passwords, or raw bytes that are encrypted with the key of the namespace's Project."
@@ -1553,7 +2486,7 @@ spec:
                     - name
                     type: object
                   mountPath:
-                    description: Absolute path in the engine's container where it is mounted.
+                    description: Absolute path in the engine's container where it is mounted. Defaults to /SECRET_MOUNT.
                     maxLength: 255
                     minLength: 2
                     pattern: ^/.*
@@ -1564,7 +2497,6 @@ spec:
                     minLength: 1
                     type: string
                 required:
-                - mountPath
                 - name
                 type: object
               serviceAccountName:
@@ -1574,12 +2506,22 @@ spec:
               sharedConfigName:
                 description: "ConfigMap in the same namespace with settings shared by several sets. Its key <type>_ports is a JSON list of {name, containerPort} that overrides the engine's port numbers. If the ConfigMap doesn't exist, the engine's default ports are used."
                 type: string
+              storageClassName:
+                description: Storage class of the volume that storageSize stands for. Defaults to the cluster's default class.
+                maxLength: 253
+                minLength: 1
+                type: string
+              storageSize:
+                description: "Size of each unit's data volume, such as 10Gi. It is short for an entry in storages."
+                maxLength: 32
+                minLength: 1
+                type: string
               storages:
                 description: "Persistent volumes. Each unit gets one PVC per entry, named <unit>-<name>."
                 items:
                   properties:
                     mountPath:
-                      description: Absolute path in the engine's container.
+                      description: "Absolute path in the engine's container. Defaults to /<NAME>_MOUNT, such as /DATA_MOUNT."
                       maxLength: 255
                       minLength: 2
                       pattern: ^/.*
@@ -1600,7 +2542,6 @@ spec:
                       minLength: 1
                       type: string
                   required:
-                  - mountPath
                   - name
                   - size
                   type: object
@@ -1609,6 +2550,41 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - name
+              tls:
+                description: "The certificate that UPM issues, unless certificateSecret or certificateProfile is set."
+                properties:
+                  enabled:
+                    description: Whether UPM issues a certificate from the set's own CA. Defaults to true for a new set. A change is rolled out unit by unit.
+                    type: boolean
+                  hosts:
+                    description: "Additional DNS names and IP addresses in the certificate, such as those of a load balancer."
+                    items:
+                      type: string
+                    maxItems: 32
+                    type: array
+                type: object
+              tolerations:
+                description: Tolerations of the Pods. A change is rolled out unit by unit.
+                items:
+                  properties:
+                    effect:
+                      type: string
+                      description: "See: kubectl explain pod.spec.tolerations.effect"
+                    key:
+                      type: string
+                      description: "See: kubectl explain pod.spec.tolerations.key"
+                    operator:
+                      type: string
+                      description: "See: kubectl explain pod.spec.tolerations.operator"
+                    tolerationSeconds:
+                      type: integer
+                      description: "See: kubectl explain pod.spec.tolerations.tolerationSeconds"
+                    value:
+                      type: string
+                      description: "See: kubectl explain pod.spec.tolerations.value"
+                  type: object
+                maxItems: 32
+                type: array
               topology:
                 description: Replication or cluster that the units form.
                 properties:
@@ -1653,23 +2629,49 @@ spec:
                     - user
                     type: object
                   mode:
-                    description: "Replication or cluster mode of the engine, such as rpl_semi_sync. The runtime creates and owns a topology object for it, with the UnitSet's name."
+                    description: "Replication or cluster mode of the engine, such as rpl_semi_sync. The runtime creates and owns a topology object for it, with the UnitSet's name. Defaults to the engine's usual mode."
                     maxLength: 63
                     minLength: 1
                     type: string
                   service:
                     description: Services <unitset>-readwrite and <unitset>-readonly.
                     properties:
+                      allocateLoadBalancerNodePorts:
+                        description: Whether node ports are allocated for the load balancer. Defaults to true. Only with type LoadBalancer.
+                        type: boolean
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        description: "Annotations of the Service, for example for a load balancer."
+                        type: object
+                      externalTrafficPolicy:
+                        description: "Cluster: any node forwards to any unit. Local: a node forwards to its own units only, which preserves the client's address. Only with type NodePort or LoadBalancer."
+                        enum:
+                        - Cluster
+                        - Local
+                        type: string
+                      loadBalancerClass:
+                        description: "Load balancer implementation to use. Only with type LoadBalancer, and can't be changed while the Service has that type."
+                        maxLength: 317
+                        minLength: 1
+                        type: string
+                      loadBalancerSourceRanges:
+                        description: "Client networks that the load balancer allows, such as 10.0.0.0/8. Only with type LoadBalancer."
+                        items:
+                          type: string
+                        maxItems: 64
+                        type: array
                       type:
-                        description: Type of both Services. Defaults to ClusterIP.
+                        description: Type of the Service. Defaults to ClusterIP.
                         enum:
                         - ClusterIP
                         - LoadBalancer
                         - NodePort
                         type: string
                     type: object
-                required:
-                - mode
+                    x-kubernetes-validations:
+                    - message: "loadBalancerClass can't be changed while the type is LoadBalancer: remove the Service, then add it with another class"
+                      rule: "!has(self.type) || self.type != 'LoadBalancer' || !has(oldSelf.type) || oldSelf.type != 'LoadBalancer' || (has(oldSelf.loadBalancerClass) ? oldSelf.loadBalancerClass : '') == (has(self.loadBalancerClass) ? self.loadBalancerClass : '')"
                 type: object
               topologySpreadConstraints:
                 description: "How the units are spread over zones, racks or nodes."
@@ -1814,7 +2816,7 @@ spec:
                     type: string
                 type: object
               version:
-                description: "Engine version, as a string in quotes, such as \"8.0.41\". A change is rolled out unit by unit."
+                description: "Engine version, as a string in quotes, such as \"8.0.41\". A change is rolled out unit by unit. Without it, a new set gets its plugin's default and keeps that."
                 maxLength: 63
                 minLength: 1
                 x-kubernetes-preserve-unknown-fields: true
@@ -1831,7 +2833,6 @@ spec:
             required:
             - type
             - units
-            - version
             type: object
             x-kubernetes-validations:
             - fieldPath: .type
@@ -1846,6 +2847,13 @@ spec:
               rule: '!has(self.restoreFrom) || has(oldSelf.restoreFrom)'
           status:
             properties:
+              binding:
+                description: The administrator's connection Secret.
+                properties:
+                  name:
+                    description: Name of the Secret.
+                    type: string
+                type: object
               conditions:
                 description: "Ready: all units and their topology are ready. Progressing: changes are being rolled out. Degraded: the set needs your attention. Valid: the spec can be applied. IndependentUnits: only present while several units run without a topology."
                 items:
@@ -1870,6 +2878,40 @@ spec:
                       description: What the condition is about.
                   type: object
                 type: array
+              defaults:
+                description: The values that UPM chose for fields that the spec omits.
+                properties:
+                  certificateSecret:
+                    description: Secret with the certificate that UPM issues.
+                    type: string
+                  cpu:
+                    description: CPU request while spec.resources is omitted.
+                    type: string
+                  memory:
+                    description: Memory request and limit while spec.resources is omitted.
+                    type: string
+                  mode:
+                    description: Mode while spec.topology.mode is omitted.
+                    type: string
+                  replicatedMode:
+                    description: The value of mode once the set has several ready units.
+                    type: string
+                  secret:
+                    description: Secret with the generated passwords while spec.secret is omitted.
+                    type: string
+                  singleUnitMode:
+                    description: The value of mode while the set has one unit.
+                    type: string
+                  tls:
+                    description: Whether UPM issues a certificate while spec.tls.enabled is omitted.
+                    type: boolean
+                  version:
+                    description: Engine version while spec.version is omitted.
+                    type: string
+                  volume:
+                    description: Name of the volume that spec.storageSize stands for.
+                    type: string
+                type: object
               externalService:
                 description: The external Service.
                 properties:
@@ -1886,11 +2928,17 @@ spec:
               pluginId:
                 description: Id of the plugin that manages the set.
                 type: string
+              primary:
+                description: "The primary, if the topology has one."
+                type: string
               readyUnits:
                 description: Number of units whose engine serves clients.
                 type: integer
               selector:
                 description: "Label selector of the Pods, for the scale subresource."
+                type: string
+              state:
+                description: "Summary for people: Ready, Updating, Starting, NotReady, Degraded, Invalid, Paused, Stopped, Hibernating or Hibernated. Programs should read the conditions."
                 type: string
               unitImageSynced:
                 description: Whether all units run the desired version.
@@ -1913,6 +2961,9 @@ spec:
               units:
                 description: Number of existing units.
                 type: integer
+              version:
+                description: "Engine version of the units, or several during an upgrade."
+                type: string
             type: object
             x-kubernetes-preserve-unknown-fields: true
         type: object

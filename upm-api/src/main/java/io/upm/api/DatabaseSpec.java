@@ -23,6 +23,10 @@ public record DatabaseSpec(
             "Engine-specific settings of the database, by name. Omitted settings use"
                 + " the engine's defaults.")
         Map<String, String> options,
+    @Size(min = 1, max = 253)
+        @JsonPropertyDescription(
+            "Name of a user that owns the database. UPM creates it as the DatabaseUser <name>-owner, with a generated password and a connection Secret.")
+        @Nullable String owner,
     @JsonPropertyDescription(
             "What happens when this object is deleted: Retain (the default) keeps the"
                 + " database, and Delete drops it with all its data.")

@@ -24,8 +24,13 @@ public record DatabaseUserSpec(
             "Address or network that the user may connect from, in the engine's"
                 + " notation. Defaults to any address.")
         @Nullable String host,
-    @Required @JsonPropertyDescription("Secret key that holds the user's password.")
-        PasswordReference secretRef,
+    @JsonPropertyDescription(
+            "Secret key that holds the user's password. Without it, UPM generates one in the Secret <name>-password.")
+        @Nullable PasswordReference secretRef,
+    @Size(min = 1, max = 253)
+        @JsonPropertyDescription(
+            "Database in the user's connection Secret. Defaults to that of the first grant.")
+        @Nullable String database,
     @JsonPropertyDescription(
             "All database privileges of the user. Privileges that are not listed are revoked.")
         List<GrantSpec> grants,

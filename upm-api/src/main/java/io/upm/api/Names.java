@@ -168,6 +168,21 @@ public final class Names {
   public static final String KEY_PRIVATE_KEY = "tls.key";
   public static final String KEY_CA_CERTIFICATE = "ca.crt";
 
+  /**
+   * On a UnitSet's Units and PVCs: its {@link DefaultsStatus} as JSON, which outlives the set and
+   * its status there.
+   */
+  public static final String ANNOTATION_DEFAULTS = "upm.io/defaults";
+
+  /** On a topology object: the {@link ServiceSpec} of its Services, as JSON. */
+  public static final String ANNOTATION_SERVICE = "upm.io/service";
+
+  /** On a Secret whose content UPM generated: what it holds. */
+  public static final String LABEL_GENERATED = "upm.io/generated";
+
+  /** The key of the password in a DatabaseUser's generated Secret. */
+  public static final String KEY_PASSWORD = "password";
+
   private Names() {}
 
   public static String unit(String set, int ordinal) {
@@ -231,5 +246,50 @@ public final class Names {
   /** Returns a unit's DNS name inside the Kubernetes cluster. */
   public static String host(String unit, String subdomain, String namespace) {
     return unit + "." + subdomain + "." + namespace + ".svc";
+  }
+
+  /** Returns the name of the Service of a set's primary. */
+  public static String readWriteService(String set) {
+    return set + "-readwrite";
+  }
+
+  /** Returns the name of the Secret with a set's generated passwords. */
+  public static String passwordSecret(String set) {
+    return set + "-secret";
+  }
+
+  /** Returns the name of the Secret with the certificate that UPM issues for a set's engine. */
+  public static String serverCertificateSecret(String set) {
+    return set + "-server-tls";
+  }
+
+  /** Returns the name of the Secret with the CA certificate that a set's clients trust. */
+  public static String caCertificateSecret(String set) {
+    return set + "-ca-cert";
+  }
+
+  /** Returns the name of the connection Secret of a set's administrator. */
+  public static String adminConnectionSecret(String set) {
+    return set + "-admin-connection";
+  }
+
+  /** Returns the name of a DatabaseUser's connection Secret. */
+  public static String connectionSecret(String user) {
+    return user + "-connection";
+  }
+
+  /** Returns the name of the Secret with a DatabaseUser's generated password. */
+  public static String userPasswordSecret(String user) {
+    return user + "-password";
+  }
+
+  /** Returns the name of the DatabaseUser for a Database's {@code spec.owner}. */
+  public static String owner(String database) {
+    return database + "-owner";
+  }
+
+  /** Returns the name of a set's NetworkPolicy. */
+  public static String networkPolicy(String set) {
+    return set + "-upm";
   }
 }

@@ -26,6 +26,8 @@ public record ProvisionStatus(
                 + " if replication distributes the change.")
         List<UnitProvision> units,
     @JsonPropertyDescription("What the object is waiting for.") @Nullable WaitingFor waitingFor,
+    @JsonPropertyDescription("The connection Secret of the user, or of the database's owner.")
+        @Nullable BindingStatus binding,
     @JsonPropertyDescription("Ready: the engine matches the spec.") List<Condition> conditions) {
 
   /** What was last applied to an engine. */
@@ -66,5 +68,19 @@ public record ProvisionStatus(
   public ProvisionStatus {
     units = Lists.copy(units);
     conditions = Lists.copy(conditions);
+  }
+
+  /** Returns a copy with another connection Secret. */
+  public ProvisionStatus withBinding(@Nullable BindingStatus other) {
+    return new ProvisionStatus(
+        observedGeneration,
+        name,
+        call,
+        applied,
+        formerPasswordUntil,
+        units,
+        waitingFor,
+        other,
+        conditions);
   }
 }

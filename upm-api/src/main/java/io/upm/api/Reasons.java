@@ -21,4 +21,7 @@ public final class Reasons {
   public static final String DATA_LOST = "DataLost";
 
   private Reasons() {}
+
+  /** A Unit has no Pod, because its spec asks for hibernation. */
+  public static final String HIBERNATED = "Hibernated";
 }

@@ -1,24 +1,23 @@
 package io.upm.api;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The replication or cluster that the units of a set form. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record SetTopologySpec(
-    @Required
-        @Size(min = 1, max = 63)
+    @Size(min = 1, max = 63)
         @JsonPropertyDescription(
             "Replication or cluster mode of the engine, such as rpl_semi_sync. The"
                 + " runtime creates and owns a topology object for it, with the UnitSet's"
-                + " name.")
+                + " name. Defaults to the engine's usual mode.")
         String mode,
     @JsonPropertyDescription("Services <unitset>-readwrite and <unitset>-readonly.")
-        @Nullable TopologyServiceSpec service,
+        @Nullable ServiceSpec service,
     @JsonPropertyDescription(
             "For a UnitSet of proxies: the database behind them. UPM sets this field"
                 + " from the database's spec.proxy.")
@@ -43,12 +42,9 @@ public record SetTopologySpec(
       @JsonPropertyDescription("Encryption key of that password, if it is encrypted.")
           SecretSpec.@Nullable CipherSpec cipher) {}
 
-  /** The Services that route to the observed roles. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record TopologyServiceSpec(
-      @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-          @JsonPropertyDescription("Type of both Services. Defaults to ClusterIP.")
-          ServiceSpec.@Nullable Type type) {}
+  public SetTopologySpec {
+    mode = Objects.requireNonNullElse(mode, "");
+  }
 
   /** Returns the Kubernetes name of the Services' type. */
   public String serviceType() {

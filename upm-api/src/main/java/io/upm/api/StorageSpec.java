@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A persistent volume of each unit. */
@@ -15,10 +16,10 @@ public record StorageSpec(
         @JsonPropertyDescription(
             "Name of the volume, such as data or log; the engine's reference page lists them.")
         String name,
-    @Required
-        @Pattern("^/.*")
+    @Pattern("^/.*")
         @Size(min = 2, max = 255)
-        @JsonPropertyDescription("Absolute path in the engine's container.")
+        @JsonPropertyDescription(
+            "Absolute path in the engine's container. Defaults to /<NAME>_MOUNT, such as /DATA_MOUNT.")
         String mountPath,
     @Required
         @Size(min = 1, max = 32)
@@ -30,4 +31,10 @@ public record StorageSpec(
         @JsonPropertyDescription(
             "Storage class. Defaults to the cluster's default class. It can't be"
                 + " changed once a volume exists.")
-        @Nullable String storageClassName) {}
+        @Nullable String storageClassName) {
+  public StorageSpec {
+    mountPath =
+        Objects.requireNonNullElse(
+            mountPath, VolumeNames.defaultMountPath(Objects.toString(name, "")));
+  }
+}

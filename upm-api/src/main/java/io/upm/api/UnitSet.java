@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A set of identically configured database instances, which can optionally replicate. */
@@ -17,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 @Singular("unitset")
 @Plural("unitsets")
 @ShortNames("us")
-@AdditionalPrinterColumn(name = "TYPE", jsonPath = ".spec.type", priority = 1)
-@AdditionalPrinterColumn(name = "VERSION", jsonPath = ".spec.version", priority = 1)
 @AdditionalPrinterColumn(
     name = "EXPECTED",
     jsonPath = ".spec.units",
@@ -31,6 +30,10 @@ import org.jspecify.annotations.Nullable;
     name = "READY",
     jsonPath = ".status.readyUnits",
     type = AdditionalPrinterColumn.Type.INTEGER)
+@AdditionalPrinterColumn(name = "TYPE", jsonPath = ".spec.type")
+@AdditionalPrinterColumn(name = "VERSION", jsonPath = ".status.version")
+@AdditionalPrinterColumn(name = "PRIMARY", jsonPath = ".status.primary")
+@AdditionalPrinterColumn(name = "STATE", jsonPath = ".status.state")
 @AdditionalPrinterColumn(
     name = "AGE",
     jsonPath = ".metadata.creationTimestamp",
@@ -56,6 +59,28 @@ import org.jspecify.annotations.Nullable;
 public final class UnitSet extends CustomResource<UnitSetSpec, UnitSetStatus>
     implements Namespaced {
   private static final long serialVersionUID = 1L;
+
+  /**
+   * Returns the spec with the defaults that the status records. Read this instead of the spec to
+   * learn what the set runs.
+   */
+  public UnitSetSpec effectiveSpec() {
+    return recordedDefaults().map(defaults -> defaults.applyTo(getSpec())).orElseGet(this::getSpec);
+  }
+
+  /** Returns the defaults that the status records. */
+  public Optional<DefaultsStatus> recordedDefaults() {
+    return Optional.ofNullable(getStatus()).map(UnitSetStatus::defaults);
+  }
+
+  /** Returns a copy with another spec, which shares this object's metadata and status. */
+  public UnitSet copyWith(UnitSetSpec other) {
+    var copy = new UnitSet();
+    copy.setMetadata(getMetadata());
+    copy.setSpec(other);
+    copy.setStatus(getStatus());
+    return copy;
+  }
 
   /**
    * Overridden because fabric8 would otherwise search for a constructor each time it reads an

@@ -13,11 +13,14 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.model.annotation.SpecReplicas;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -48,12 +51,11 @@ public record UnitSetSpec(
             "Database engine, as its plugin names it. It is also the name of the"
                 + " engine's container, and can't be changed.")
         String type,
-    @Required
-        @Size(min = 1, max = 63)
+    @Size(min = 1, max = 63)
         @JsonDeserialize(using = VersionText.class)
         @JsonPropertyDescription(
             "Engine version, as a string in quotes, such as \"8.0.41\". A change is"
-                + " rolled out unit by unit.")
+                + " rolled out unit by unit. Without it, a new set gets its plugin's default and keeps that.")
         String version,
     @Size(max = 40)
         @JsonPropertyDescription(
@@ -95,7 +97,8 @@ public record UnitSetSpec(
         List<StorageSpec> storages,
     @Size(max = 16) @JsonPropertyDescription("Volumes that are empty in each new Pod.")
         List<EmptyDirSpec> emptyDir,
-    @JsonPropertyDescription("Secret with the passwords of the database accounts.")
+    @JsonPropertyDescription(
+            "Secret with the passwords of the database accounts. Without it, UPM generates them in the Secret <unitset>-secret.")
         @Nullable SecretSpec secret,
     @JsonPropertyDescription("Secret with the certificate that the engine presents to its clients.")
         @Nullable CertificateSecretSpec certificateSecret,
@@ -167,6 +170,37 @@ public record UnitSetSpec(
         @Nullable RestoreFromSpec restoreFrom,
     @JsonPropertyDescription("What happens to the PVCs when units are deleted.")
         @Nullable ClaimRetentionSpec persistentVolumeClaimRetentionPolicy,
+    @Size(min = 1, max = 32)
+        @JsonPropertyDescription(
+            "Size of each unit's data volume, such as 10Gi. It is short for an entry in storages.")
+        @Nullable String storageSize,
+    @Size(min = 1, max = 253)
+        @JsonPropertyDescription(
+            "Storage class of the volume that storageSize stands for. Defaults to the cluster's default class.")
+        @Nullable String storageClassName,
+    @Size(min = 1, max = 512)
+        @JsonPropertyDescription(
+            "Image of the engine, instead of the installation's. It must contain the engine in spec.version, and {version} stands for that. A change is rolled out unit by unit.")
+        @Nullable String image,
+    @Size(max = 32)
+        @JsonPropertyDescription("Tolerations of the Pods. A change is rolled out unit by unit.")
+        List<Toleration> tolerations,
+    @JsonPropertyDescription("Labels that a node must have. A change is rolled out unit by unit.")
+        Map<String, String> nodeSelector,
+    @Size(max = 8)
+        @JsonPropertyDescription(
+            "Additional containers in each Pod. A unit is ready only while they are. A change is rolled out unit by unit.")
+        List<Container> extraContainers,
+    @JsonPropertyDescription(
+            "The certificate that UPM issues, unless certificateSecret or certificateProfile is set.")
+        @Nullable TlsSpec tls,
+    @JsonPropertyDescription(
+            "Creates a NetworkPolicy for the Pods. Write {} for the defaults. Removing this field removes it.")
+        @Nullable NetworkPolicySpec networkPolicy,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        @JsonPropertyDescription(
+            "Shuts the database down and deletes its Pods, the primary last. Volumes, Secrets and Services are kept.")
+        boolean hibernate,
     @Default("false")
         @JsonPropertyDescription(
             "Pauses all changes to this set's Units and Services. Terminated Pods are"
@@ -191,43 +225,20 @@ public record UnitSetSpec(
     topologySpreadConstraints = Lists.copy(topologySpreadConstraints);
     imagePullSecrets = Lists.copy(imagePullSecrets);
     parameters = Lists.copy(parameters);
+    version = Objects.requireNonNullElse(version, "");
+    tolerations = Lists.copy(tolerations);
+    nodeSelector = Lists.copy(nodeSelector);
+    extraContainers = Lists.copy(extraContainers);
   }
 
-  /** Returns a copy with other environment variables and another Secret. */
-  public UnitSetSpec withEnvAndSecret(List<EnvVar> variables, @Nullable SecretSpec passwords) {
-    return new UnitSetSpec(
-        type,
-        version,
-        edition,
-        units,
-        sharedConfigName,
-        resources,
-        variables,
-        storages,
-        emptyDir,
-        passwords,
-        certificateSecret,
-        externalService,
-        unitService,
-        updateStrategy,
-        nodeAffinityPreset,
-        podAntiAffinityPreset,
-        extraVolume,
-        certificateProfile,
-        podMonitor,
-        resizePolicy,
-        plugin,
-        topologySpreadConstraints,
-        priorityClassName,
-        imagePullSecrets,
-        serviceAccountName,
-        minReadySeconds,
-        parameters,
-        topology,
-        proxy,
-        restoreFrom,
-        persistentVolumeClaimRetentionPolicy,
-        pause);
+  /** Returns a builder with this spec's values. */
+  public UnitSetSpecBuilder toBuilder() {
+    return new UnitSetSpecBuilder(this);
+  }
+
+  /** Returns a builder whose other fields are unset. */
+  public static UnitSetSpecBuilder of(String type, int units) {
+    return new UnitSetSpecBuilder().type(type).units(units);
   }
 
   /** Returns the pinned plugin version; empty to use the active one. */

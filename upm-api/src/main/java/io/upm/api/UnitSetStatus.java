@@ -38,6 +38,16 @@ public record UnitSetStatus(
     @JsonPropertyDescription("The Services of the units.") @Nullable UnitServices unitService,
     @JsonPropertyDescription("Id of the plugin that manages the set.") @Nullable String pluginId,
     @JsonPropertyDescription(
+            "Summary for people: Ready, Updating, Starting, NotReady, Degraded, Invalid, Paused, Stopped, Hibernating or Hibernated. Programs should read the conditions.")
+        @Nullable String state,
+    @JsonPropertyDescription("Engine version of the units, or several during an upgrade.")
+        @Nullable String version,
+    @JsonPropertyDescription("The primary, if the topology has one.") @Nullable String primary,
+    @JsonPropertyDescription("The values that UPM chose for fields that the spec omits.")
+        @Nullable DefaultsStatus defaults,
+    @JsonPropertyDescription("The administrator's connection Secret.")
+        @Nullable BindingStatus binding,
+    @JsonPropertyDescription(
             "Ready: all units and their topology are ready. Progressing: changes are"
                 + " being rolled out. Degraded: the set needs your attention. Valid: the spec"
                 + " can be applied. IndependentUnits: only present while several units run"

@@ -87,7 +87,10 @@ public record UnitSpec(
     @JsonPropertyDescription(
             "Backup that is restored to an empty data volume before the engine's first"
                 + " start. A volume that has data is never overwritten.")
-        @Nullable RestoreFromSpec restoreFrom) {
+        @Nullable RestoreFromSpec restoreFrom,
+    @JsonPropertyDescription(
+            "If true, the engine is shut down and the Pod is deleted. The volumes are kept.")
+        @Nullable Boolean hibernate) {
 
   /** The object whose deletion also deletes the PVCs. */
   public enum ClaimOwner {
@@ -127,7 +130,12 @@ public record UnitSpec(
   }
 
   public boolean running() {
-    return startup == null || startup;
+    return (startup == null || startup) && !hibernates();
+  }
+
+  /** Whether the Unit must have no Pod. */
+  public boolean hibernates() {
+    return hibernate != null && hibernate;
   }
 
   public boolean boundToNode() {

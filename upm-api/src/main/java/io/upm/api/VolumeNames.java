@@ -1,5 +1,7 @@
 package io.upm.api;
 
+import java.util.Locale;
+
 /** The names and mount paths of the volumes that the runtime adds to a Pod. */
 public final class VolumeNames {
   /** The Secret with the passwords. */
@@ -42,5 +44,10 @@ public final class VolumeNames {
 
   static boolean isPassword(String volume) {
     return SECRET.equals(volume) || LEGACY_SECRET.equals(volume) || CIPHER.equals(volume);
+  }
+
+  /** Returns the mount path of a volume whose spec has none, such as {@code /DATA_MOUNT}. */
+  public static String defaultMountPath(String volume) {
+    return "/" + volume.toUpperCase(Locale.ROOT).replace('-', '_') + "_MOUNT";
   }
 }

@@ -46,11 +46,24 @@ class CrdsTest {
    */
   private static final Map<String, String> FOREIGN =
       Map.of(
-          "spec.env", "pod.spec.containers.env",
-          "spec.extraVolume.volume", "pod.spec.volumes",
-          "spec.topologySpreadConstraints.labelSelector", "deployment.spec.selector",
-          "spec.template.spec", "pod.spec",
-          "spec.volumeClaimTemplates.spec", "persistentvolumeclaim.spec");
+          "spec.tolerations",
+          "pod.spec.tolerations",
+          "spec.extraContainers",
+          "pod.spec.containers",
+          "spec.networkPolicy.clients",
+          "networkpolicy.spec.ingress.from",
+          "spec.networkPolicy.monitoring",
+          "networkpolicy.spec.ingress.from",
+          "spec.env",
+          "pod.spec.containers.env",
+          "spec.extraVolume.volume",
+          "pod.spec.volumes",
+          "spec.topologySpreadConstraints.labelSelector",
+          "deployment.spec.selector",
+          "spec.template.spec",
+          "pod.spec",
+          "spec.volumeClaimTemplates.spec",
+          "persistentvolumeclaim.spec");
 
   /** Lists whose items have a name: each name is there once, and several appliers can share one. */
   private static final Map<String, List<String>> KEYED =

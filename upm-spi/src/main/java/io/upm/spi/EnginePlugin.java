@@ -3,9 +3,13 @@ package io.upm.spi;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.ProxyDescriptor;
+import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
@@ -140,6 +144,30 @@ public interface EnginePlugin {
    * @param settings the UnitSet's environment variables
    */
   default Optional<SetGroup> group(String set, String mode, Map<String, String> settings) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the values for the fields that a new UnitSet omits. Without them a manifest must name
+   * its version, and gets the first mode that has a topology, the engine's minimum resources and no
+   * certificate.
+   */
+  default Optional<SetDefaults> unitSetDefaults() {
+    return Optional.empty();
+  }
+
+  /**
+   * Describes how a client connects. Without this, a connection Secret has only the host, the
+   * client port and the credentials.
+   */
+  default Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns what makes a user the owner of a declared database; empty if the engine has no owners.
+   */
+  default Optional<Ownership> ownership(String database, String user) {
     return Optional.empty();
   }
 

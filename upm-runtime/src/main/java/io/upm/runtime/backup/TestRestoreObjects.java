@@ -21,7 +21,6 @@ import io.upm.api.UnitSetSpec;
 import io.upm.api.VerifySpec;
 import io.upm.runtime.engine.DataCheck;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -66,39 +65,35 @@ final class TestRestoreObjects {
   private static UnitSetSpec spec(Backup backup, UnitSetSpec original) {
     BackupStatus status = Objects.requireNonNull(backup.getStatus());
     VerifySpec verify = Objects.requireNonNull(backup.getSpec().verify());
-    return new UnitSetSpec(
-        original.type(),
-        Objects.requireNonNullElse(status.engineVersion(), original.version()),
-        original.edition(),
-        1,
-        original.sharedConfigName(),
-        verify.resources() == null ? original.resources() : verify.resources(),
-        original.env(),
-        original.storages().stream().map(storage -> sized(storage, verify)).toList(),
-        original.emptyDir(),
-        original.secret(),
-        original.certificateSecret(),
-        null,
-        null,
-        null,
-        original.nodeAffinityPreset(),
-        original.podAntiAffinityPreset(),
-        original.extraVolume().stream().filter(TestRestoreObjects::isSafeToShare).toList(),
-        original.certificateProfile(),
-        null,
-        List.of(),
-        original.plugin(),
-        original.topologySpreadConstraints(),
-        original.priorityClassName(),
-        original.imagePullSecrets(),
-        original.serviceAccountName(),
-        null,
-        original.parameters(),
-        null,
-        null,
-        new RestoreFromSpec(backup.getMetadata().getName(), null, null, null),
-        new ClaimRetentionSpec(ClaimRetentionSpec.Policy.DELETE, ClaimRetentionSpec.Policy.DELETE),
-        false);
+    return UnitSetSpec.of(original.type(), 1)
+        .version(Objects.requireNonNullElse(status.engineVersion(), original.version()))
+        .edition(original.edition())
+        .image(original.image())
+        .sharedConfigName(original.sharedConfigName())
+        .resources(verify.resources() == null ? original.resources() : verify.resources())
+        .env(original.env())
+        .storages(original.storages().stream().map(storage -> sized(storage, verify)).toList())
+        .emptyDir(original.emptyDir())
+        .secret(original.secret())
+        .certificateSecret(original.certificateSecret())
+        .nodeAffinityPreset(original.nodeAffinityPreset())
+        .podAntiAffinityPreset(original.podAntiAffinityPreset())
+        .tolerations(original.tolerations())
+        .nodeSelector(original.nodeSelector())
+        .extraVolume(
+            original.extraVolume().stream().filter(TestRestoreObjects::isSafeToShare).toList())
+        .certificateProfile(original.certificateProfile())
+        .plugin(original.plugin())
+        .topologySpreadConstraints(original.topologySpreadConstraints())
+        .priorityClassName(original.priorityClassName())
+        .imagePullSecrets(original.imagePullSecrets())
+        .serviceAccountName(original.serviceAccountName())
+        .parameters(original.parameters())
+        .restoreFrom(new RestoreFromSpec(backup.getMetadata().getName(), null, null, null))
+        .persistentVolumeClaimRetentionPolicy(
+            new ClaimRetentionSpec(
+                ClaimRetentionSpec.Policy.DELETE, ClaimRetentionSpec.Policy.DELETE))
+        .build();
   }
 
   private static StorageSpec sized(StorageSpec storage, VerifySpec verify) {

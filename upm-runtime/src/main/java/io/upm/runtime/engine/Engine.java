@@ -6,9 +6,13 @@ import io.upm.spi.Problem;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.ProxyDescriptor;
+import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,6 +48,21 @@ public interface Engine {
 
   /** See {@link io.upm.spi.EnginePlugin#edition}. */
   default Optional<String> edition(EngineVersion version) {
+    return Optional.empty();
+  }
+
+  /** See {@link io.upm.spi.EnginePlugin#unitSetDefaults}. */
+  default Optional<SetDefaults> unitSetDefaults() {
+    return Optional.empty();
+  }
+
+  /** See {@link io.upm.spi.EnginePlugin#connectionProfile}. */
+  default Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
+    return Optional.empty();
+  }
+
+  /** See {@link io.upm.spi.EnginePlugin#ownership}. */
+  default Optional<Ownership> ownership(String database, String user) {
     return Optional.empty();
   }
 

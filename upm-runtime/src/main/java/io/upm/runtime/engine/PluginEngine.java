@@ -15,9 +15,13 @@ import io.upm.spi.action.ProvisionDescriptor;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.ProxyDescriptor;
+import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
@@ -128,6 +132,24 @@ public final class PluginEngine implements Engine {
   @Override
   public Optional<String> edition(EngineVersion version) {
     return callPlugin("edition", plugin -> Objects.requireNonNull(plugin.edition(version)));
+  }
+
+  @Override
+  public Optional<SetDefaults> unitSetDefaults() {
+    return callPlugin(
+        "unitSetDefaults", plugin -> Objects.requireNonNull(plugin.unitSetDefaults()));
+  }
+
+  @Override
+  public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
+    return callPlugin(
+        "connectionProfile", plugin -> Objects.requireNonNull(plugin.connectionProfile(request)));
+  }
+
+  @Override
+  public Optional<Ownership> ownership(String database, String user) {
+    return callPlugin(
+        "ownership", plugin -> Objects.requireNonNull(plugin.ownership(database, user)));
   }
 
   @Override

@@ -91,6 +91,7 @@ record ProvisionPlan(
         known.map(UnitProvision::formerPasswordUntil).orElse(null),
         List.of(),
         null,
+        all.binding(),
         all.conditions());
   }
 

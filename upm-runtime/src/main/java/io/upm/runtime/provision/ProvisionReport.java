@@ -46,6 +46,7 @@ final class ProvisionReport {
         decision.known().previousPasswordUntil().map(Conditions::time).orElse(null),
         units,
         decision.blocker().map(blocker -> waiting(blocker, last, view)).orElse(null),
+        last == null ? null : last.binding(),
         Conditions.merge(
             last == null ? null : last.conditions(),
             List.of(

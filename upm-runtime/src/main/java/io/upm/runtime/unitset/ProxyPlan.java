@@ -3,6 +3,7 @@ package io.upm.runtime.unitset;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.upm.api.EmptyDirSpec;
+import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.ProxySpec;
 import io.upm.api.ResourceSpec;
@@ -170,51 +171,47 @@ public final class ProxyPlan {
     String storageClass =
         parent.storages().isEmpty() ? null : parent.storages().getFirst().storageClassName();
     boolean ownCertificate = proxy.certificateSecret() != null;
-    return new UnitSetSpec(
-        engine.descriptor().engine(),
-        Optional.ofNullable(proxy.version())
-            .or(() -> live.map(UnitSetSpec::version))
-            .orElse(descriptor.defaultVersion()),
-        /* edition= */ null,
-        Objects.requireNonNullElse(proxy.units(), DEFAULT_UNITS),
-        /* sharedConfigName= */ null,
-        Objects.requireNonNullElseGet(proxy.resources(), ProxyPlan::defaultResources),
-        /* env= */ List.of(),
-        live.map(UnitSetSpec::storages)
-            .orElse(
-                descriptor.persistent()
-                    ? List.of(new StorageSpec(volume, DATA_MOUNT, VOLUME_SIZE, storageClass))
-                    : List.of()),
-        live.map(UnitSetSpec::emptyDir)
-            .orElse(
-                descriptor.persistent()
-                    ? List.of()
-                    : List.of(new EmptyDirSpec(volume, DATA_MOUNT, VOLUME_SIZE))),
-        new SecretSpec(nameFor(database) + "-secret", "/SECRET_MOUNT", null),
-        ownCertificate ? proxy.certificateSecret() : parent.certificateSecret(),
-        Objects.requireNonNullElse(
-            proxy.service(),
-            new ServiceSpec(ServiceSpec.Type.CLUSTER_IP, Map.of(), null, List.of(), null, null)),
-        /* unitService= */ null,
-        /* updateStrategy= */ null,
-        parent.nodeAffinityPreset(),
-        UnitSetSpec.AntiAffinity.SOFT,
-        /* extraVolume= */ List.of(),
-        ownCertificate ? null : parent.certificateProfile(),
-        parent.podMonitor(),
-        /* resizePolicy= */ List.of(),
-        /* plugin= */ null,
-        /* topologySpreadConstraints= */ List.of(),
-        parent.priorityClassName(),
-        parent.imagePullSecrets(),
-        /* serviceAccountName= */ null,
-        /* minReadySeconds= */ null,
-        proxy.parameters(),
-        new SetTopologySpec(descriptor.mode(), null, backend),
-        /* proxy= */ null,
-        /* restoreFrom= */ null,
-        parent.persistentVolumeClaimRetentionPolicy(),
-        live.filter(UnitSetSpec::pause).isPresent());
+    return UnitSetSpec.of(
+            engine.descriptor().engine(), Objects.requireNonNullElse(proxy.units(), DEFAULT_UNITS))
+        .version(
+            Optional.ofNullable(proxy.version())
+                .or(() -> live.map(UnitSetSpec::version))
+                .orElse(descriptor.defaultVersion()))
+        .resources(Objects.requireNonNullElseGet(proxy.resources(), ProxyPlan::defaultResources))
+        .storages(
+            live.map(UnitSetSpec::storages)
+                .orElse(
+                    descriptor.persistent()
+                        ? List.of(new StorageSpec(volume, DATA_MOUNT, VOLUME_SIZE, storageClass))
+                        : List.of()))
+        .emptyDir(
+            live.map(UnitSetSpec::emptyDir)
+                .orElse(
+                    descriptor.persistent()
+                        ? List.of()
+                        : List.of(new EmptyDirSpec(volume, DATA_MOUNT, VOLUME_SIZE))))
+        .secret(new SecretSpec(Names.passwordSecret(nameFor(database)), "/SECRET_MOUNT", null))
+        .certificateSecret(ownCertificate ? proxy.certificateSecret() : parent.certificateSecret())
+        .certificateProfile(ownCertificate ? null : parent.certificateProfile())
+        .externalService(
+            Objects.requireNonNullElse(
+                proxy.service(),
+                new ServiceSpec(
+                    ServiceSpec.Type.CLUSTER_IP, Map.of(), null, List.of(), null, null)))
+        .nodeAffinityPreset(parent.nodeAffinityPreset())
+        .podAntiAffinityPreset(UnitSetSpec.AntiAffinity.SOFT)
+        .tolerations(parent.tolerations())
+        .nodeSelector(parent.nodeSelector())
+        .podMonitor(parent.podMonitor())
+        .priorityClassName(parent.priorityClassName())
+        .imagePullSecrets(parent.imagePullSecrets())
+        .parameters(proxy.parameters())
+        .topology(new SetTopologySpec(descriptor.mode(), null, backend))
+        .persistentVolumeClaimRetentionPolicy(parent.persistentVolumeClaimRetentionPolicy())
+        .networkPolicy(parent.networkPolicy())
+        .hibernate(parent.hibernate())
+        .pause(live.filter(UnitSetSpec::pause).isPresent())
+        .build();
   }
 
   /** Changing these values would replace running Pods. */

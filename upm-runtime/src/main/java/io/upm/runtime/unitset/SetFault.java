@@ -34,7 +34,8 @@ final class SetFault {
         set.getStatus() != null
             ? set.getStatus()
             : new UnitSetStatus(
-                null, 0, 0, null, null, null, null, null, null, null, null, List.of());
+                null, 0, 0, null, null, null, null, null, null, null, null, null, null, null, null,
+                null, List.of());
     var conditions = new ArrayList<Condition>(last.conditions());
     conditions.removeIf(one -> SetConditions.DEGRADED.equals(one.getType()));
     conditions.addAll(
@@ -55,6 +56,11 @@ final class SetFault {
         last.externalService(),
         last.unitService(),
         fault.key().id(),
+        "Degraded",
+        last.version(),
+        last.primary(),
+        last.defaults(),
+        last.binding(),
         conditions);
   }
 }

@@ -63,6 +63,11 @@ final class SetReport {
             : null,
         unitServices(),
         view.engines().engine().map(engine -> engine.plugin().id()).orElse(null),
+        null,
+        null,
+        null,
+        null,
+        null,
         Conditions.merge(
             last == null ? null : last.conditions(),
             new SetConditions(view, decision).desired(failures),

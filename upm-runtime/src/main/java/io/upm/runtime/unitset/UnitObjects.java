@@ -83,7 +83,8 @@ public final class UnitObjects {
             retention(plan, desired),
             null,
             null,
-            restore));
+            restore,
+            null));
     return unit;
   }
 

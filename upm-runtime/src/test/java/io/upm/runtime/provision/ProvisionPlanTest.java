@@ -140,6 +140,7 @@ class ProvisionPlanTest {
             known.formerPasswordUntil(),
             List.of(),
             known.waitingFor(),
+            known.binding(),
             known.conditions()));
     user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
     user.getMetadata().setDeletionTimestamp(now.minus(DecideProvision.DROP_DELAY).toString());

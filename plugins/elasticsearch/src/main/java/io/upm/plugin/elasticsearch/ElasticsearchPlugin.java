@@ -17,8 +17,12 @@ import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Limits;
+import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
@@ -67,6 +71,22 @@ public final class ElasticsearchPlugin implements EnginePlugin {
   @Override
   public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
     return UpgradePaths.obstacle(from, to);
+  }
+
+  @Override
+  public Optional<SetDefaults> unitSetDefaults() {
+    return Optional.of(
+        new SetDefaults(
+            "9.5.3",
+            NodeMode.CLUSTER.text(),
+            NodeMode.CLUSTER.text(),
+            new Limits(2L << 30, 100),
+            /* tls= */ false));
+  }
+
+  @Override
+  public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
+    return Optional.of(ElasticsearchConnection.profile(request));
   }
 
   @Override

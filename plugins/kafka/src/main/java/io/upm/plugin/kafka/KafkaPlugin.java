@@ -14,12 +14,18 @@ import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Limits;
+import io.upm.spi.engine.Ownership;
+import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The plugin for Kafka 3.9 and 4. */
@@ -42,6 +48,31 @@ public final class KafkaPlugin implements EnginePlugin {
   @Override
   public boolean membersVote(String mode) {
     return KafkaEngine.CLUSTERED.contains(mode);
+  }
+
+  @Override
+  public Optional<SetDefaults> unitSetDefaults() {
+    return Optional.of(
+        new SetDefaults(
+            "4.4.0",
+            KafkaEngine.COMBINED,
+            KafkaEngine.COMBINED,
+            new Limits(1L << 30, 100),
+            /* tls= */ true));
+  }
+
+  @Override
+  public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
+    return Optional.of(KafkaConnection.profile(request));
+  }
+
+  @Override
+  public Optional<Ownership> ownership(String database, String user) {
+    return Optional.of(
+        new Ownership(
+            Map.of(),
+            Map.of(database, List.of("ALL"), "group:" + user + "*", List.of("READ")),
+            Map.of()));
   }
 
   @Override

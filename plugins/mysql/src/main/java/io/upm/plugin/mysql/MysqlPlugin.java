@@ -34,12 +34,18 @@ import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Limits;
+import io.upm.spi.engine.Ownership;
+import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The plugin for MySQL 8.0, 8.4 and 9.x. */
@@ -66,6 +72,33 @@ public final class MysqlPlugin implements EnginePlugin {
   @Override
   public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
     return VersionPath.obstacle(from, to);
+  }
+
+  @Override
+  public Optional<SetDefaults> unitSetDefaults() {
+    return Optional.of(
+        new SetDefaults(
+            "8.0.33",
+            MysqlEngine.ASYNC,
+            MysqlEngine.SEMI_SYNC,
+            new Limits(1L << 30, 100),
+            /* tls= */ true));
+  }
+
+  @Override
+  public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
+    return Optional.of(MysqlConnection.profile(request));
+  }
+
+  @Override
+  public Optional<Ownership> ownership(
+      String database,
+      String user) { // Django's test runner creates and drops the database test_<name>.
+    return Optional.of(
+        new Ownership(
+            Map.of(),
+            Map.of(database, List.of("ALL"), "test_" + database, List.of("ALL")),
+            Map.of()));
   }
 
   @Override

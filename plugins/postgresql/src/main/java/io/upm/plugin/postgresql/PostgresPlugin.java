@@ -29,13 +29,19 @@ import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Limits;
+import io.upm.spi.engine.Ownership;
+import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** PostgreSQL 15 to 18. */
@@ -58,6 +64,29 @@ public final class PostgresPlugin implements EnginePlugin {
   @Override
   public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
     return DataCompatibility.obstacle(from, to);
+  }
+
+  @Override
+  public Optional<SetDefaults> unitSetDefaults() {
+    return Optional.of(
+        new SetDefaults(
+            "17.10",
+            PostgresEngine.ASYNC,
+            PostgresEngine.SYNC,
+            new Limits(1L << 30, 100),
+            /* tls= */ true));
+  }
+
+  @Override
+  public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
+    return Optional.of(PostgresConnection.profile(request));
+  }
+
+  @Override
+  public Optional<Ownership> ownership(
+      String database,
+      String user) { // The test runners of Django, Rails and Prisma create a database of their own.
+    return Optional.of(new Ownership(Map.of("owner", user), Map.of(), Map.of("createdb", "true")));
   }
 
   @Override

@@ -21,8 +21,12 @@ import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Limits;
+import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.topology.TopologyManager;
@@ -65,6 +69,22 @@ public final class RedisPlugin implements EnginePlugin {
   @Override
   public boolean sharesUser(Set<String> purposes) {
     return RedisEngine.sharesUser(purposes);
+  }
+
+  @Override
+  public Optional<SetDefaults> unitSetDefaults() {
+    return Optional.of(
+        new SetDefaults(
+            "7.0.15",
+            RedisEngine.REPLICATION_MODE,
+            RedisEngine.REPLICATION_MODE,
+            new Limits(512L << 20, 100),
+            /* tls= */ true));
+  }
+
+  @Override
+  public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
+    return Optional.of(RedisConnection.profile(request));
   }
 
   @Override

@@ -16,8 +16,12 @@ import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Limits;
+import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.topology.TopologyManager;
@@ -44,6 +48,22 @@ public final class ZookeeperPlugin implements EnginePlugin {
   @Override
   public boolean membersVote(String mode) {
     return mode.equals(ZookeeperEngine.ENSEMBLE);
+  }
+
+  @Override
+  public Optional<SetDefaults> unitSetDefaults() {
+    return Optional.of(
+        new SetDefaults(
+            "3.9.7",
+            ZookeeperEngine.ENSEMBLE,
+            ZookeeperEngine.ENSEMBLE,
+            new Limits(1L << 30, 100),
+            /* tls= */ true));
+  }
+
+  @Override
+  public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
+    return Optional.of(ZookeeperConnection.profile(request));
   }
 
   @Override

@@ -1,0 +1,22 @@
+package io.upm.plugin.zookeeper;
+
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
+import io.upm.spi.engine.Port;
+import java.util.Map;
+
+/** Describes how clients connect to ZooKeeper. */
+final class ZookeeperConnection {
+  private ZookeeperConnection() {}
+
+  static ConnectionProfile profile(ConnectionRequest request) {
+    boolean tls = request.hasCertificate();
+    Port port = tls ? ZookeeperEngine.CLIENT_TLS : ZookeeperEngine.CLIENT;
+    return new ConnectionProfile(
+        "zookeeper",
+        request.port(port),
+        Map.of("connect-string", request.address(port), "ssl", Boolean.toString(tls)),
+        /* requiresLogin= */ false,
+        request.isEnabled("require_tls"));
+  }
+}

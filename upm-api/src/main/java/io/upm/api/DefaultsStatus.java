@@ -1,0 +1,83 @@
+package io.upm.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.ArrayList;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values that UPM chose for the fields that a UnitSet's spec omits. They are recorded, so that
+ * an upgrade of UPM or of a plugin doesn't change them.
+ */
+@JsonInclude(JsonInclude.Include.NON_EMPTY)
+public record DefaultsStatus(
+    @JsonPropertyDescription("Engine version while spec.version is omitted.")
+        @Nullable String version,
+    @JsonPropertyDescription("Mode while spec.topology.mode is omitted.") @Nullable String mode,
+    @JsonPropertyDescription("The value of mode while the set has one unit.")
+        @Nullable String singleUnitMode,
+    @JsonPropertyDescription("The value of mode once the set has several ready units.")
+        @Nullable String replicatedMode,
+    @JsonPropertyDescription("Memory request and limit while spec.resources is omitted.")
+        @Nullable String memory,
+    @JsonPropertyDescription("CPU request while spec.resources is omitted.") @Nullable String cpu,
+    @JsonPropertyDescription("Name of the volume that spec.storageSize stands for.")
+        @Nullable String volume,
+    @JsonPropertyDescription("Secret with the generated passwords while spec.secret is omitted.")
+        @Nullable String secret,
+    @JsonPropertyDescription("Whether UPM issues a certificate while spec.tls.enabled is omitted.")
+        @Nullable Boolean tls,
+    @JsonPropertyDescription("Secret with the certificate that UPM issues.")
+        @Nullable String certificateSecret) {
+
+  /** The defaults of a set whose spec omits nothing. */
+  public static final DefaultsStatus NONE =
+      new DefaultsStatus(null, null, null, null, null, null, null, null, null, null);
+
+  /** Returns the spec with these values in the fields that it omits. */
+  public UnitSetSpec applyTo(UnitSetSpec spec) {
+    if (equals(NONE)) {
+      return spec;
+    }
+    UnitSetSpecBuilder effective = spec.toBuilder();
+    if (spec.version().isEmpty() && version != null) {
+      effective.version(version);
+    }
+    SetTopologySpec topology = spec.topology();
+    if (mode != null && topology == null) {
+      effective.topology(new SetTopologySpec(mode, null, null));
+    }
+    if (mode != null && topology != null && topology.mode().isEmpty()) {
+      effective.topology(new SetTopologySpec(mode, topology.service(), topology.backend()));
+    }
+    if (spec.resources() == null && memory != null && cpu != null) {
+      effective.resources(
+          new ResourceSpec(
+              Map.of("memory", new Quantity(memory)),
+              Map.of("cpu", new Quantity(cpu), "memory", new Quantity(memory))));
+    }
+    if (spec.storageSize() != null && volume != null) {
+      var storages = new ArrayList<StorageSpec>();
+      storages.add(
+          new StorageSpec(
+              volume,
+              VolumeNames.defaultMountPath(volume),
+              spec.storageSize(),
+              spec.storageClassName()));
+      storages.addAll(spec.storages());
+      effective.storages(storages).storageSize(null).storageClassName(null);
+    }
+    if (spec.secret() == null && secret != null) {
+      effective.secret(
+          new SecretSpec(secret, VolumeNames.defaultMountPath(VolumeNames.SECRET), null));
+    }
+    if (spec.certificateSecret() == null
+        && spec.certificateProfile() == null
+        && certificateSecret != null) {
+      effective.certificateSecret(new CertificateSecretSpec(certificateSecret, null));
+    }
+    return effective.build();
+  }
+}

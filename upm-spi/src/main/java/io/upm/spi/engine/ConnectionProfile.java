@@ -1,0 +1,38 @@
+package io.upm.spi.engine;
+
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * How a client connects to an engine. The host adds the credentials and the CA, and publishes it as
+ * a connection Secret.
+ *
+ * @param type the type in the Service Binding specification, such as {@code postgresql}
+ * @param port the port to connect to, which is a TLS port if the engine has one
+ * @param entries further entries of the Secret, such as {@link #DATABASE}, {@link #URI} and {@link
+ *     #JDBC_URL}
+ * @param requiresLogin whether the engine refuses clients that don't log in
+ * @param requiresTls whether the engine refuses clients without TLS
+ */
+public record ConnectionProfile(
+    String type,
+    int port,
+    Map<String, String> entries,
+    boolean requiresLogin,
+    boolean requiresTls) {
+  public static final String DATABASE = "database";
+
+  /**
+   * The entry with a URI without credentials. The host inserts them after {@code ://}, if it has
+   * that.
+   */
+  public static final String URI = "uri";
+
+  /** The entry with the JDBC URL, which has no credentials. */
+  public static final String JDBC_URL = "jdbc-url";
+
+  public ConnectionProfile {
+    Objects.requireNonNull(type, "type");
+    entries = Map.copyOf(entries);
+  }
+}
