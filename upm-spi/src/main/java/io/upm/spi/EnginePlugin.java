@@ -49,7 +49,8 @@ public interface EnginePlugin {
 
   /**
    * Returns a hint for a parameter that isn't in the {@linkplain #parameters catalog}, such as one
-   * that users know from their own configuration files.
+   * that users know from their own configuration files. A name with a hint is refused even if it
+   * matches a wildcard, so an open catalog reserves the settings that UPM owns here.
    *
    * @param name the name as the user wrote it
    * @param version a version that {@link EngineDescriptor#serves(EngineVersion)}

@@ -61,6 +61,15 @@ public interface ConfigContract extends PluginUnderTest {
                 version.toString(), () -> setEachToItsBounds(typicalSituation(version))));
   }
 
+  /** A name that a wildcard accepts must reach the engine, or be refused by the renderer. */
+  @TestFactory
+  default Stream<DynamicTest> unlistedParametersAreRendered() {
+    return versions().stream()
+        .map(version ->
+            DynamicTest.dynamicTest(
+                version.toString(), () -> setUnlistedParameters(typicalSituation(version))));
+  }
+
   @TestFactory
   default Stream<DynamicTest> tooLittleMemoryIsAProblem() {
     Limits minimum = plugin().descriptor().minimum();
@@ -96,6 +105,21 @@ public interface ConfigContract extends PluginUnderTest {
           assertThat(files)
               .as("rendered with %s=%s", parameter.name(), value)
               .anySatisfy(file -> assertThat(file.content()).contains(parameter.name()));
+        }
+      }
+    }
+  }
+
+  private void setUnlistedParameters(Situation situation) {
+    ConfigRenderer renderer = plugin().config();
+    for (Parameter wildcard : plugin().parameters(situation.version).all()) {
+      if (wildcard.name().endsWith("*")) {
+        String name = wildcard.name().replace("*", "contract.unlisted");
+        ConfigInput input = situation.input(this, 0, Map.of(name, "471108"));
+        if (renderer.check(input).isEmpty()) {
+          assertThat(renderer.render(input))
+              .as("rendered with %s", name)
+              .anySatisfy(file -> assertThat(file.content()).contains("471108"));
         }
       }
     }

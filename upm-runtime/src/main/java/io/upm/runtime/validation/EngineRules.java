@@ -108,7 +108,10 @@ public final class EngineRules {
   /** Returns the problems of the parameters, each with a hint. */
   public static List<Problem> parameters(
       Engine engine, EngineVersion version, Map<String, String> values) {
-    return engine.parameters(version).check(values).stream()
+    return engine
+        .parameters(version)
+        .check(values, name -> engine.insteadOfParameter(name, version))
+        .stream()
         .map(problem ->
             problem.field().equals("spec.parameters")
                 ? withHint(problem, engine, version)

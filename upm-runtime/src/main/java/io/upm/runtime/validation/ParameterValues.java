@@ -112,6 +112,7 @@ public final class ParameterValues {
     String literal = Boolean.toString(value);
     return catalog
         .find(name)
+        .filter(_ -> catalog.lists(name))
         .flatMap(parameter ->
             firstAccepted(parameter, value ? List.of("ON", "YES") : List.of("OFF", "NO")))
         .orElse(literal);

@@ -7,14 +7,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The parameters of one engine version, by name. A name that ends with an asterisk stands for all
- * names with that prefix.
+ * The parameters of one engine version, by name.
+ *
+ * <p>A name that ends with an asterisk is a wildcard, which stands for all unlisted names with that
+ * prefix. The wildcard {@code *} makes the catalog open: it accepts any name and leaves the check
+ * to the engine. An unlisted name is still refused if the plugin reserves it, if it is a typo of a
+ * listed name, or if it isn't safe to write into a configuration file.
  */
 public final class ParameterCatalog {
   /**
@@ -25,6 +31,7 @@ public final class ParameterCatalog {
 
   private static final String FIELD = "spec.parameters.";
   private static final Pattern CAMEL_CASE_BOUNDARY = Pattern.compile("(?<=[a-z])(?=[A-Z])");
+  private static final Pattern UNLISTED_NAME = Pattern.compile("\\w[\\w.-]{0,249}");
 
   private final SortedMap<String, Parameter> byName;
 
@@ -56,19 +63,31 @@ public final class ParameterCatalog {
    * dashes or dots, or written in camel case, as the engines' manuals do.
    */
   public Optional<Parameter> find(String name) {
+    return findEntry(name).or(() -> findByWildcard(name));
+  }
+
+  /** Whether a parameter has an entry of its own, as opposed to matching a wildcard or nothing. */
+  public boolean lists(String name) {
+    return !isWildcard(name) && findEntry(name).isPresent();
+  }
+
+  private static boolean isWildcard(String name) {
+    return name.endsWith("*");
+  }
+
+  private Optional<Parameter> findEntry(String name) {
     return Stream.of(name, name.replace('-', '_'), name.replace('_', '-'))
         .flatMap(spelling -> Stream.ofNullable(byName.get(spelling)))
         .findFirst()
         .or(() -> findIgnoringCase(name))
-        .or(() -> findIgnoringCase(CAMEL_CASE_BOUNDARY.matcher(name).replaceAll("_")))
-        .or(() -> findByWildcard(name));
+        .or(() -> findIgnoringCase(CAMEL_CASE_BOUNDARY.matcher(name).replaceAll("_")));
   }
 
   /** The longest matching wildcard describes the parameter, which keeps the user's name for it. */
   private Optional<Parameter> findByWildcard(String name) {
     return byName.values().stream()
         .filter(candidate ->
-            candidate.name().endsWith("*")
+            isWildcard(candidate.name())
                 && name.startsWith(candidate.name().substring(0, candidate.name().length() - 1)))
         .max(Comparator.comparingInt(candidate -> candidate.name().length()))
         .map(candidate ->
@@ -96,12 +115,32 @@ public final class ParameterCatalog {
 
   /** Validates a set of values. Returns an empty list if they can be rendered. */
   public List<Problem> check(Map<String, String> values) {
+    return check(values, _ -> Optional.empty());
+  }
+
+  /**
+   * Validates a set of values, and refuses the unlisted names that the plugin reserves.
+   *
+   * @param reserved returns what to do instead of setting a name, or empty if it isn't reserved;
+   *     see {@link io.upm.spi.EnginePlugin#insteadOfParameter}
+   */
+  public List<Problem> check(
+      Map<String, String> values, Function<String, Optional<String>> reserved) {
     var problems = new ArrayList<Problem>();
     for (var entry : new TreeMap<>(values).entrySet()) {
       String name = entry.getKey();
       Parameter parameter = find(name).orElse(null);
       if (parameter == null) {
-        problems.add(new Problem("spec.parameters", name, suggestion(name)));
+        problems.add(
+            new Problem(
+                "spec.parameters", name, reserved.apply(name).orElseGet(() -> suggestion(name))));
+      } else if (!lists(name)) {
+        reserved
+            .apply(name)
+            .or(() -> refuseUnlistedName(name, values.keySet()))
+            .map(allowed -> new Problem("spec.parameters", name, allowed))
+            .or(() -> checkUnlistedValue(parameter, entry.getValue()))
+            .ifPresent(problems::add);
       } else if (!name.equals(chosenSpelling(parameter, values))) {
         problems.add(
             new Problem(
@@ -118,6 +157,32 @@ public final class ParameterCatalog {
     return problems;
   }
 
+  private Optional<String> refuseUnlistedName(String name, Set<String> given) {
+    if (!UNLISTED_NAME.matcher(name).matches()) {
+      return Optional.of("use a name of letters, digits, underscores, dots and dashes");
+    }
+    List<String> meant = listedNames().filter(listed -> Spelling.isTypo(name, listed)).toList();
+    if (!meant.isEmpty()) {
+      return Optional.of("write " + String.join(" or ", meant));
+    }
+    return given.stream()
+        .filter(other -> withUnderscores(other).equalsIgnoreCase(withUnderscores(name)))
+        .min(Comparator.naturalOrder())
+        .filter(first -> !first.equals(name))
+        .map("only one spelling; %s is set too"::formatted);
+  }
+
+  /** Some engines end a line at a carriage return, and the rest would be another setting. */
+  private static Optional<Problem> checkUnlistedValue(Parameter parameter, String value) {
+    return value.indexOf('\r') < 0
+        ? parameter.check(value)
+        : Optional.of(new Problem(FIELD + parameter.name(), value, "use text on one line"));
+  }
+
+  private Stream<String> listedNames() {
+    return byName.keySet().stream().filter(name -> !isWildcard(name));
+  }
+
   /**
    * Returns the user's spelling of a parameter. If there are several, the engine's own is
    * preferred.
@@ -132,7 +197,7 @@ public final class ParameterCatalog {
   }
 
   private String suggestion(String name) {
-    List<String> suggestions = Spelling.meant(name, byName.keySet());
+    List<String> suggestions = Spelling.meant(name, listedNames().toList());
     return suggestions.isEmpty() ? UNKNOWN : "write " + String.join(" or ", suggestions);
   }
 

@@ -26,6 +26,37 @@ public final class Spelling {
         : same;
   }
 
+  /**
+   * Whether a name differs from another only in separators and case, and in at most one added,
+   * missing, replaced or swapped letter. This is stricter than {@link #meant}, because engines have
+   * settings as close as {@code min_wal_size} and {@code max_wal_size}.
+   */
+  static boolean isTypo(String written, String name) {
+    String one = plain(written);
+    String other = plain(name);
+    int start = 0;
+    while (start < one.length()
+        && start < other.length()
+        && one.charAt(start) == other.charAt(start)) {
+      start++;
+    }
+    int oneEnd = one.length();
+    int otherEnd = other.length();
+    while (oneEnd > start
+        && otherEnd > start
+        && one.charAt(oneEnd - 1) == other.charAt(otherEnd - 1)) {
+      oneEnd--;
+      otherEnd--;
+    }
+    String typed = one.substring(start, oneEnd);
+    String expected = other.substring(start, otherEnd);
+    boolean swapped =
+        typed.length() == 2 && new StringBuilder(typed).reverse().toString().equals(expected);
+    // Names that differ in a digit are usually members of a series.
+    return (swapped || (typed.length() <= 1 && expected.length() <= 1))
+        && (typed + expected).chars().noneMatch(Character::isDigit);
+  }
+
   private static String plain(String name) {
     return name.replaceAll("[-_.]", "").toLowerCase(Locale.ROOT);
   }

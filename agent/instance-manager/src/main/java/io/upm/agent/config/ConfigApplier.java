@@ -149,9 +149,14 @@ public final class ConfigApplier {
         .call(
             "check configuration",
             engine -> {
+              var version = input.instance().version();
               var found =
                   new ArrayList<>(
-                      engine.parameters(input.instance().version()).check(input.parameters()));
+                      engine
+                          .parameters(version)
+                          .check(
+                              input.parameters(),
+                              name -> engine.insteadOfParameter(name, version)));
               if (found.isEmpty()) {
                 found.addAll(engine.config().check(input));
               }

@@ -55,7 +55,8 @@ public final class ElasticsearchConfig implements ConfigRenderer {
   public static String serverValue(String name, String value) {
     String text = value.strip();
     if (name.startsWith("logger.")) {
-      return text;
+      // YAML reads the level OFF as a boolean.
+      return text.equals("false") ? "OFF" : text;
     }
     return text.matches("ON|(?i)true") ? "true" : text.matches("OFF|(?i)false") ? "false" : text;
   }
