@@ -84,7 +84,8 @@ public final class ProxysqlConfig implements ConfigRenderer {
     ParameterCatalog catalog = catalog(instance.version());
     var check =
         new ConfigCheck(input, ProxysqlEngine.DESCRIPTOR.minimum())
-            .parameters(catalog, PlainSettings::check)
+            .parameters(catalog, _ -> List.of())
+            .then(() -> PlainSettings.check(input.parameters()))
             .then(() -> ownedAmong(input.parameters()));
     for (Account account : ProxysqlEngine.DESCRIPTOR.accounts()) {
       check.require(
