@@ -33,7 +33,11 @@ make_search() {
     tar -C "$(jdk)" --dereference --exclude={src.zip,ct.sym,'classes_*.jsa'} -cf - bin conf lib release | tar -C "$home/jdk" -xf -
   fi
   chmod -R a+rX "$home"
-  ln "$system" "$work/context/root.tar"
+  # The official images have curl too, which "upm connect" runs.
+  unpack "$system" "$work/root"
+  install_packages "$work/root" "$BOOKWORM" curl
+  pack "$work/root" "$work/context/root.tar"
+  rm -rf --one-file-system "$work/root"
   image "$work" "$IMAGES/elasticsearch/Containerfile" "upm.local/$product:$version"
 }
 

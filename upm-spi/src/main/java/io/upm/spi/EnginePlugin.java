@@ -12,7 +12,9 @@ import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
 import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.EngineLifecycle;
+import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
 import java.util.Map;
@@ -169,6 +171,16 @@ public interface EnginePlugin {
    * Returns what makes a user the owner of a declared database; empty if the engine has no owners.
    */
   default Optional<Ownership> ownership(String database, String user) {
+    return Optional.empty();
+  }
+
+  /**
+   * Describes the engine's own client for {@code upm connect}; empty if it has none. The command
+   * line tool calls this on the user's machine, so it must not read the instance's files.
+   *
+   * @throws PluginException if this instance can't have a shell, with what to do instead
+   */
+  default Optional<ClientShell> shell(ShellRequest request) {
     return Optional.empty();
   }
 

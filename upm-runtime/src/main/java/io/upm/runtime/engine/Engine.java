@@ -14,6 +14,8 @@ import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
+import io.upm.spi.instance.ClientShell;
+import io.upm.spi.instance.ShellRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +65,11 @@ public interface Engine {
 
   /** See {@link io.upm.spi.EnginePlugin#ownership}. */
   default Optional<Ownership> ownership(String database, String user) {
+    return Optional.empty();
+  }
+
+  /** See {@link io.upm.spi.EnginePlugin#shell}. */
+  default Optional<ClientShell> shell(ShellRequest request) {
     return Optional.empty();
   }
 

@@ -23,6 +23,8 @@ import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
+import io.upm.spi.instance.ClientShell;
+import io.upm.spi.instance.ShellRequest;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -150,6 +152,11 @@ public final class PluginEngine implements Engine {
   public Optional<Ownership> ownership(String database, String user) {
     return callPlugin(
         "ownership", plugin -> Objects.requireNonNull(plugin.ownership(database, user)));
+  }
+
+  @Override
+  public Optional<ClientShell> shell(ShellRequest request) {
+    return callPlugin("shell", plugin -> Objects.requireNonNull(plugin.shell(request)));
   }
 
   @Override

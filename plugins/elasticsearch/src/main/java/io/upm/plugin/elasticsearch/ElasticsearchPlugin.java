@@ -25,7 +25,9 @@ import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
 import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.EngineLifecycle;
+import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +89,11 @@ public final class ElasticsearchPlugin implements EnginePlugin {
   @Override
   public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
     return Optional.of(ElasticsearchConnection.profile(request));
+  }
+
+  @Override
+  public Optional<ClientShell> shell(ShellRequest request) {
+    return Optional.of(ElasticsearchShell.of(request));
   }
 
   @Override

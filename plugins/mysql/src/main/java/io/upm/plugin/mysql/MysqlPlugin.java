@@ -42,7 +42,9 @@ import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.EngineLifecycle;
+import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +101,11 @@ public final class MysqlPlugin implements EnginePlugin {
             Map.of(),
             Map.of(database, List.of("ALL"), "test_" + database, List.of("ALL")),
             Map.of()));
+  }
+
+  @Override
+  public Optional<ClientShell> shell(ShellRequest request) {
+    return Optional.of(MysqlShell.of(request));
   }
 
   @Override

@@ -13,7 +13,9 @@ import io.upm.spi.engine.Mode;
 import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.Volume;
 import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.EngineLifecycle;
+import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +79,11 @@ public final class PgbouncerPlugin implements EnginePlugin {
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
     return PgbouncerConfig.insteadOf(name);
+  }
+
+  @Override
+  public Optional<ClientShell> shell(ShellRequest request) {
+    return Optional.of(PgbouncerShell.of(request));
   }
 
   @Override

@@ -37,8 +37,10 @@ import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +89,11 @@ public final class PostgresPlugin implements EnginePlugin {
       String database,
       String user) { // The test runners of Django, Rails and Prisma create a database of their own.
     return Optional.of(new Ownership(Map.of("owner", user), Map.of(), Map.of("createdb", "true")));
+  }
+
+  @Override
+  public Optional<ClientShell> shell(ShellRequest request) {
+    return Optional.of(PostgresShell.of(request));
   }
 
   @Override

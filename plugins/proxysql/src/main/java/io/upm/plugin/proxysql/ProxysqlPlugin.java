@@ -13,7 +13,9 @@ import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.EngineLifecycle;
+import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +41,11 @@ public final class ProxysqlPlugin implements EnginePlugin {
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
     return ProxysqlConfig.insteadOf(name, version);
+  }
+
+  @Override
+  public Optional<ClientShell> shell(ShellRequest request) {
+    return Optional.of(ProxysqlShell.of(request));
   }
 
   @Override

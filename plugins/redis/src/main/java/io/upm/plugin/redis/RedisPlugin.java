@@ -28,7 +28,9 @@ import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.EngineLifecycle;
+import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
 import java.util.Optional;
@@ -85,6 +87,11 @@ public final class RedisPlugin implements EnginePlugin {
   @Override
   public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
     return Optional.of(RedisConnection.profile(request));
+  }
+
+  @Override
+  public Optional<ClientShell> shell(ShellRequest request) {
+    return Optional.of(RedisShell.of(request));
   }
 
   @Override

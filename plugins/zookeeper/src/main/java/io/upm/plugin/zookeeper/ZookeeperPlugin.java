@@ -23,7 +23,9 @@ import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.EngineLifecycle;
+import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +66,11 @@ public final class ZookeeperPlugin implements EnginePlugin {
   @Override
   public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
     return Optional.of(ZookeeperConnection.profile(request));
+  }
+
+  @Override
+  public Optional<ClientShell> shell(ShellRequest request) {
+    return Optional.of(ZookeeperShell.of(request));
   }
 
   @Override
