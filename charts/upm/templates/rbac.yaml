@@ -35,7 +35,8 @@ rules:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [get, list, watch]
-  # Writes <unit>-agent-tls and watches those Secrets by label. Reads the Secrets that UnitSets and topologies name. RBAC can't select
+  # Writes <unit>-agent-tls and watches those Secrets by label. Writes generated passwords, certificates and connection Secrets.
+  # Reads the Secrets that UnitSets and topologies name. RBAC can't select
   # by label or by names unknown in advance, so this covers all Secrets. The runtime never deletes one.
   - apiGroups: [""]
     resources: [secrets]
@@ -47,6 +48,10 @@ rules:
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [get, list, watch, create, patch, delete]
+  # For spec.networkPolicy of a UnitSet.
+  - apiGroups: [networking.k8s.io]
+    resources: [networkpolicies]
+    verbs: [get, create, patch, delete]
   # The objects that a Project creates. They are never deleted, because a namespace's contents outlive its Project. A terminating
   # namespace is updated when its last unit has stopped.
   - apiGroups: [""]

@@ -263,6 +263,11 @@ public final class Names {
     return set + "-server-tls";
   }
 
+  /** Returns the name of the Secret with the key of a set's or a cluster's CA. */
+  public static String caSecret(String set) {
+    return set + "-cluster-ca";
+  }
+
   /** Returns the name of the Secret with the CA certificate that a set's clients trust. */
   public static String caCertificateSecret(String set) {
     return set + "-ca-cert";

@@ -70,4 +70,26 @@ public record UnitSetStatus(
   public UnitSetStatus {
     conditions = Lists.copy(conditions);
   }
+
+  /** Returns a copy with another connection Secret. */
+  public UnitSetStatus withBinding(@Nullable BindingStatus other) {
+    return new UnitSetStatus(
+        observedGeneration,
+        units,
+        readyUnits,
+        inUpdate,
+        unitPVCSynced,
+        unitImageSynced,
+        unitResourceSynced,
+        selector,
+        externalService,
+        unitService,
+        pluginId,
+        state,
+        version,
+        primary,
+        defaults,
+        other,
+        conditions);
+  }
 }

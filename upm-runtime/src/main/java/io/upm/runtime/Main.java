@@ -109,7 +109,9 @@ public final class Main {
         var units =
             new UnitReconciler(
                 environment(client, "unit"), plugins, agents, authority, config.agentImage());
-        var sets = new UnitSetReconciler(environment(client, "unitset"), plugins, objects);
+        var sets =
+            new UnitSetReconciler(
+                environment(client, "unitset"), plugins, objects, config.namespace());
         var schedules = new ScheduleReconciler(environment(client, "backupschedule"), plugins);
         plugins.setLabelLookup(sets::labels);
         topologies.registerMetrics(registry);

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.upm.api.ServiceSpec;
 import io.upm.runtime.backup.BackupReconciler;
 import io.upm.runtime.backup.ScheduleReconciler;
 import io.upm.runtime.call.GrpcCallReconciler;
@@ -22,6 +23,7 @@ import io.upm.runtime.testing.SimulatedAgents;
 import io.upm.runtime.testing.TestCluster;
 import io.upm.runtime.topology.NodeFitness;
 import io.upm.runtime.topology.TopologyObjects;
+import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.unit.AgentImage;
 import io.upm.runtime.unit.UnitReconciler;
 import io.upm.runtime.unitset.UnitSetReconciler;
@@ -91,7 +93,10 @@ final class RunningControllers implements AutoCloseable {
             scope,
             new Controllers.Reconcilers(
                 new UnitSetReconciler(
-                    environment(client, "unitset", metrics), engine, new NoTopologies()),
+                    environment(client, "unitset", metrics),
+                    engine,
+                    new NoTopologies(),
+                    "upm-system"),
                 units,
                 new ProjectReconciler(environment(client, "project", metrics)),
                 new GrpcCallReconciler(
@@ -171,7 +176,11 @@ final class RunningControllers implements AutoCloseable {
 
     @Override
     public List<Problem> applyOwned(
-        String engine, String namespace, SetView set, OwnerReference owner) {
+        String engine,
+        String namespace,
+        SetView set,
+        Optional<ServiceSpec> service,
+        OwnerReference owner) {
       return List.of();
     }
 

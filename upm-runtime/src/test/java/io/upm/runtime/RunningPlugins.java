@@ -62,7 +62,8 @@ final class RunningPlugins implements AutoCloseable {
         new UnitSetReconciler(
             RunningControllers.environment(client, "unitset", metrics),
             plugins,
-            new RunningControllers.NoTopologies());
+            new RunningControllers.NoTopologies(),
+            "upm-system");
     var units =
         new UnitReconciler(
             RunningControllers.environment(client, "unit", metrics),

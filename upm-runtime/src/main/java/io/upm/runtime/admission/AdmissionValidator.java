@@ -8,6 +8,7 @@ import io.upm.api.BackupScheduleSpec;
 import io.upm.api.BackupSpec;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
+import io.upm.api.DefaultsStatus;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.Names;
 import io.upm.api.Plugin;
@@ -27,6 +28,7 @@ import io.upm.runtime.provision.ProvisionRules;
 import io.upm.runtime.unit.UnitRules;
 import io.upm.runtime.unitset.JoiningSet;
 import io.upm.runtime.unitset.ProxyPlan;
+import io.upm.runtime.unitset.SetDefaulting;
 import io.upm.runtime.unitset.SetValidation;
 import io.upm.runtime.validation.IgnoredSettings;
 import io.upm.runtime.validation.IndependentUnits;
@@ -55,7 +57,7 @@ import java.util.stream.Stream;
 public final class AdmissionValidator {
   /** The UnitSet fields whose allowed values depend on the units' existing data. */
   private static final List<String> DATA_DEPENDENT_FIELDS =
-      List.of("version", "storages", "parameters", "topology");
+      List.of("version", "storages", "storageSize", "storageClassName", "parameters", "topology");
 
   private final KubernetesSerialization serialization;
   private final EngineRegistry engines;
@@ -173,15 +175,14 @@ public final class AdmissionValidator {
   }
 
   private List<String> setWarnings(JsonNode request) {
-    UnitSet set = serialization.convertValue(request.path("object"), UnitSet.class);
-    fillNameAndNamespace(set.getMetadata(), request);
+    UnitSet set = effective(request, request.path("object"));
     var warnings = new ArrayList<>(IgnoredSettings.of(set));
     if (!LegacyOperator.manages(set, List.of())
         && validateSet(request, set, request.path("oldObject"))
             instanceof SetValidation.Verdict.Valid fine) {
       warnings.addAll(SetValidation.warnings(fine.plan()));
       joining(set)
-          .flatMap(one -> one.warning(sets.find(one.bootstrapSet())))
+          .flatMap(one -> one.warning(findEffective(one.bootstrapSet())))
           .ifPresent(warnings::add);
     }
     independentUnits(set, set.getSpec().units()).forEach(warnings::add);
@@ -191,8 +192,8 @@ public final class AdmissionValidator {
   /** {@code kubectl scale} sends only the number of units, so the set is read. */
   private List<String> scaleWarnings(JsonNode request) {
     int units = request.path("object").path("spec").path("replicas").asInt();
-    return sets
-        .find(new SetRef(request.path("namespace").asText(), request.path("name").asText()))
+    return findEffective(
+            new SetRef(request.path("namespace").asText(), request.path("name").asText()))
         .stream()
         .flatMap(set -> independentUnits(set, units))
         .toList();
@@ -245,16 +246,18 @@ public final class AdmissionValidator {
   }
 
   private List<Problem> checkUnitSet(JsonNode request, JsonNode object, JsonNode old) {
-    UnitSet set = serialization.convertValue(object, UnitSet.class);
-    if (LegacyOperator.manages(set, List.of())) {
+    UnitSet written = serialization.convertValue(object, UnitSet.class);
+    if (LegacyOperator.manages(written, List.of())) {
       return List.of();
     }
+    DefaultsStatus defaults = defaults(request, written);
+    UnitSet set = SetDefaulting.apply(written, defaults);
     return switch (validateSet(request, set, old)) {
-      case SetValidation.Verdict.Invalid wrong -> wrong.problems();
+      case SetValidation.Verdict.Invalid wrong ->
+          SetDefaulting.asWritten(wrong.problems(), defaults);
       case SetValidation.Verdict.Valid fine ->
           old.isObject()
-              ? JoiningSet.changeOfCluster(
-                      serialization.convertValue(old, UnitSet.class), set, fine.plan().engine())
+              ? JoiningSet.changeOfCluster(effective(request, old), set, fine.plan().engine())
                   .stream()
                   .toList()
               : Stream.concat(
@@ -264,18 +267,39 @@ public final class AdmissionValidator {
     };
   }
 
+  private UnitSet effective(JsonNode request, JsonNode object) {
+    UnitSet written = serialization.convertValue(object, UnitSet.class);
+    return SetDefaulting.apply(written, defaults(request, written));
+  }
+
+  /** The object of an update has the stored status, and so the recorded defaults. */
+  private DefaultsStatus defaults(JsonNode request, UnitSet set) {
+    fillNameAndNamespace(set.getMetadata(), request);
+    return SetDefaulting.choose(set, engineOf(set), List.of(), Optional.empty(), Optional::empty);
+  }
+
+  private Optional<UnitSet> findEffective(SetRef ref) {
+    return sets.find(ref).map(set -> SetDefaulting.effective(set, engineOf(set)));
+  }
+
+  private Optional<Engine> engineOf(UnitSet set) {
+    return engines.findOrActive(
+        set.getSpec().type(),
+        set.getSpec().pluginVersion(),
+        new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName()));
+  }
+
   private Optional<JoiningSet> joining(UnitSet set) {
     return engines.find(set.getSpec().type()).flatMap(engine -> JoiningSet.of(set, engine));
   }
 
   private Optional<Problem> joinProblem(JoiningSet set) {
-    return sets.find(set.bootstrapSet())
+    return findEffective(set.bootstrapSet())
         .flatMap(founder ->
             engines.find(founder.getSpec().type()).flatMap(engine -> set.problem(founder, engine)));
   }
 
   private SetValidation.Verdict validateSet(JsonNode request, UnitSet set, JsonNode old) {
-    fillNameAndNamespace(set.getMetadata(), request);
     Map<String, String> annotations = set.getMetadata().getAnnotations();
     var ref = new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName());
     JsonNode spec = request.path("object").path("spec");
@@ -289,7 +313,7 @@ public final class AdmissionValidator {
             annotations == null ? Map.of() : annotations,
             set.getSpec(),
             engines.all().stream().map(engine -> engine.descriptor().engine()).sorted().toList(),
-            engines.findOrActive(set.getSpec().type(), set.getSpec().pluginVersion(), ref),
+            engineOf(set),
             changes ? sets.existingState(ref) : Surroundings.UNKNOWN);
     SetValidation.Verdict verdict = SetValidation.validate(set, subject, new TreeMap<>());
     // An unchanged proxy whose plugin was removed must not block changes of the database.
@@ -345,11 +369,7 @@ public final class AdmissionValidator {
   private <T extends HasMetadata> List<Problem> checkProvisioned(
       JsonNode request, Class<T> type, JsonNode old, BiFunction<T, Engine, List<Problem>> rules) {
     return referencedSet(request)
-        .flatMap(set ->
-            engines.findOrActive(
-                set.getSpec().type(),
-                set.getSpec().pluginVersion(),
-                new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName())))
+        .flatMap(this::engineOf)
         .map(engine ->
             newProblems(
                 request.path("object"),

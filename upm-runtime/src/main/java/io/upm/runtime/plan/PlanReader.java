@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.Unit;
@@ -22,6 +23,7 @@ import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.unit.UnitView;
 import io.upm.runtime.unitset.AddOnDecision;
 import io.upm.runtime.unitset.ObservedSet;
+import io.upm.runtime.unitset.SetDefaulting;
 import io.upm.runtime.unitset.SetReferences;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
@@ -96,24 +98,33 @@ public final class PlanReader {
         snapshot.units().stream()
             .filter(unit -> snapshot.set().filter(set -> Owners.controls(set, unit)).isPresent())
             .toList();
+    Optional<Engine> engine = plugins.findOrActive(type, desired.getSpec().pluginVersion());
+    var references = new SetReferences(client, planned);
+    DefaultsStatus defaults =
+        SetDefaulting.choose(
+            desired,
+            engine,
+            units,
+            topology(snapshot, name),
+            () -> references.defaultsOfRetainedVolume(desired, engine));
+    UnitSet effective = SetDefaulting.apply(desired, defaults);
     var view =
         new ObservedSet(
-            desired,
+            effective,
             new ObservedSet.Engines(
-                plugins.all().stream()
-                    .map(engine -> engine.descriptor().engine())
-                    .sorted()
-                    .toList(),
-                plugins.findOrActive(type, desired.getSpec().pluginVersion())),
+                plugins.all().stream().map(one -> one.descriptor().engine()).sorted().toList(),
+                engine),
             units,
             snapshot.services().stream()
                 .filter(service ->
                     snapshot.set().filter(set -> Owners.controls(set, service)).isPresent())
                 .toList(),
             AddOnDecision.View.NONE,
-            new SetReferences(client, planned).read(desired),
+            references.read(effective, defaults, engine),
             new ObservedSet.Topology(topology(snapshot, name), false),
-            Instant.now());
+            List.of(),
+            Instant.now(),
+            defaults);
     return new PlanInput(
         view,
         snapshot.set(),

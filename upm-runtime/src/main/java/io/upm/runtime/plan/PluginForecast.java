@@ -116,7 +116,7 @@ public final class PluginForecast {
    */
   private Optional<EngineVersion> version() {
     try {
-      EngineVersion version = EngineVersion.parse(set.getSpec().version());
+      EngineVersion version = EngineVersion.parse(set.effectiveSpec().version());
       boolean served =
           next.descriptor().serves(version)
               && current.filter(engine -> engine.descriptor().serves(version)).isPresent();

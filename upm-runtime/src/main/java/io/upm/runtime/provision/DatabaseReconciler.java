@@ -42,7 +42,8 @@ public final class DatabaseReconciler implements Reconciler<Database> {
                 Names.LABEL_DATABASE,
                 FIELD_MANAGER,
                 Database::new,
-                Declaration::of));
+                Declaration::of,
+                new DatabaseOwners(environment)));
   }
 
   @Override

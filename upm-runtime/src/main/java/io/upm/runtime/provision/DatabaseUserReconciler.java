@@ -42,7 +42,8 @@ public final class DatabaseUserReconciler implements Reconciler<DatabaseUser> {
                 Names.LABEL_DATABASE_USER,
                 FIELD_MANAGER,
                 DatabaseUser::new,
-                Declaration::of));
+                Declaration::of,
+                new UserAccess(environment, engines)));
   }
 
   @Override

@@ -13,13 +13,16 @@ import io.upm.api.DatabaseUserSpec.PasswordReference;
 import io.upm.api.Names;
 import io.upm.api.ProvisionSpec;
 import io.upm.api.ProvisionStatus;
+import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.Provision;
 import io.upm.spi.action.ProvisionDescriptor;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
+import io.upm.spi.engine.Ownership;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,8 +61,14 @@ record Declaration(
     if (spec.host() != null) {
       identity.put(ProvisionDescriptor.HOST, spec.host());
     }
+    PasswordReference password =
+        Objects.requireNonNullElseGet(
+            spec.secretRef(),
+            () ->
+                new PasswordReference(
+                    Names.userPasswordSecret(object.getMetadata().getName()), Names.KEY_PASSWORD));
     ObjectNode desired = JsonNodeFactory.instance.objectNode();
-    desired.put(ProvisionDescriptor.PASSWORD_KEY, spec.secretRef().key());
+    desired.put(ProvisionDescriptor.PASSWORD_KEY, password.key());
     var grants = desired.putArray(ProvisionDescriptor.GRANTS);
     for (GrantSpec grant : spec.grants()) {
       ObjectNode one = grants.addObject();
@@ -69,13 +78,7 @@ record Declaration(
     }
     options(desired, spec.options());
     return new Declaration(
-        object,
-        Subject.USER,
-        spec,
-        identity,
-        desired,
-        Optional.of(spec.secretRef()),
-        object.getStatus());
+        object, Subject.USER, spec, identity, desired, Optional.of(password), object.getStatus());
   }
 
   private static void options(ObjectNode desired, Map<String, String> given) {
@@ -143,6 +146,32 @@ record Declaration(
       all.remove(ProvisionDescriptor.GRANTS);
     }
     return all;
+  }
+
+  /** Returns the name of a database's owner, if it declares one. */
+  Optional<String> owner() {
+    return spec instanceof DatabaseSpec database
+        ? Optional.ofNullable(database.owner())
+        : Optional.empty();
+  }
+
+  /**
+   * Returns a copy with the options that the engine needs for a database's owner. Declared options
+   * win.
+   */
+  Declaration withOwnerOptions(Engine engine) {
+    Map<String, String> options =
+        owner()
+            .flatMap(user -> engine.ownership(name(), user))
+            .map(Ownership::databaseOptions)
+            .orElse(Map.of());
+    if (options.isEmpty()) {
+      return this;
+    }
+    ObjectNode all = desired.deepCopy();
+    ObjectNode given = all.withObjectProperty(ProvisionDescriptor.OPTIONS);
+    new TreeMap<>(options).forEach((key, value) -> given.putIfAbsent(key, given.textNode(value)));
+    return new Declaration(object, subject, spec, identity, all, password, status);
   }
 
   /** Returns a copy with another status. */

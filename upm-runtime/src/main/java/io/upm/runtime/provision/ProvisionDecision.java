@@ -91,6 +91,13 @@ record ProvisionDecision(
         step, finalizer, ready, reason, message, order, known, Optional.of(blocker), recheck);
   }
 
+  /** Returns a copy that is not ready, because applications can't use the object yet. */
+  ProvisionDecision awaitingAccess(String why) {
+    return new ProvisionDecision(
+            step, finalizer, false, DecideProvision.WAITING, why, order, known, blocker, recheck)
+        .recheckAfter(Duration.ofSeconds(2));
+  }
+
   /** Returns a copy that is rechecked after this delay, unless an earlier recheck is set. */
   ProvisionDecision recheckAfter(Duration after) {
     Duration soonest = recheck.filter(one -> one.compareTo(after) < 0).orElse(after);

@@ -12,10 +12,12 @@ import java.util.function.Supplier;
  * @param fieldManager the field manager of its status
  * @param factory creates an empty object
  * @param reader extracts an object's declaration
+ * @param access provides what applications need to use it
  */
 record ProvisionKind<R extends CustomResource<?, ProvisionStatus>>(
     Class<R> type,
     String label,
     String fieldManager,
     Supplier<R> factory,
-    Function<R, Declaration> reader) {}
+    Function<R, Declaration> reader,
+    ClientAccess access) {}

@@ -74,7 +74,7 @@ final class ProvisionObserver {
             units.stream().map(ProvisionObserver::candidate).toList(),
             type.flatMap(one -> topologies.state(one, namespace, set)).map(TopologyState::source));
     return new ProvisionView(
-        declared,
+        engine.map(declared::withOwnerOptions).orElse(declared),
         declared.isBeingDeleted() ? List.of() : problems(declared, duplicates, engine),
         !declared.isBeingDeleted() || set(declared).isPresent(),
         type,
@@ -90,6 +90,13 @@ final class ProvisionObserver {
         clock.instant(),
         duplicates.stream().anyMatch(other -> !other.isBeingDeleted()),
         timing(declared, units, primary));
+  }
+
+  /** Returns the engine of the object's UnitSet; empty while that has no Unit or no plugin. */
+  Optional<Engine> engine(Declaration declared) {
+    return units(declared.meta().getNamespace(), declared.spec().unitSet()).stream()
+        .findFirst()
+        .flatMap(index::engine);
   }
 
   /** Must be called when an object has been deleted. */

@@ -47,7 +47,13 @@ public final class ProvisionRules {
     if (!unsupported.isEmpty()) {
       return unsupported;
     }
-    return engine.checkAction(provision.apply(), declared.parameters(provision)).stream()
+    List<Problem> ofOwner = checkOwner(declared, engine);
+    if (!ofOwner.isEmpty()) {
+      return ofOwner;
+    }
+    return engine
+        .checkAction(provision.apply(), declared.withOwnerOptions(engine).parameters(provision))
+        .stream()
         .map(one ->
             new Problem(
                 one.field().startsWith(PARAMETERS)
@@ -56,6 +62,26 @@ public final class ProvisionRules {
                 one.value(),
                 one.allowed()))
         .toList();
+  }
+
+  private static List<Problem> checkOwner(Declaration database, Engine engine) {
+    if (database.owner().isEmpty()) {
+      return List.of();
+    }
+    String owner = database.owner().get();
+    return DatabaseOwners.desiredUser(database, engine)
+        .map(user ->
+            check(user, engine).stream()
+                .map(one -> new Problem("spec.owner", owner, one.allowed()))
+                .distinct()
+                .toList())
+        .orElseGet(() ->
+            List.of(
+                new Problem(
+                    "spec.owner",
+                    owner,
+                    "omit it, because %s has no owners; declare a DatabaseUser instead"
+                        .formatted(engine.descriptor().engine()))));
   }
 
   /** Rejects fields that only other engines support. */

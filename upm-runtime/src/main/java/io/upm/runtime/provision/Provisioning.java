@@ -164,6 +164,9 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
     if (declared.isBeingDeleted() && !declared.hasDropFinalizer()) {
       return UpdateControl.noUpdate();
     }
+    if (!declared.isBeingDeleted()) {
+      kind.access().prepare(declared);
+    }
     ProvisionView view =
         observer.observe(
             declared,
@@ -187,12 +190,28 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
     if (declared.isBeingDeleted() && decision.finalizer() == FinalizerChange.REMOVE) {
       return UpdateControl.noUpdate();
     }
-    ProvisionStatus status = ProvisionReport.status(view, decision, plan.units());
+    ClientAccess.Outcome access = completeAccess(declared, decision);
+    decision = access.awaited().map(decision::awaitingAccess).orElse(decision);
+    ProvisionStatus status =
+        ProvisionReport.status(view, decision, plan.units())
+            .withBinding(access.binding().orElse(null));
     // Write immediately if a call is waiting to be recorded.
     return ProvisionPlan.recordedCalls(status)
             .equals(ProvisionPlan.recordedCalls(object.getStatus()))
         ? statuses.write(object, status, decision.recheck())
         : statuses.writeImmediately(object, status, decision.recheck());
+  }
+
+  private ClientAccess.Outcome completeAccess(Declaration declared, ProvisionDecision decision) {
+    return decision
+        .known()
+        .applied()
+        .filter(_ -> decision.ready())
+        .flatMap(applied ->
+            observer
+                .engine(declared)
+                .map(engine -> kind.access().complete(declared, applied, engine)))
+        .orElseGet(() -> ClientAccess.Outcome.unchanged(declared));
   }
 
   /** An object with the same name in the engine may have waited for this deletion. */

@@ -5,12 +5,16 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.upm.api.Names;
+import io.upm.api.ServiceSpec;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;
+import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.topology.catalog.ManagedTopology;
 import io.upm.runtime.topology.catalog.ObjectKey;
 import io.upm.runtime.topology.catalog.TopologyCatalog;
 import io.upm.runtime.topology.catalog.TopologyKind;
+import io.upm.runtime.topology.routing.ServiceSettings;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import io.upm.spi.topology.FollowedTopology;
@@ -61,7 +65,11 @@ final class AppliedTopologyObjects implements TopologyObjects {
   private record ManagedObject(ManagedTopology topology, TopologyResource object) {}
 
   /** The spec to write, or the problems that prevent writing it. */
-  private record DesiredSpec(Map<String, Object> spec, boolean differs, List<Problem> problems) {}
+  private record DesiredSpec(
+      Map<String, Object> spec,
+      Optional<String> service,
+      boolean differs,
+      List<Problem> problems) {}
 
   AppliedTopologyObjects(KubernetesClient client, TopologyCatalog catalog, TopologyCache cache) {
     this.client = client;
@@ -71,14 +79,19 @@ final class AppliedTopologyObjects implements TopologyObjects {
 
   @Override
   public List<Problem> applyOwned(
-      String engine, String namespace, SetView set, OwnerReference owner) {
+      String engine,
+      String namespace,
+      SetView set,
+      Optional<ServiceSpec> service,
+      OwnerReference owner) {
     Optional<ManagedTopology> serving =
         catalog.ofEngine(engine, new ObjectKey(namespace, set.name())).stream()
             .filter(topology -> topology.specFor(set, Optional.empty(), Memory.EMPTY).isPresent())
             .findFirst();
     disownOthers(engine, namespace, set.name(), owner.getUid(), serving);
     return serving
-        .map(topology -> applyOwned(topology, namespace, set, owner))
+        .map(topology ->
+            applyOwned(topology, namespace, set, ServiceSettings.annotation(service), owner))
         .orElseGet(() ->
             List.of(
                 new Problem(
@@ -144,11 +157,15 @@ final class AppliedTopologyObjects implements TopologyObjects {
   }
 
   private List<Problem> applyOwned(
-      ManagedTopology topology, String namespace, SetView set, OwnerReference owner) {
+      ManagedTopology topology,
+      String namespace,
+      SetView set,
+      Optional<String> service,
+      OwnerReference owner) {
     var key = new ObjectKey(namespace, set.name());
     Optional<TopologyResource> cached = cache.find(topology.kind().name(), key);
     if (cached.isPresent() && owns(owner.getUid(), cached.get())) {
-      DesiredSpec desired = desiredSpec(topology, set, cached);
+      DesiredSpec desired = desiredSpec(topology, set, service, cached);
       if (!desired.problems().isEmpty() || !desired.differs()) {
         return desired.problems();
       }
@@ -162,15 +179,18 @@ final class AppliedTopologyObjects implements TopologyObjects {
               "a %s of this name exists and doesn't belong to this UnitSet: rename or delete it"
                   .formatted(topology.kind().name())));
     }
-    DesiredSpec desired = desiredSpec(topology, set, Optional.ofNullable(live));
+    DesiredSpec desired = desiredSpec(topology, set, service, Optional.ofNullable(live));
     if (desired.problems().isEmpty() && desired.differs()) {
-      write(topology, key, owner, desired.spec(), live);
+      write(topology, key, owner, desired, live);
     }
     return desired.problems();
   }
 
   private DesiredSpec desiredSpec(
-      ManagedTopology topology, SetView set, Optional<TopologyResource> current) {
+      ManagedTopology topology,
+      SetView set,
+      Optional<String> service,
+      Optional<TopologyResource> current) {
     Optional<Record> currentSpec = current.flatMap(object -> topology.read(object.spec()).value());
     Memory memory = current.map(object -> MemoryFields.read(object.status())).orElse(Memory.EMPTY);
     Record next =
@@ -182,14 +202,18 @@ final class AppliedTopologyObjects implements TopologyObjects {
     List<Problem> problems = topology.validate(next);
     Map<String, Object> spec = topology.write(next);
     boolean differs = currentSpec.map(record -> !topology.write(record).equals(spec)).orElse(true);
-    return new DesiredSpec(spec, differs, problems);
+    Optional<String> currentService =
+        current
+            .map(object -> object.raw().getMetadata().getAnnotations())
+            .map(all -> all.get(Names.ANNOTATION_SERVICE));
+    return new DesiredSpec(spec, service, differs || !service.equals(currentService), problems);
   }
 
   private void write(
       ManagedTopology topology,
       ObjectKey key,
       OwnerReference owner,
-      Map<String, Object> spec,
+      DesiredSpec desired,
       @Nullable TopologyResource live) {
     var builder =
         live == null
@@ -203,7 +227,11 @@ final class AppliedTopologyObjects implements TopologyObjects {
                 .withOwnerReferences(owner)
                 .endMetadata()
             : new GenericKubernetesResourceBuilder(live.raw());
-    GenericKubernetesResource object = builder.addToAdditionalProperties("spec", spec).build();
+    // One write, so that a load balancer never exists without its source ranges.
+    var metadata = builder.editMetadata().removeFromAnnotations(Names.ANNOTATION_SERVICE);
+    desired.service().ifPresent(json -> metadata.addToAnnotations(Names.ANNOTATION_SERVICE, json));
+    GenericKubernetesResource object =
+        metadata.endMetadata().addToAdditionalProperties("spec", desired.spec()).build();
     Resource<GenericKubernetesResource> resource =
         client
             .genericKubernetesResources(TopologyKind.context(topology.kind()))

@@ -1,6 +1,7 @@
 package io.upm.runtime.topology;
 
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.upm.api.ServiceSpec;
 import io.upm.spi.Problem;
 import io.upm.spi.topology.SetView;
 import java.util.List;
@@ -17,9 +18,15 @@ public interface TopologyObjects {
    * nothing changed.
    *
    * @param engine the value of {@code spec.type}
+   * @param service the settings of its Services
    * @return the problems; if there are any, nothing was written
    */
-  List<Problem> applyOwned(String engine, String namespace, SetView set, OwnerReference owner);
+  List<Problem> applyOwned(
+      String engine,
+      String namespace,
+      SetView set,
+      Optional<ServiceSpec> service,
+      OwnerReference owner);
 
   /** Deletes the object that {@link #applyOwned} created, if it exists and this UnitSet owns it. */
   void deleteOwned(String engine, String namespace, String set, String ownerUid);

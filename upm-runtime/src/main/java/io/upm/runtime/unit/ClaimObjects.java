@@ -117,7 +117,7 @@ final class ClaimObjects {
         .withName(name(unit, template))
         .withNamespace(unit.getMetadata().getNamespace())
         .withLabels(labels)
-        .withAnnotations(new TreeMap<>(template.metadata().annotations()))
+        .withAnnotations(annotations(unit, template))
         .withOwnerReferences(owners(unit))
         .endMetadata()
         .withSpec(
@@ -125,6 +125,15 @@ final class ClaimObjects {
                 ? template.spec()
                 : withoutShrinking(template.spec(), live.getSpec(), notExpandable))
         .build();
+  }
+
+  /** A recreated UnitSet reads from its retained PVC which defaults it had. */
+  private static Map<String, String> annotations(Unit unit, VolumeClaimTemplate template) {
+    var annotations = new TreeMap<>(template.metadata().annotations());
+    Optional.ofNullable(unit.getMetadata().getAnnotations())
+        .map(all -> all.get(Names.ANNOTATION_DEFAULTS))
+        .ifPresent(defaults -> annotations.put(Names.ANNOTATION_DEFAULTS, defaults));
+    return annotations;
   }
 
   /** A PVC has an owner only if it is to be garbage-collected with that owner. */

@@ -81,7 +81,9 @@ final class DecidePod {
 
   private Verdict decide() {
     if (view.children().pod().isEmpty()) {
-      return onMissing();
+      return unit.getSpec().hibernates()
+          ? Verdict.of(new PodStep.Wait("the Unit is hibernated"))
+          : onMissing();
     }
     Pod live = view.children().pod().get();
     boolean terminating = live.getMetadata().getDeletionTimestamp() != null;
@@ -95,6 +97,9 @@ final class DecidePod {
     LostNode.Verdict nodeVerdict = LostNode.judge(view, live);
     if (terminating) {
       return ending(live, nodeVerdict);
+    }
+    if (unit.getSpec().hibernates()) {
+      return Verdict.of(PodStep.Delete.of(live, "the Unit hibernates"));
     }
     if (hasTerminated(live)) {
       return onTerminated(live);

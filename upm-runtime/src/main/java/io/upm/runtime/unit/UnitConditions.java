@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.api.Conditions;
 import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.EngineContainer;
+import io.upm.api.Reasons;
 import io.upm.api.UnitStatus;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.unit.UnitDecision.Awaited;
@@ -95,11 +96,23 @@ public final class UnitConditions {
     if (!failures.isEmpty() && kept().isEmpty()) {
       return DesiredCondition.not(READY, "Failed", String.join(" ", failures));
     }
+    if (view.unit().getSpec().hibernates()) {
+      return isHibernated()
+          ? DesiredCondition.not(
+              READY,
+              Reasons.HIBERNATED,
+              "the Unit is hibernated: it has no Pod, and its volumes are kept")
+          : DesiredCondition.not(READY, "Hibernating", awaitedOr("the Pod is being deleted"));
+    }
     if (!view.unit().getSpec().running()) {
       return DesiredCondition.not(
           READY, "Stopped", "spec.startup is false: set it to true to start");
     }
     return kept(READY, this::readiness);
+  }
+
+  private boolean isHibernated() {
+    return view.unit().getSpec().hibernates() && view.children().pod().isEmpty();
   }
 
   private DesiredCondition readiness() {
@@ -262,6 +275,8 @@ public final class UnitConditions {
       case PodStep.Delete delete ->
           DesiredCondition.not(
               UPDATED, "Replacing", "the Pod is being replaced: " + delete.reason());
+      case PodStep.Wait wait when isHibernated() ->
+          DesiredCondition.is(UPDATED, Reasons.HIBERNATED, wait.reason());
       case PodStep.Wait wait -> DesiredCondition.not(UPDATED, "Waiting", wait.reason());
     };
   }

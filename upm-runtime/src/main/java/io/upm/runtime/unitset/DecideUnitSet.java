@@ -9,6 +9,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
 import io.upm.api.UpdateStrategySpec;
 import io.upm.runtime.unitset.SetDecision.TopologyStep;
+import io.upm.runtime.validation.AccountUsers;
 import io.upm.runtime.validation.SetSubject;
 import io.upm.spi.Problem;
 import io.upm.spi.topology.Backend;
@@ -74,14 +75,22 @@ public final class DecideUnitSet {
     return switch (SetValidation.validate(view.set(), subject, view.references().ports())) {
       case SetValidation.Verdict.Invalid invalid ->
           SetDecision.nothing(
-              Stream.concat(invalid.problems().stream(), implied.stream()).toList(), "");
+              Stream.concat(
+                      SetDefaulting.asWritten(invalid.problems(), view.defaults()).stream(),
+                      implied.stream())
+                  .toList(),
+              "");
       case SetValidation.Verdict.Valid _ when !implied.isEmpty() ->
           SetDecision.nothing(implied, "");
       case SetValidation.Verdict.Valid valid ->
           view.set().getSpec().pause()
               ? SetDecision.nothing(List.of(), "spec.pause is true: set it to false to resume")
               : onValidSpec(
-                  valid.plan().withHosts(view.references().hosts()).withLegacyLabels(legacyLabels));
+                  valid
+                      .plan()
+                      .withHosts(view.references().hosts())
+                      .withLegacyLabels(legacyLabels)
+                      .withDefaults(view.defaults()));
     };
   }
 
@@ -228,7 +237,8 @@ public final class DecideUnitSet {
                     scaleIn.count(),
                     live.orElse(null),
                     rollout.updateNow().contains(ordinal),
-                    false),
+                    /* leaving= */ false,
+                    Hibernation.hibernates(view, live)),
                 restore));
       }
     }
@@ -240,7 +250,12 @@ public final class DecideUnitSet {
                 UnitObjects.unit(
                     plan,
                     new UnitObjects.DesiredUnit(
-                        UnitLabels.ordinal(unit), scaleIn.count(), unit, false, true),
+                        UnitLabels.ordinal(unit),
+                        scaleIn.count(),
+                        unit,
+                        /* update= */ false,
+                        /* leaving= */ true,
+                        unit.getSpec().hibernates()),
                     restore)));
     return units;
   }
@@ -307,10 +322,7 @@ public final class DecideUnitSet {
     plan.engine()
         .descriptor()
         .accounts()
-        .forEach(account ->
-            users.put(
-                account.purpose(),
-                plan.spec().variable(account.variable()).orElse(account.defaultUser())));
+        .forEach(account -> users.put(account.purpose(), AccountUsers.of(account, plan.spec())));
     return users;
   }
 }

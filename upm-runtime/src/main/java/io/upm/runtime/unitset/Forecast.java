@@ -204,6 +204,8 @@ public final class Forecast {
         view.addOns(),
         view.references(),
         recovered(view.topology(), switchedOver),
-        view.now());
+        List.of(),
+        view.now(),
+        view.defaults());
   }
 }

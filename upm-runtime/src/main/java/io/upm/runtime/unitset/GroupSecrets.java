@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Names;
 import io.upm.api.Owners;
+import io.upm.runtime.connection.GeneratedSecrets;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.ClusterDomain;
 import io.upm.runtime.kube.RefusableWrites;
@@ -18,7 +19,6 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -77,7 +77,7 @@ final class GroupSecrets {
                 client
                     .resource(secret(member, name, owner, GroupCa.newRoot(clock.instant())))
                     .create());
-    var ca = new GroupCa(values(live), clock);
+    var ca = new GroupCa(GeneratedSecrets.values(live), clock);
     if (!live.hasOwnerReferenceFor(member.uid())) {
       client
           .resource(live)
@@ -94,7 +94,10 @@ final class GroupSecrets {
   private void issue(GroupMembership member, GroupCa ca) {
     OwnerReference owner = Owners.controller(member.set());
     Optional<Secret> live = find(member, member.secretName());
-    if (live.filter(secret -> Owners.controls(member.set(), secret) && ca.isCurrent(values(secret)))
+    if (live.filter(
+            secret ->
+                Owners.controls(member.set(), secret)
+                    && ca.isCurrent(GeneratedSecrets.values(secret)))
         .isEmpty()) {
       applier.applyTo(
           secret(
@@ -104,14 +107,14 @@ final class GroupSecrets {
               ca.issue(member.group().role(), member.dnsNames(domain))),
           live);
     }
-    String published = member.name() + "-ca-cert";
+    String published = Names.caCertificateSecret(member.name());
     applier.applyTo(
         secret(member, published, owner, Map.of(Names.KEY_CA_CERTIFICATE, ca.certificate())),
         find(member, published));
   }
 
   private static String caSecretName(GroupMembership member) {
-    return member.group().name() + "-cluster-ca";
+    return Names.caSecret(member.group().name());
   }
 
   private Optional<Secret> find(GroupMembership member, String name) {
@@ -131,12 +134,5 @@ final class GroupSecrets {
         .endMetadata()
         .withData(data)
         .build();
-  }
-
-  private static Map<String, String> values(Secret secret) {
-    var values =
-        new TreeMap<>(Objects.requireNonNullElse(secret.getData(), Map.<String, String>of()));
-    values.replaceAll((_, value) -> new String(Base64.getDecoder().decode(value), UTF_8));
-    return values;
   }
 }

@@ -2,6 +2,7 @@ package io.upm.runtime.unitset;
 
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
@@ -29,6 +30,7 @@ import java.util.SortedMap;
  * @param topology the state of its topology object
  * @param budgets all PodDisruptionBudgets in its namespace
  * @param now the time of the observation
+ * @param defaults the values that the spec of {@code set} has in place of omitted fields
  */
 public record ObservedSet(
     UnitSet set,
@@ -39,9 +41,10 @@ public record ObservedSet(
     References references,
     Topology topology,
     List<PodDisruptionBudget> budgets,
-    Instant now) {
+    Instant now,
+    DefaultsStatus defaults) {
 
-  /** Creates a view without PodDisruptionBudgets. */
+  /** Creates a view without PodDisruptionBudgets and defaults. */
   public ObservedSet(
       UnitSet set,
       Engines engines,
@@ -51,7 +54,17 @@ public record ObservedSet(
       References references,
       Topology topology,
       Instant now) {
-    this(set, engines, units, services, addOns, references, topology, List.of(), now);
+    this(
+        set,
+        engines,
+        units,
+        services,
+        addOns,
+        references,
+        topology,
+        List.of(),
+        now,
+        DefaultsStatus.NONE);
   }
 
   /**
@@ -125,7 +138,8 @@ public record ObservedSet(
         references,
         new Topology(topology.state(), successor, topology.warmingUp()),
         budgets,
-        now);
+        now,
+        defaults);
   }
 
   /** Whether the set should have a topology whose state, and so whose primary, is unknown. */

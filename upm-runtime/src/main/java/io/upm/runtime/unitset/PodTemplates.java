@@ -29,6 +29,7 @@ import io.upm.api.UpdateStrategySpec;
 import io.upm.api.VolumeNames;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.unit.pod.PodObjects;
+import io.upm.runtime.unit.pod.PodSecurity;
 import io.upm.spi.engine.SetGroup;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,10 @@ final class PodTemplates {
             .withPriorityClassName(nullIfEmpty(plan.spec().priorityClassName()))
             .withServiceAccountName(nullIfEmpty(plan.spec().serviceAccountName()))
             .withImagePullSecrets(pullSecrets(plan.spec()))
+            .withTolerations(plan.spec().tolerations())
+            .withNodeSelector(plan.spec().nodeSelector())
             .withContainers(container(plan))
+            .addAllToContainers(extraContainers(plan.spec()))
             .withVolumes(volumes(plan, unit))
             .build());
   }
@@ -138,6 +142,16 @@ final class PodTemplates {
         .withResizePolicy(resizePolicies(plan.spec()))
         .withVolumeMounts(mounts(plan))
         .build();
+  }
+
+  /** They get the engine's restricted security context, except for the values that they set. */
+  private static List<Container> extraContainers(UnitSetSpec spec) {
+    return spec.extraContainers().stream()
+        .map(one ->
+            new ContainerBuilder(one)
+                .withSecurityContext(PodSecurity.container(one.getSecurityContext()))
+                .build())
+        .toList();
   }
 
   private static List<ContainerPort> ports(SetPlan plan) {

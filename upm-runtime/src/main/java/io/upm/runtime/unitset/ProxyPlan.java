@@ -15,6 +15,7 @@ import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
+import io.upm.runtime.validation.AccountUsers;
 import io.upm.runtime.validation.SetSubject;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.Account;
@@ -112,7 +113,7 @@ public final class ProxyPlan {
         new SetTopologySpec.BackendSpec(
             database.getMetadata().getName(),
             spec.secret().name(),
-            spec.variable(administrator.get().variable()).orElse(administrator.get().defaultUser()),
+            AccountUsers.of(administrator.get(), spec),
             spec.secret().cipher());
     return new ProxyPlan(database, proxy, chosen.getFirst(), live).validate(backend);
   }

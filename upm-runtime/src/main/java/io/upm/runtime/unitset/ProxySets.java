@@ -7,13 +7,12 @@ import io.upm.api.Conditions;
 import io.upm.api.Owners;
 import io.upm.api.ProxySpec;
 import io.upm.api.UnitSet;
+import io.upm.runtime.connection.GeneratedPasswords;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.RefusableWrites;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.Account;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,7 +22,6 @@ final class ProxySets {
   private final KubernetesClient client;
   private final EngineRegistry engines;
   private final Applier applier;
-  private final SecureRandom random = new SecureRandom();
 
   ProxySets(KubernetesClient client, EngineRegistry engines) {
     this.client = client;
@@ -88,14 +86,9 @@ final class ProxySets {
     if (applier.find(secret.build()).isEmpty()) {
       plan.engine().descriptor().accounts().stream()
           .filter(Account::required)
-          .forEach(account -> secret.addToStringData(account.defaultUser(), newPassword()));
+          .forEach(account ->
+              secret.addToStringData(account.defaultUser(), GeneratedPasswords.newPassword()));
       client.resource(secret.build()).create();
     }
-  }
-
-  private String newPassword() {
-    var bytes = new byte[24];
-    random.nextBytes(bytes);
-    return HexFormat.of().formatHex(bytes);
   }
 }

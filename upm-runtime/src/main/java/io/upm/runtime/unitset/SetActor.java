@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Owners;
+import io.upm.api.SetTopologySpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.runtime.addon.AddOns;
@@ -17,6 +18,7 @@ import io.upm.spi.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -111,7 +113,14 @@ final class SetActor {
     return switch (step) {
       case TopologyStep.NoChange noChange -> List.of();
       case TopologyStep.Apply apply ->
-          topologies.applyOwned(engine, namespace, apply.set(), Owners.controller(set)).stream()
+          topologies
+              .applyOwned(
+                  engine,
+                  namespace,
+                  apply.set(),
+                  Optional.ofNullable(set.getSpec().topology()).map(SetTopologySpec::service),
+                  Owners.controller(set))
+              .stream()
               .map(Problem::sentence)
               .toList();
       case TopologyStep.Delete delete -> {

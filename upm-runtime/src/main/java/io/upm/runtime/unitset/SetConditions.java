@@ -4,9 +4,11 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.Conditions.DesiredCondition;
+import io.upm.api.Reasons;
 import io.upm.api.Unit;
 import io.upm.api.UnitSetStatus;
 import io.upm.api.UpdateStrategySpec;
+import io.upm.runtime.connection.ExposureWarning;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.validation.IgnoredSettings;
 import io.upm.runtime.validation.IndependentUnits;
@@ -76,6 +78,12 @@ final class SetConditions {
     if (!decision.problems().isEmpty()) {
       return DesiredCondition.not(READY, problemReason(), describeProblems());
     }
+    if (Hibernation.isComplete(view)) {
+      return DesiredCondition.not(
+          READY,
+          Reasons.HIBERNATED,
+          "the set is hibernated; to resume it: upm start " + view.set().getMetadata().getName());
+    }
     List<Unit> unready = view.units().stream().filter(unit -> !UnitState.isReady(unit)).toList();
     long ready = view.units().size() - unready.size();
     if (!unready.isEmpty() || view.units().size() < desired) {
@@ -116,6 +124,13 @@ final class SetConditions {
     int desired = view.set().getSpec().units();
     if (!decision.problems().isEmpty() || !decision.haltReason().isEmpty()) {
       return DesiredCondition.not(PROGRESSING, "Halted", "no changes are applied");
+    }
+    Optional<String> hibernation = Hibernation.progress(view);
+    if (hibernation.isPresent()) {
+      return DesiredCondition.is(
+          PROGRESSING,
+          view.set().getSpec().hibernate() ? "Hibernating" : "Resuming",
+          hibernation.get());
     }
     if (view.units().size() < desired) {
       return DesiredCondition.is(
@@ -228,6 +243,10 @@ final class SetConditions {
     }
     decision.budgets().unusableBudgetNote().ifPresent(notes::add);
     notes.addAll(IgnoredSettings.of(view.set()));
+    view.engines()
+        .engine()
+        .flatMap(engine -> ExposureWarning.of(view.set(), engine))
+        .ifPresent(notes::add);
     LegacyLabels.ignoredLabelNote(view).ifPresent(notes::add);
     return notes;
   }

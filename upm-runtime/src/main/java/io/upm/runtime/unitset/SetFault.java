@@ -56,7 +56,7 @@ final class SetFault {
         last.externalService(),
         last.unitService(),
         fault.key().id(),
-        "Degraded",
+        SetState.DEGRADED,
         last.version(),
         last.primary(),
         last.defaults(),

@@ -3,18 +3,22 @@ package io.upm.runtime.unitset;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.upm.api.DefaultsStatus;
 import io.upm.api.Owners;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.runtime.addon.AddOns;
+import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.kube.ClusterDomain;
 import io.upm.runtime.topology.TopologyObjects;
+import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -48,33 +52,42 @@ final class SetObserver {
     budgets = ofCluster;
   }
 
-  ObservedSet observe(UnitSet set, Context<UnitSet> context) {
+  /** Returns a view whose set has the defaults in its spec. */
+  ObservedSet observe(UnitSet stored, Context<UnitSet> context) {
     DisruptionBudgetSource known = budgets;
-    String type = set.getSpec().type();
+    String type = stored.getSpec().type();
+    var ref = new SetRef(stored.getMetadata().getNamespace(), stored.getMetadata().getName());
     Instant now = clock.instant();
+    Optional<Engine> engine = engines.findOrActive(type, stored.getSpec().pluginVersion(), ref);
+    List<Unit> units =
+        context
+            .getSecondaryResourcesAsStream(Unit.class)
+            .filter(unit -> Owners.controls(stored, unit))
+            .toList();
+    Optional<TopologyState> topology = topologies.state(type, ref.namespace(), ref.name());
+    DefaultsStatus defaults =
+        SetDefaulting.choose(
+            stored,
+            engine,
+            units,
+            topology,
+            () -> references.defaultsOfRetainedVolume(stored, engine));
+    UnitSet set = SetDefaulting.apply(stored, defaults);
     return new ObservedSet(
         set,
         new ObservedSet.Engines(
-            engines.all().stream().map(engine -> engine.descriptor().engine()).sorted().toList(),
-            engines.findOrActive(
-                type,
-                set.getSpec().pluginVersion(),
-                new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName()))),
-        context
-            .getSecondaryResourcesAsStream(Unit.class)
-            .filter(unit -> Owners.controls(set, unit))
-            .toList(),
+            engines.all().stream().map(one -> one.descriptor().engine()).sorted().toList(), engine),
+        units,
         context
             .getSecondaryResourcesAsStream(Service.class)
             .filter(service -> Owners.controls(set, service))
             .toList(),
         new AddOnDecision.View(addOns.available(), addOns.of(set), domain),
-        references.read(set),
-        new ObservedSet.Topology(
-            topologies.state(type, set.getMetadata().getNamespace(), set.getMetadata().getName()),
-            now.isBefore(firstReconcileTime(now).plus(WARM_UP))),
-        known == null ? List.of() : known.in(set.getMetadata().getNamespace()),
-        now);
+        references.read(set, defaults, engine),
+        new ObservedSet.Topology(topology, now.isBefore(firstReconcileTime(now).plus(WARM_UP))),
+        known == null ? List.of() : known.in(ref.namespace()),
+        now,
+        defaults);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.upm.runtime.unitset;
 
+import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
 import io.upm.api.SecretSpec;
 import io.upm.api.ServiceSpec;
@@ -14,6 +15,7 @@ import io.upm.spi.engine.Port;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param sharedPorts the port numbers from the shared configuration, by name
  * @param hosts the hostname labels of nodes, by node name
  * @param legacyLabels what the manifest implies outside its spec
+ * @param defaults the values that the spec has in place of omitted fields
  */
 public record SetPlan(
     UnitSet set,
@@ -34,20 +37,25 @@ public record SetPlan(
     EngineVersion version,
     SortedMap<String, Integer> sharedPorts,
     Map<String, String> hosts,
-    LegacyLabels legacyLabels) {
+    LegacyLabels legacyLabels,
+    DefaultsStatus defaults) {
 
   /** Creates a plan in which each node's hostname label equals its name. */
   public SetPlan(
       UnitSet set, Engine engine, EngineVersion version, SortedMap<String, Integer> sharedPorts) {
-    this(set, engine, version, sharedPorts, Map.of(), LegacyLabels.NONE);
+    this(set, engine, version, sharedPorts, Map.of(), LegacyLabels.NONE, DefaultsStatus.NONE);
   }
 
   SetPlan withHosts(Map<String, String> labels) {
-    return new SetPlan(set, engine, version, sharedPorts, labels, legacyLabels);
+    return new SetPlan(set, engine, version, sharedPorts, labels, legacyLabels, defaults);
   }
 
   SetPlan withLegacyLabels(LegacyLabels others) {
-    return new SetPlan(set, engine, version, sharedPorts, hosts, others);
+    return new SetPlan(set, engine, version, sharedPorts, hosts, others, defaults);
+  }
+
+  SetPlan withDefaults(DefaultsStatus others) {
+    return new SetPlan(set, engine, version, sharedPorts, hosts, legacyLabels, others);
   }
 
   /** Returns the Secret with the passwords, or null if there is none. */
@@ -78,12 +86,17 @@ public record SetPlan(
 
   /** Returns the image for the version. */
   String image() {
-    return engine.image(imageVersion());
+    return ownImage().orElseGet(() -> engine.image(imageVersion()));
   }
 
   /** Returns the same image under the name that release 0.1.0 used. */
   String previousImageName() {
-    return engine.legacyImage(imageVersion());
+    return ownImage().orElseGet(() -> engine.legacyImage(imageVersion()));
+  }
+
+  private Optional<String> ownImage() {
+    return Optional.ofNullable(spec().image())
+        .map(image -> image.strip().replace("{version}", version.toString()));
   }
 
   /** The edition is part of the tag, unless it is the community edition or has its own images. */
@@ -180,6 +193,10 @@ public record SetPlan(
     put(inputs, "priorityClassName", spec.priorityClassName());
     put(inputs, "serviceAccountName", spec.serviceAccountName());
     put(inputs, "imagePullSecrets", spec.imagePullSecrets());
+    put(inputs, "image", spec.image());
+    put(inputs, "tolerations", spec.tolerations());
+    put(inputs, "nodeSelector", spec.nodeSelector());
+    put(inputs, "extraContainers", spec.extraContainers());
     put(inputs, "ports", sharedPorts);
     put(inputs, "node", pinnedNode(unit));
     put(inputs, "restart", restartRequestedAt());

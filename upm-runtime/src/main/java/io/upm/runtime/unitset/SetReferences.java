@@ -5,12 +5,15 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Conditions;
+import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
 import io.upm.api.SecretSpec.CipherSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
+import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.kube.SharedConfig;
+import io.upm.runtime.validation.AccountUsers;
 import io.upm.runtime.validation.PlacementRules;
 import io.upm.runtime.validation.SecretRules;
 import java.time.Duration;
@@ -43,13 +46,39 @@ public final class SetReferences {
     this.hosts = new HostLabels(client);
   }
 
-  /** Reads the current state of the referenced objects. */
-  public ObservedSet.References read(UnitSet set) {
+  /** Returns the defaults that a deleted set of this name has recorded on its first data volume. */
+  public Optional<DefaultsStatus> defaultsOfRetainedVolume(UnitSet set, Optional<Engine> engine) {
+    String unit = Names.unit(set.getMetadata().getName(), 0);
+    return engine
+        .map(one -> Names.claim(unit, one.descriptor().dataVolume().name()))
+        .map(claim ->
+            client
+                .persistentVolumeClaims()
+                .inNamespace(set.getMetadata().getNamespace())
+                .withName(claim)
+                .get())
+        .flatMap(SetDefaulting::recordedOn);
+  }
+
+  /**
+   * Reads the current state of the referenced objects. Secrets that UPM generates count as
+   * existing, because they are created only for a valid spec.
+   */
+  public ObservedSet.References read(
+      UnitSet set, DefaultsStatus defaults, Optional<Engine> engine) {
     String namespace = set.getMetadata().getNamespace();
     var secrets = new TreeMap<String, Set<String>>();
     Duration maxAge = wasValid(set) ? SecretKeys.LONG_TTL : SecretKeys.SHORT_TTL;
     for (String name : SecretRules.names(set.getSpec())) {
-      keys(namespace, name, maxAge).ifPresent(keys -> secrets.put(name, keys.names()));
+      if (name.equals(defaults.secret())) {
+        engine.ifPresent(one ->
+            secrets.put(name, Set.copyOf(AccountUsers.all(one.descriptor(), set.getSpec()))));
+      } else if (name.equals(defaults.certificateSecret())) {
+        secrets.put(
+            name, Set.of(Names.KEY_CERTIFICATE, Names.KEY_PRIVATE_KEY, Names.KEY_CA_CERTIFICATE));
+      } else {
+        keys(namespace, name, maxAge).ifPresent(keys -> secrets.put(name, keys.names()));
+      }
     }
     Set<String> encrypted = encrypted(set, maxAge);
     if (!encrypted.isEmpty()) {

@@ -1,9 +1,11 @@
 package io.upm.runtime.unitset;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.upm.api.Conditions;
+import io.upm.api.DefaultsStatus;
 import io.upm.api.EngineContainer;
 import io.upm.api.Names;
 import io.upm.api.StorageSpec;
@@ -49,6 +51,13 @@ final class SetReport {
     ObjectMeta metadata = view.set().getMetadata();
     UnitSetStatus last = view.set().getStatus();
     String name = metadata.getName();
+    List<Condition> conditions =
+        Conditions.merge(
+            last == null ? null : last.conditions(),
+            new SetConditions(view, decision).desired(failures),
+            metadata.getGeneration(),
+            view.now());
+    String primary = Hibernation.primary(view);
     return new UnitSetStatus(
         metadata.getGeneration(),
         view.units().size(),
@@ -63,16 +72,30 @@ final class SetReport {
             : null,
         unitServices(),
         view.engines().engine().map(engine -> engine.plugin().id()).orElse(null),
-        null,
-        null,
-        null,
-        null,
-        null,
-        Conditions.merge(
-            last == null ? null : last.conditions(),
-            new SetConditions(view, decision).desired(failures),
-            metadata.getGeneration(),
-            view.now()));
+        SetState.of(view, decision, conditions),
+        versions(),
+        primary.isEmpty() ? null : primary,
+        defaults(),
+        last == null ? null : last.binding(),
+        conditions);
+  }
+
+  private @Nullable String versions() {
+    String versions =
+        view.units().stream()
+            .map(UnitObjects::version)
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(","));
+    return versions.isEmpty() ? null : versions;
+  }
+
+  /** Defaults are recorded only once Units are built from them. */
+  private @Nullable DefaultsStatus defaults() {
+    if (decision.units().isEmpty()) {
+      return view.set().recordedDefaults().orElse(null);
+    }
+    return view.defaults().equals(DefaultsStatus.NONE) ? null : view.defaults();
   }
 
   /** Lists the units that get a new template now, or whose Pod isn't updated to it yet. */

@@ -6,6 +6,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.host.document.InstanceDocument;
+import io.upm.runtime.connection.ExposureWarning;
 import io.upm.runtime.unit.UnitDocuments;
 import io.upm.runtime.unit.UnitRules;
 import io.upm.runtime.unit.UnitSubject;
@@ -70,7 +71,9 @@ public final class SetValidation {
     return Stream.concat(
             UnitRules.warnings(plan.engine(), document(plan, spec.parameters()), volumeBytes)
                 .stream(),
-            OutsideAccess.warning(spec, plan.engine().descriptor()).stream())
+            Stream.concat(
+                OutsideAccess.warning(spec, plan.engine().descriptor()).stream(),
+                ExposureWarning.of(plan.set(), plan.engine()).stream()))
         .toList();
   }
 

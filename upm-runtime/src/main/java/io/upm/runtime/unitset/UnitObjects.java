@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.upm.api.CertificateSecretSpec;
 import io.upm.api.ClaimRetentionSpec;
+import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.PodTemplate;
@@ -19,6 +20,7 @@ import io.upm.api.UnitSpec;
 import io.upm.api.UpdateStrategySpec;
 import io.upm.api.VolumeClaimTemplate;
 import io.upm.runtime.kube.CanonicalJson;
+import io.upm.runtime.kube.JsonAnnotations;
 import io.upm.runtime.kube.PropagatedLabels;
 import io.upm.runtime.unit.pod.InheritedMetadata;
 import java.util.List;
@@ -38,15 +40,27 @@ public final class UnitObjects {
    * @param live the existing Unit, or null
    * @param update whether it gets the current template; a new Unit always does
    * @param leaving whether it is about to be removed
+   * @param hibernate whether it must have no Pod
    */
   record DesiredUnit(
-      int ordinal, int count, @Nullable Unit live, boolean update, boolean leaving) {}
+      int ordinal,
+      int count,
+      @Nullable Unit live,
+      boolean update,
+      boolean leaving,
+      boolean hibernate) {}
 
   /** Builds a Unit as it would be created. */
   public static Unit newUnit(SetPlan plan, int ordinal) {
     return unit(
         plan,
-        new DesiredUnit(ordinal, plan.spec().units(), null, true, false),
+        new DesiredUnit(
+            ordinal,
+            plan.spec().units(),
+            null,
+            /* update= */ true,
+            /* leaving= */ false,
+            /* hibernate= */ false),
         plan.spec().restoreFrom());
   }
 
@@ -84,7 +98,7 @@ public final class UnitObjects {
             null,
             null,
             restore,
-            null));
+            desired.hibernate() ? Boolean.TRUE : null));
     return unit;
   }
 
@@ -150,6 +164,9 @@ public final class UnitObjects {
     }
     if (!plan.spec().pluginVersion().isEmpty()) {
       annotations.put(Names.ANNOTATION_PLUGIN_VERSION, plan.spec().pluginVersion());
+    }
+    if (!plan.defaults().equals(DefaultsStatus.NONE)) {
+      annotations.put(Names.ANNOTATION_DEFAULTS, JsonAnnotations.write(plan.defaults()));
     }
     plan.legacyLabels()
         .mode()

@@ -70,6 +70,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   private final SetObserver observer;
   private final SetActor actor;
   private final GroupSecrets groupSecrets;
+  private final SetAccess access;
   private final ProxySets proxies;
   private final GroupRollouts groupRollouts = new GroupRollouts();
   private final EngineRegistry engines;
@@ -85,7 +86,11 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   private final ReconcileTrigger<UnitSet> trigger = new ReconcileTrigger<>("unitset-nudges");
 
   public UnitSetReconciler(
-      ReconcilerEnvironment environment, EngineRegistry engines, TopologyObjects topologies) {
+      ReconcilerEnvironment environment,
+      EngineRegistry engines,
+      TopologyObjects topologies,
+      String runtimeNamespace) {
+    this.access = new SetAccess(environment.client(), environment.clock(), runtimeNamespace);
     this.addOns = new AddOns(environment.client());
     this.observer =
         new SetObserver(environment.client(), engines, topologies, addOns, environment.clock());
@@ -129,7 +134,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
                     set.getMetadata().getNamespace(),
                     set.getMetadata().getName(),
                     set.getSpec().type(),
-                    set.getSpec().version(),
+                    set.effectiveSpec().version(),
                     set.getSpec().pluginVersion(),
                     labels(set)))
             .toList();
@@ -224,14 +229,13 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
       view = observer.withSuccessor(view);
       decision = DecideUnitSet.decide(view);
     }
+    UnitSet effective = view.set();
     Optional<GroupMembership> member =
-        view.engines().engine().flatMap(engine -> GroupMembership.of(set, engine));
+        view.engines().engine().flatMap(engine -> GroupMembership.of(effective, engine));
     if (member.isPresent()) {
       return actInGroup(member.get(), view, decision);
     }
-    List<String> failures = act(view, decision);
-    UnitSetStatus status = SetReport.status(view, decision, failures);
-    return statusWriter.write(set, status, recheck(view, decision, failures));
+    return actAndReport(view, decision, List.of(), SetAccess.CHECK_INTERVAL);
   }
 
   /**
@@ -253,12 +257,27 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
         && GroupMembership.changeOfGroup(view).isEmpty()) {
       failures.addAll(groupSecrets.ensure(member));
     }
+    return actAndReport(
+        view, decision, failures, holds.isEmpty() ? GroupSecrets.CHECK_INTERVAL : RETRY);
+  }
+
+  /**
+   * @param latest the longest time until the next reconciliation
+   */
+  private UpdateControl<UnitSet> actAndReport(
+      ObservedSet view, SetDecision decision, List<String> earlierFailures, Duration latest) {
+    // The Secrets come first, because the Pods mount them.
+    SetAccess.Outcome accessOutcome = access.reconcile(view, decision);
+    var failures = new ArrayList<>(earlierFailures);
+    failures.addAll(accessOutcome.failures());
     failures.addAll(act(view, decision));
-    Duration latest = holds.isEmpty() ? GroupSecrets.CHECK_INTERVAL : RETRY;
     Duration next =
         recheck(view, decision, failures).filter(due -> due.compareTo(latest) < 0).orElse(latest);
     return statusWriter.write(
-        view.set(), SetReport.status(view, decision, failures), Optional.of(next));
+        view.set(),
+        SetReport.status(view, decision, failures)
+            .withBinding(accessOutcome.binding().orElse(null)),
+        Optional.of(next));
   }
 
   private List<String> act(ObservedSet view, SetDecision decision) {
@@ -278,6 +297,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   private List<GroupMembership> setsOfGroup(GroupMembership member) {
     return Objects.requireNonNull(sets)
         .list(member.namespace(), set -> set.getSpec() != null)
+        .map(set -> set.copyWith(set.effectiveSpec()))
         .flatMap(set ->
             engines
                 .find(set.getSpec().type())

@@ -3,6 +3,7 @@ package io.upm.runtime.validation;
 import io.upm.api.CertificateProfileSpec;
 import io.upm.api.CertificateSecretSpec;
 import io.upm.api.UnitSetSpec;
+import io.upm.runtime.pki.ServerCa;
 import io.upm.spi.Problem;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -33,6 +34,9 @@ final class CertificateRules {
     if (secret != null && secret.organization() != null) {
       checkOrganization("spec.certificateSecret.organization", secret.organization(), problems);
     }
+    if (spec.tls() != null) {
+      checkHosts(spec.tls().hosts(), problems);
+    }
     if (profile != null) {
       var seen = new HashSet<String>();
       for (String organization : profile.organizations()) {
@@ -59,5 +63,16 @@ final class CertificateRules {
               "use a name of 1 to %d characters, without line breaks"
                   .formatted(MAX_ORGANIZATION_LENGTH)));
     }
+  }
+
+  private static void checkHosts(List<String> hosts, List<Problem> problems) {
+    hosts.stream()
+        .filter(host -> !ServerCa.isValidName(host))
+        .forEach(host ->
+            problems.add(
+                new Problem(
+                    "spec.tls.hosts",
+                    host,
+                    "use a DNS name such as db.example.com, or an IP address, without a port")));
   }
 }

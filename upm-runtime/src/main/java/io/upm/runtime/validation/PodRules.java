@@ -1,5 +1,7 @@
 package io.upm.runtime.validation;
 
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Toleration;
 import io.upm.api.ImagePullSecretSpec;
 import io.upm.api.ResizePolicySpec;
 import io.upm.api.UnitSetSpec;
@@ -7,11 +9,21 @@ import io.upm.spi.Problem;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Validates the fields that are copied into the Pods unchanged. */
 final class PodRules {
   static final int MAX_MIN_READY_SECONDS = 86_400;
+
+  private static final Pattern IMAGE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._/:@-]*");
+  private static final Pattern LABEL_VALUE =
+      Pattern.compile("([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?");
+  private static final Pattern CONTAINER_NAME =
+      Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
 
   private PodRules() {}
 
@@ -21,6 +33,10 @@ final class PodRules {
     checkName("spec.serviceAccountName", spec.serviceAccountName(), problems);
     checkPullSecrets(spec.imagePullSecrets(), problems);
     checkResizePolicies(spec.resizePolicy(), problems);
+    checkImage("spec.image", spec.image(), problems);
+    checkTolerations(spec.tolerations(), problems);
+    checkNodeSelector(spec.nodeSelector(), problems);
+    checkExtraContainers(spec, problems);
     Integer wait = spec.minReadySeconds();
     if (wait != null && (wait < 0 || wait > MAX_MIN_READY_SECONDS)) {
       problems.add(
@@ -72,6 +88,74 @@ final class PodRules {
                 "",
                 "use NotRequired or RestartContainer"));
       }
+    }
+  }
+
+  private static void checkImage(String field, @Nullable String image, List<Problem> problems) {
+    if (image != null && !IMAGE.matcher(image.strip().replace("{version}", "1")).matches()) {
+      problems.add(
+          new Problem(
+              field, image, "use an image name such as registry.example.com/team/image:tag"));
+    }
+  }
+
+  private static void checkTolerations(List<Toleration> tolerations, List<Problem> problems) {
+    for (Toleration toleration : tolerations) {
+      String key = Objects.requireNonNullElse(toleration.getKey(), "");
+      String operator = Objects.requireNonNullElse(toleration.getOperator(), "");
+      String effect = Objects.requireNonNullElse(toleration.getEffect(), "");
+      if (key.isEmpty() ? !operator.equals("Exists") : !LabelKeys.isValid(key)) {
+        problems.add(
+            new Problem(
+                "spec.tolerations.key",
+                key,
+                key.isEmpty()
+                    ? "name a taint's key, or use the operator Exists"
+                    : LabelKeys.ALLOWED));
+      }
+      if (!Set.of("", "Equal", "Exists", "Gt", "Lt").contains(operator)) {
+        problems.add(new Problem("spec.tolerations.operator", operator, "use Equal or Exists"));
+      }
+      if (!Set.of("", "NoSchedule", "PreferNoSchedule", "NoExecute").contains(effect)) {
+        problems.add(
+            new Problem(
+                "spec.tolerations.effect",
+                effect,
+                "use NoSchedule, PreferNoSchedule or NoExecute"));
+      }
+    }
+  }
+
+  private static void checkNodeSelector(Map<String, String> selector, List<Problem> problems) {
+    selector.forEach((key, value) -> {
+      if (!LabelKeys.isValid(key)) {
+        problems.add(new Problem("spec.nodeSelector", key, LabelKeys.ALLOWED));
+      } else if (!LABEL_VALUE.matcher(value).matches()) {
+        problems.add(
+            new Problem(
+                "spec.nodeSelector." + key,
+                value,
+                "use at most 63 letters, digits, \"-\", \"_\" and \".\""));
+      }
+    });
+  }
+
+  private static void checkExtraContainers(UnitSetSpec spec, List<Problem> problems) {
+    var names = new HashSet<>(List.of(spec.type()));
+    for (Container container : spec.extraContainers()) {
+      String name = Objects.requireNonNullElse(container.getName(), "");
+      if (!CONTAINER_NAME.matcher(name).matches() || name.startsWith("upm-") || !names.add(name)) {
+        problems.add(
+            new Problem(
+                "spec.extraContainers.name",
+                name,
+                "use a unique name of lower-case letters, digits and dashes that is not \"%s\" and doesn't start with \"upm-\""
+                    .formatted(spec.type())));
+      }
+      checkImage(
+          "spec.extraContainers.%s.image".formatted(name),
+          Objects.requireNonNullElse(container.getImage(), ""),
+          problems);
     }
   }
 }

@@ -4,14 +4,12 @@ import io.upm.api.CertificateProfileSpec;
 import io.upm.api.CertificateSecretSpec;
 import io.upm.api.SecretSpec;
 import io.upm.spi.Problem;
-import io.upm.spi.engine.Account;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Validates the Secrets that a UnitSet refers to. */
 public final class SecretRules {
@@ -87,12 +85,10 @@ public final class SecretRules {
 
   /** Returns the users whose passwords are required. */
   public static List<String> users(SetSubject subject) {
-    return subject.engine().stream()
-        .flatMap(engine -> engine.descriptor().accounts().stream())
-        .filter(Account::required)
-        .flatMap(account ->
-            Stream.of(subject.variable(account.variable()).orElse(account.defaultUser())))
-        .toList();
+    return subject
+        .engine()
+        .map(engine -> AccountUsers.required(engine.descriptor(), subject.spec()))
+        .orElse(List.of());
   }
 
   private static void checkSecret(

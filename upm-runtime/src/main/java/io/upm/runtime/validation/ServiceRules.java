@@ -28,6 +28,9 @@ final class ServiceRules {
     var problems = new ArrayList<Problem>();
     checkService("spec.externalService", spec.externalService(), problems);
     checkService("spec.unitService", spec.unitService(), problems);
+    if (spec.topology() != null) {
+      checkService("spec.topology.service", spec.topology().service(), problems);
+    }
     return problems;
   }
 

@@ -68,6 +68,13 @@ final class VolumeRules {
     if (spec.secret() != null) {
       rules.checkMount("spec.secret.mountPath", spec.secret().mountPath());
     }
+    if (spec.storageClassName() != null && spec.storageSize() == null) {
+      rules.problems.add(
+          new Problem(
+              "spec.storageClassName",
+              spec.storageClassName(),
+              "it requires spec.storageSize; with spec.storages, set the class there"));
+    }
     rules.checkRequiredVolumes(subject);
     rules.checkOverlaps();
     return rules.problems;
@@ -210,7 +217,7 @@ final class VolumeRules {
                         descriptor.displayName(),
                         volume.name(),
                         names.isEmpty()
-                            ? ""
+                            ? "; spec.storageSize, such as 10Gi, is enough"
                             : "; the spec has "
                                 + names.stream().sorted().collect(Collectors.joining(", ")))));
       }

@@ -231,7 +231,11 @@ final class EvictionsIT extends TopologyScene {
     await()
         .ignoreExceptions()
         .untilAsserted(() ->
-            assertThat(loops.objects().applyOwned("toy", api.namespace(), view, owner)).isEmpty());
+            assertThat(
+                    loops
+                        .objects()
+                        .applyOwned("toy", api.namespace(), view, Optional.empty(), owner))
+                .isEmpty());
   }
 
   /** A node without a kubelet, which the Pod is bound to. */

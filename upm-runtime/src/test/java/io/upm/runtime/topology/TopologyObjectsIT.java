@@ -60,7 +60,9 @@ final class TopologyObjectsIT extends TopologyScene {
     await()
         .ignoreExceptions()
         .untilAsserted(() ->
-            assertThat(objects.applyOwned("toy", api.namespace(), view("demo-0"), owner))
+            assertThat(
+                    objects.applyOwned(
+                        "toy", api.namespace(), view("demo-0"), Optional.empty(), owner))
                 .isEmpty());
     awaitReady("demo");
     await()
@@ -70,10 +72,13 @@ final class TopologyObjectsIT extends TopologyScene {
                     new TopologyObjects.TopologyState(
                         true, "all is well", "demo-0", Set.of("demo-0"), Set.of())));
     String version = object("demo").get().getMetadata().getResourceVersion();
-    assertThat(objects.applyOwned("toy", api.namespace(), view("demo-0"), owner)).isEmpty();
+    assertThat(objects.applyOwned("toy", api.namespace(), view("demo-0"), Optional.empty(), owner))
+        .isEmpty();
     assertThat(object("demo").get().getMetadata().getResourceVersion()).isEqualTo(version);
 
-    assertThat(objects.applyOwned("toy", api.namespace(), view("demo-0", "demo-1"), owner))
+    assertThat(
+            objects.applyOwned(
+                "toy", api.namespace(), view("demo-0", "demo-1"), Optional.empty(), owner))
         .isEmpty();
     awaitReady("demo");
     assertThat(node("demo", "demo-1").path("role").asText()).isEqualTo("Replica");
@@ -84,7 +89,10 @@ final class TopologyObjectsIT extends TopologyScene {
 
     var other = owner.edit().withUid("another").build();
     assertThat(
-            objects.applyOwned("toy", api.namespace(), view("demo-0"), other).getFirst().allowed())
+            objects
+                .applyOwned("toy", api.namespace(), view("demo-0"), Optional.empty(), other)
+                .getFirst()
+                .allowed())
         .contains("doesn't belong to this UnitSet");
     objects.deleteOwned("toy", api.namespace(), "demo", "another");
     assertThat(object("demo").get()).isNotNull();

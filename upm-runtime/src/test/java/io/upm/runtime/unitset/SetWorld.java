@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.upm.api.ConditionTypes;
+import io.upm.api.DefaultsStatus;
 import io.upm.api.Reasons;
 import io.upm.api.TestManifests;
 import io.upm.api.Unit;
@@ -69,6 +70,9 @@ final class SetWorld {
 
   int asked;
 
+  /** The defaults on the PVC of a deleted set. */
+  Optional<DefaultsStatus> retained = Optional.empty();
+
   UnitSet set;
   SetDecision.TopologyStep topologyStep = new SetDecision.TopologyStep.NoChange();
 
@@ -85,8 +89,15 @@ final class SetWorld {
   }
 
   ObservedSet view() {
+    DefaultsStatus defaults =
+        SetDefaulting.choose(
+            set,
+            engine.find(set.getSpec().type()),
+            List.copyOf(units.values()),
+            topology,
+            () -> retained);
     return new ObservedSet(
-        set,
+        SetDefaulting.apply(set, defaults),
         new ObservedSet.Engines(
             engine.all().stream().map(one -> one.descriptor().engine()).toList(),
             engine.find(set.getSpec().type())),
@@ -96,7 +107,8 @@ final class SetWorld {
         new ObservedSet.References(secrets, new TreeMap<>(), false, hosts, encrypted),
         new ObservedSet.Topology(topology, false),
         List.copyOf(budgets.values()),
-        now);
+        now,
+        defaults);
   }
 
   /** Decides and carries it out; Units stay as they are until {@link #settle}. */

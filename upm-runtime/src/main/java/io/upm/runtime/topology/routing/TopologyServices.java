@@ -96,16 +96,18 @@ public record TopologyServices(HasMetadata owner, RoutePlan.Labels labels, List<
         .skip(1)
         .filter(one -> one.number() != port)
         .forEach(one -> all.add(port(one.name(), one.number(), new IntOrString(one.name()))));
-    return new ServiceBuilder()
-        .withMetadata(metadata(serviceName(labels.name(), route), Map.of()))
-        .withNewSpec()
-        .withType(type)
-        .withSelector(target.selector())
-        // Unset rather than false, so that existing Services don't have to be rewritten.
-        .withPublishNotReadyAddresses(target.singlePod() ? true : null)
-        .withPorts(all)
-        .endSpec()
-        .build();
+    Service service =
+        new ServiceBuilder()
+            .withMetadata(metadata(serviceName(labels.name(), route), Map.of()))
+            .withNewSpec()
+            .withType(type)
+            .withSelector(target.selector())
+            // Unset rather than false, so that existing Services don't have to be rewritten.
+            .withPublishNotReadyAddresses(target.singlePod() ? true : null)
+            .withPorts(all)
+            .endSpec()
+            .build();
+    return ServiceSettings.apply(owner, service);
   }
 
   private static ServicePort port(String name, int number, IntOrString target) {

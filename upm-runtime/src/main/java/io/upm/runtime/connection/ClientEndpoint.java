@@ -1,0 +1,127 @@
+package io.upm.runtime.connection;
+
+import io.upm.api.Names;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
+import io.upm.runtime.engine.Engine;
+import io.upm.runtime.validation.EngineRules;
+import io.upm.runtime.validation.ParameterValues;
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
+import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Port;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+
+/**
+ * Where and how clients connect to a UnitSet. Has no side effects.
+ *
+ * @param set the set, with the defaults in its spec
+ * @param sharedPorts the port numbers from the shared configuration, by name
+ */
+public record ClientEndpoint(UnitSet set, Engine engine, Map<String, Integer> sharedPorts) {
+  /** Whether the set is the proxy of another. */
+  public boolean isProxy() {
+    return set.getSpec().topology() != null && set.getSpec().topology().backend() != null;
+  }
+
+  /**
+   * Returns the host that accepts writes. The units of a set without a topology are independent, so
+   * it is the first one.
+   */
+  public String host() {
+    String name = set.getMetadata().getName();
+    String namespace = set.getMetadata().getNamespace();
+    if (set.getSpec().topology() == null) {
+      return Names.host(Names.unit(name, 0), Names.headlessService(name), namespace);
+    }
+    return (isProxy() ? Names.service(name) : Names.readWriteService(name))
+        + "."
+        + namespace
+        + ".svc";
+  }
+
+  /** Returns the plugin's description of a connection; empty if it has none. */
+  public Optional<ConnectionProfile> profile(String user, String database) {
+    UnitSetSpec spec = set.getSpec();
+    var ports = new TreeMap<String, Integer>();
+    engine
+        .descriptor()
+        .ports()
+        .forEach(
+            port -> ports.put(port.name(), sharedPorts.getOrDefault(port.name(), port.number())));
+    String mode =
+        spec.topology() == null
+            ? spec.variable(EngineRules.MODE_VARIABLE).orElse("")
+            : spec.topology().mode();
+    return engine.connectionProfile(
+        new ConnectionRequest(
+            host(),
+            ports,
+            mode,
+            parameters(),
+            spec.certificateSecret() != null || spec.certificateProfile() != null,
+            user,
+            database));
+  }
+
+  /**
+   * Returns the entries of a connection Secret, in the layout of the Service Binding specification.
+   */
+  SortedMap<String, String> entries(Login login, Optional<String> caCertificate) {
+    Port port = engine.descriptor().clientPort();
+    ConnectionProfile profile =
+        profile(login.user(), login.database())
+            .orElseGet(() ->
+                new ConnectionProfile(
+                    engine.descriptor().engine(),
+                    sharedPorts.getOrDefault(port.name(), port.number()),
+                    Map.of(),
+                    /* requiresLogin= */ true,
+                    /* requiresTls= */ false));
+    var entries = new TreeMap<>(profile.entries());
+    entries.putAll(
+        Map.of(
+            "type",
+            profile.type(),
+            "provider",
+            "upm",
+            "host",
+            host(),
+            "port",
+            Integer.toString(profile.port())));
+    if (!login.user().isEmpty()) {
+      entries.put("username", login.user());
+    }
+    login
+        .password()
+        .ifPresent(password -> {
+          entries.put(Names.KEY_PASSWORD, password);
+          String credentials =
+              ConnectionRequest.encode(login.user())
+                  + ":"
+                  + ConnectionRequest.encode(password)
+                  + "@";
+          entries.computeIfPresent(
+              ConnectionProfile.URI,
+              (_, uri) -> uri.replaceFirst("://", Matcher.quoteReplacement("://" + credentials)));
+        });
+    caCertificate.ifPresent(pem -> entries.put(Names.KEY_CA_CERTIFICATE, pem));
+    return entries;
+  }
+
+  private Map<String, String> parameters() {
+    UnitSetSpec spec = set.getSpec();
+    return EngineVersion.tryParse(spec.version())
+        .filter(engine.descriptor()::serves)
+        .map(engine::parameters)
+        .<Map<String, String>>map(catalog -> {
+          Map<String, String> values = ParameterValues.text(spec.parameters(), catalog);
+          return catalog.check(values).isEmpty() ? catalog.normalize(values) : values;
+        })
+        .orElse(Map.of());
+  }
+}

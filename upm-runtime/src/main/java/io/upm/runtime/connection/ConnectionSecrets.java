@@ -1,0 +1,132 @@
+package io.upm.runtime.connection;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.BindingStatus;
+import io.upm.api.CertificateProfileSpec;
+import io.upm.api.CertificateSecretSpec;
+import io.upm.api.Names;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
+import io.upm.runtime.engine.Engine;
+import io.upm.runtime.kube.RefusableWrites;
+import io.upm.runtime.kube.SharedConfig;
+import io.upm.runtime.validation.AccountUsers;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes connection Secrets, which have everything that an application needs to connect. */
+public final class ConnectionSecrets {
+  /** How often a connection Secret is checked if nothing that UPM observes has changed. */
+  public static final Duration CHECK_INTERVAL = Duration.ofMinutes(10);
+
+  private static final Logger LOG = LoggerFactory.getLogger(ConnectionSecrets.class);
+
+  private final KubernetesClient client;
+  private final GeneratedSecrets secrets;
+
+  public ConnectionSecrets(KubernetesClient client, GeneratedSecrets secrets) {
+    this.client = client;
+    this.secrets = secrets;
+  }
+
+  /**
+   * Writes the Secret of a set's administrator. A proxy and the set of a test restore have none.
+   *
+   * @param groupCa the Secret with the CA certificate of the set's group, if it is in one
+   */
+  public Optional<BindingStatus> publishForAdministrator(
+      ClientEndpoint endpoint, Optional<String> groupCa) {
+    UnitSet set = endpoint.set();
+    Map<String, String> labels = set.getMetadata().getLabels();
+    if (endpoint.isProxy() || (labels != null && labels.containsKey(Names.LABEL_TRIAL))) {
+      return Optional.empty();
+    }
+    String user =
+        endpoint
+            .engine()
+            .descriptor()
+            .account("admin")
+            .map(account -> AccountUsers.of(account, set.getSpec()))
+            .orElse("");
+    Optional<String> password =
+        Optional.ofNullable(set.getSpec().secret())
+            .filter(secret -> secret.cipher() == null)
+            .flatMap(secret -> secrets.find(set, secret.name()))
+            .flatMap(secret -> Login.password(secret, user));
+    return publish(
+        set,
+        Names.adminConnectionSecret(set.getMetadata().getName()),
+        endpoint.entries(new Login(user, password, ""), caCertificate(set, groupCa)));
+  }
+
+  /** Writes the Secret of a DatabaseUser. */
+  public Optional<BindingStatus> publishForUser(
+      HasMetadata user, UnitSet set, Engine engine, Login login) {
+    var endpoint = new ClientEndpoint(set, engine, sharedPorts(set));
+    return publish(
+        user,
+        Names.connectionSecret(user.getMetadata().getName()),
+        endpoint.entries(
+            login,
+            caCertificate(
+                set, Optional.of(Names.caCertificateSecret(set.getMetadata().getName())))));
+  }
+
+  /** Returns empty if the Secret is refused, or if its name is taken. */
+  private Optional<BindingStatus> publish(
+      HasMetadata owner, String name, Map<String, String> entries) {
+    var writes = new RefusableWrites();
+    writes.run(
+        "the Secret " + name,
+        () -> {
+          Optional<Secret> live = secrets.findGenerated(owner, name);
+          Secret desired = GeneratedSecrets.build(owner, name, "connection", entries);
+          // A Secret's type can't be changed.
+          desired.setType(
+              live.map(Secret::getType).orElse("servicebinding.io/" + entries.get("type")));
+          secrets.apply(desired, live);
+        });
+    writes
+        .failures()
+        .forEach(failure ->
+            LOG.warn(
+                "{} {}/{} has no connection Secret: {}",
+                owner.getKind(),
+                owner.getMetadata().getNamespace(),
+                owner.getMetadata().getName(),
+                failure));
+    return writes.failures().isEmpty() ? Optional.of(new BindingStatus(name)) : Optional.empty();
+  }
+
+  private Optional<String> caCertificate(UnitSet set, Optional<String> otherwise) {
+    UnitSetSpec spec = set.getSpec();
+    Optional<String> issuer =
+        Optional.ofNullable(spec.certificateProfile()).map(CertificateProfileSpec::rootSecret);
+    return Optional.ofNullable(spec.certificateSecret())
+        .map(CertificateSecretSpec::name)
+        .or(() -> issuer)
+        .or(() -> otherwise)
+        .flatMap(name -> secrets.find(set, name))
+        .map(GeneratedSecrets::values)
+        .map(values ->
+            values.getOrDefault(
+                Names.KEY_CA_CERTIFICATE,
+                issuer.isPresent() ? values.get(Names.KEY_CERTIFICATE) : null));
+  }
+
+  private Map<String, Integer> sharedPorts(UnitSet set) {
+    return Optional.ofNullable(set.getSpec().sharedConfigName())
+        .filter(name -> !name.isEmpty())
+        .map(name ->
+            client.configMaps().inNamespace(set.getMetadata().getNamespace()).withName(name).get())
+        .map(ConfigMap::getData)
+        .<Map<String, Integer>>map(data -> SharedConfig.ports(data, set.getSpec().type()))
+        .orElse(Map.of());
+  }
+}

@@ -1,0 +1,126 @@
+package io.upm.runtime.connection;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.UnitSet;
+import io.upm.runtime.kube.ForeignObjectException;
+import io.upm.runtime.validation.AccountUsers;
+import io.upm.spi.engine.EngineDescriptor;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Generates the passwords of UnitSets and DatabaseUsers that name no Secret. A password that exists
+ * is never replaced.
+ */
+public final class GeneratedPasswords {
+  /** Nothing in it needs escaping in a URI, a shell or a configuration file. */
+  private static final String ALPHABET =
+      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+
+  /** Some engines allow no more for replication, and others need as many for a key. */
+  private static final int LENGTH = 32;
+
+  private static final String CONTENT = "password";
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final KubernetesClient client;
+  private final GeneratedSecrets secrets;
+
+  public GeneratedPasswords(KubernetesClient client, GeneratedSecrets secrets) {
+    this.client = client;
+    this.secrets = secrets;
+  }
+
+  public static String newPassword() {
+    return RANDOM
+        .ints(LENGTH, 0, ALPHABET.length())
+        .mapToObj(at -> ALPHABET.substring(at, at + 1))
+        .collect(Collectors.joining());
+  }
+
+  /**
+   * Ensures a password for each account of a set. The set and its PVCs own the Secret, so that it
+   * is deleted with the last of them.
+   *
+   * @throws ForeignObjectException if the user has a Secret of that name that lacks a required
+   *     password
+   */
+  public void ensureForSet(UnitSet set, EngineDescriptor engine) {
+    String name = Names.passwordSecret(set.getMetadata().getName());
+    List<String> users = AccountUsers.all(engine, set.getSpec());
+    Secret live =
+        secrets
+            .find(set, name)
+            .orElseGet(() -> {
+              Secret secret = GeneratedSecrets.build(set, name, CONTENT, missing(users, Set.of()));
+              secret.getMetadata().setOwnerReferences(List.of());
+              return secrets.create(secret);
+            });
+    Set<String> existing = GeneratedSecrets.values(live).keySet();
+    if (GeneratedSecrets.isGenerated(live)) {
+      secrets.extend(live, missing(users, existing), owners(set, live));
+    } else if (!existing.containsAll(AccountUsers.required(engine, set.getSpec()))) {
+      throw new ForeignObjectException(live);
+    }
+  }
+
+  /**
+   * Ensures the password of a DatabaseUser. A Secret of that name that the user created is used as
+   * it is.
+   */
+  public void ensureForUser(HasMetadata user) {
+    String name = Names.userPasswordSecret(user.getMetadata().getName());
+    List<String> keys = List.of(Names.KEY_PASSWORD);
+    Secret live =
+        secrets
+            .find(user, name)
+            .orElseGet(() ->
+                secrets.create(
+                    GeneratedSecrets.build(user, name, CONTENT, missing(keys, Set.of()))));
+    if (GeneratedSecrets.isGenerated(live)) {
+      secrets.extend(
+          live,
+          missing(keys, GeneratedSecrets.values(live).keySet()),
+          List.of(Owners.reference(user)));
+    }
+  }
+
+  /**
+   * The set must not be the only owner while its PVCs are being created, because they may outlive
+   * it.
+   */
+  private List<OwnerReference> owners(UnitSet set, Secret live) {
+    List<PersistentVolumeClaim> claims =
+        client
+            .persistentVolumeClaims()
+            .inNamespace(set.getMetadata().getNamespace())
+            .withLabel(Names.LABEL_SET, set.getMetadata().getName())
+            .list()
+            .getItems();
+    boolean awaitsClaims =
+        claims.isEmpty()
+            && !set.getSpec().storages().isEmpty()
+            && live.getMetadata().getOwnerReferences().isEmpty();
+    return awaitsClaims
+        ? List.of()
+        : Stream.<HasMetadata>concat(Stream.of(set), claims.stream())
+            .map(Owners::reference)
+            .toList();
+  }
+
+  private static Map<String, String> missing(List<String> keys, Set<String> existing) {
+    return keys.stream()
+        .filter(key -> !existing.contains(key))
+        .collect(Collectors.toMap(key -> key, _ -> newPassword()));
+  }
+}

@@ -1,0 +1,128 @@
+package io.upm.runtime.connection;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.runtime.kube.Applier;
+import io.upm.runtime.kube.CanonicalJson;
+import io.upm.runtime.kube.ForeignObjectException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Reads and writes the Secrets whose content UPM generates.
+ *
+ * <p>They are recognized by a label and not by their owner, so that they are adopted after a
+ * restore of the cluster's objects, which changes all UIDs. A Secret without the label is never
+ * changed.
+ */
+public final class GeneratedSecrets {
+  private final KubernetesClient client;
+  private final Applier applier;
+
+  public GeneratedSecrets(KubernetesClient client, String fieldManager) {
+    this.client = client;
+    this.applier = new Applier(client, fieldManager);
+  }
+
+  /** Returns any Secret in the namespace of an object. */
+  public Optional<Secret> find(HasMetadata neighbour, String name) {
+    return Optional.ofNullable(
+        client.secrets().inNamespace(neighbour.getMetadata().getNamespace()).withName(name).get());
+  }
+
+  /**
+   * Like {@link #find}, for a Secret that UPM must be able to change.
+   *
+   * @throws ForeignObjectException if UPM didn't generate it
+   */
+  Optional<Secret> findGenerated(HasMetadata neighbour, String name) {
+    Optional<Secret> live = find(neighbour, name);
+    if (live.isPresent() && !isGenerated(live.get())) {
+      throw new ForeignObjectException(live.get());
+    }
+    return live;
+  }
+
+  void apply(Secret desired, Optional<Secret> live) {
+    applier.applyTo(desired, live);
+  }
+
+  /** Fails with a conflict if the Secret exists, so that nothing random is ever overwritten. */
+  Secret create(Secret desired) {
+    return client.resource(desired).create();
+  }
+
+  /** Adds values and owners, and removes none. Fails with a conflict if the Secret has changed. */
+  void extend(Secret live, Map<String, String> values, List<OwnerReference> owners) {
+    List<OwnerReference> missing =
+        owners.stream().filter(owner -> !live.hasOwnerReferenceFor(owner.getUid())).toList();
+    if (values.isEmpty() && missing.isEmpty()) {
+      return;
+    }
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
+    ArrayNode references =
+        patch
+            .putObject("metadata")
+            .put("resourceVersion", live.getMetadata().getResourceVersion())
+            .putArray("ownerReferences");
+    Stream.concat(live.getMetadata().getOwnerReferences().stream(), missing.stream())
+        .map(CanonicalJson::tree)
+        .forEach(references::add);
+    ObjectNode data = patch.putObject("data");
+    encode(values).forEach(data::put);
+    client.resource(live).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+  }
+
+  static boolean isGenerated(Secret secret) {
+    return secret.getMetadata().getLabels() != null
+        && secret.getMetadata().getLabels().containsKey(Names.LABEL_GENERATED);
+  }
+
+  /**
+   * @param content the value of the label, which says what the Secret holds
+   */
+  static Secret build(HasMetadata owner, String name, String content, Map<String, String> values) {
+    return new SecretBuilder()
+        .withNewMetadata()
+        .withName(name)
+        .withNamespace(owner.getMetadata().getNamespace())
+        .addToLabels(Names.LABEL_GENERATED, content)
+        .withOwnerReferences(Owners.reference(owner))
+        .endMetadata()
+        .withData(encode(values))
+        .build();
+  }
+
+  /** Returns the values that aren't empty, as text. */
+  public static Map<String, String> values(Secret secret) {
+    var values =
+        new TreeMap<>(Objects.requireNonNullElse(secret.getData(), Map.<String, String>of()));
+    values.values().removeIf(value -> value == null || value.isEmpty());
+    values.replaceAll(
+        (_, value) -> new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8));
+    return values;
+  }
+
+  private static Map<String, String> encode(Map<String, String> values) {
+    var data = new TreeMap<>(values);
+    data.replaceAll(
+        (_, value) -> Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8)));
+    return data;
+  }
+}

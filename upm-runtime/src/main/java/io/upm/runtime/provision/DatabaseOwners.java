@@ -1,0 +1,185 @@
+package io.upm.runtime.provision;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.Database;
+import io.upm.api.DatabaseUser;
+import io.upm.api.DatabaseUserSpec;
+import io.upm.api.DatabaseUserSpec.GrantSpec;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.ProvisionStatus;
+import io.upm.api.ProvisionStatus.AppliedStatus;
+import io.upm.runtime.engine.Engine;
+import io.upm.runtime.kube.Applier;
+import io.upm.runtime.kube.RecentResults;
+import io.upm.runtime.kube.ReconcilerEnvironment;
+import io.upm.runtime.kube.RefusableWrites;
+import io.upm.runtime.kube.SecretKeys;
+import io.upm.testkit.simulation.Outcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Maintains the DatabaseUser that a Database's {@code spec.owner} stands for.
+ *
+ * <p>If the user declares a DatabaseUser of that name, that one is the owner, and none is created.
+ * A change of the owner never drops the previous one, which may still own tables.
+ */
+final class DatabaseOwners implements ClientAccess {
+  private final KubernetesClient client;
+  private final Applier applier;
+  private final RecentResults<Outcome> recent;
+
+  DatabaseOwners(ReconcilerEnvironment environment) {
+    this.client = environment.client();
+    this.applier = new Applier(client, DatabaseReconciler.FIELD_MANAGER);
+    this.recent = new RecentResults<>(environment.clock(), SecretKeys.LONG_TTL);
+  }
+
+  /**
+   * Builds the owner's DatabaseUser; empty if the database declares no owner, or the engine has
+   * none.
+   */
+  static Optional<DatabaseUser> desiredUser(Declaration database, Engine engine) {
+    return database
+        .owner()
+        .flatMap(owner ->
+            engine
+                .ownership(database.name(), owner)
+                .map(ownership -> {
+                  List<GrantSpec> grants =
+                      new TreeMap<>(ownership.grants())
+                          .entrySet().stream()
+                              .map(grant -> new GrantSpec(grant.getKey(), grant.getValue()))
+                              .toList();
+                  var user = new DatabaseUser();
+                  user.setMetadata(
+                      new ObjectMetaBuilder()
+                          .withName(Names.owner(database.meta().getName()))
+                          .withNamespace(database.meta().getNamespace())
+                          .withOwnerReferences(Owners.controller(database.object()))
+                          .build());
+                  user.setSpec(
+                      new DatabaseUserSpec(
+                          database.spec().unitSet(),
+                          owner,
+                          /* host= */ null,
+                          /* secretRef= */ null,
+                          database.name(),
+                          grants,
+                          ownership.userOptions(),
+                          database.spec().deletionPolicy()));
+                  return user;
+                }));
+  }
+
+  @Override
+  public Outcome complete(Declaration declared, AppliedStatus applied, Engine engine) {
+    Long generation = declared.meta().getGeneration();
+    if (declared.owner().isEmpty() && generation <= 1) {
+      return new Outcome(Optional.empty(), Optional.empty());
+    }
+    return recent
+        .find(declared.object(), generation)
+        .orElseGet(() -> {
+          Outcome outcome = reconcile(declared, engine);
+          if (outcome.awaited().isEmpty()) {
+            recent.put(declared.object(), generation, outcome);
+          }
+          return outcome;
+        });
+  }
+
+  private Outcome reconcile(Declaration database, Engine engine) {
+    List<DatabaseUser> users =
+        client
+            .resources(DatabaseUser.class)
+            .inNamespace(database.meta().getNamespace())
+            .list()
+            .getItems();
+    Optional<DatabaseUser> desired = desiredUser(database, engine);
+    Optional<DatabaseUser> own =
+        users.stream().filter(user -> Owners.controls(database.object(), user)).findFirst();
+    List<DatabaseUser> others =
+        users.stream()
+            .filter(user ->
+                !Owners.controls(database.object(), user)
+                    && !user.isMarkedForDeletion()
+                    && isOwnerOf(database, user))
+            .toList();
+    Optional<DatabaseUser> declared =
+        others.stream().filter(user -> !belongsToDatabase(user)).findFirst();
+    if (own.filter(user -> declared.isPresent() || !isOwnerOf(database, user)).isPresent()) {
+      deleteWithoutDrop(own.get());
+      return awaiting("the previous owner's DatabaseUser is being deleted");
+    }
+    if (declared.isPresent()) {
+      return stateOf(declared.get());
+    }
+    if (desired.isEmpty()) {
+      return new Outcome(Optional.empty(), Optional.empty());
+    }
+    if (own.isEmpty() && !others.isEmpty()) {
+      return awaiting(
+          "spec.owner: DatabaseUser %s already declares \"%s\" for another Database; for one owner of several databases, declare a DatabaseUser with that name yourself"
+              .formatted(
+                  others.getFirst().getMetadata().getName(), database.owner().orElseThrow()));
+    }
+    var writes = new RefusableWrites();
+    writes.run("the owner's DatabaseUser", () -> applier.apply(desired.get(), own.orElse(null)));
+    return writes.failures().stream()
+        .findFirst()
+        .map(DatabaseOwners::awaiting)
+        .or(() -> own.map(DatabaseOwners::stateOf))
+        .orElseGet(() -> awaiting("the owner is being created"));
+  }
+
+  private static boolean isOwnerOf(Declaration database, DatabaseUser user) {
+    return user.getSpec().unitSet().equals(database.spec().unitSet())
+        && database.owner().equals(Optional.of(Declaration.of(user).name()));
+  }
+
+  private static boolean belongsToDatabase(DatabaseUser user) {
+    return Owners.controllerOf(user)
+        .filter(owner -> owner.getKind().equals(HasMetadata.getKind(Database.class)))
+        .isPresent();
+  }
+
+  private void deleteWithoutDrop(DatabaseUser user) {
+    if (user.getSpec().dropsOnDelete()) {
+      client
+          .resource(user)
+          .patch(
+              PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"deletionPolicy\":\"Retain\"}}");
+    }
+    client.resource(user).delete();
+  }
+
+  private static Outcome stateOf(DatabaseUser user) {
+    Optional<ProvisionStatus> status = Optional.ofNullable(user.getStatus());
+    Optional<Condition> ready =
+        status.flatMap(one -> Conditions.find(one.conditions(), ConditionTypes.READY));
+    boolean isReady = ready.filter(one -> Conditions.TRUE.equals(one.getStatus())).isPresent();
+    return new Outcome(
+        status.map(ProvisionStatus::binding),
+        isReady
+            ? Optional.empty()
+            : Optional.of(
+                "its owner, DatabaseUser %s, is not ready: %s"
+                    .formatted(
+                        user.getMetadata().getName(),
+                        ready.map(Condition::getMessage).orElse("it was just created"))));
+  }
+
+  private static Outcome awaiting(String reason) {
+    return new Outcome(Optional.empty(), Optional.of(reason));
+  }
+}

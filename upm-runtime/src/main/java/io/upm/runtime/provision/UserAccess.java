@@ -1,0 +1,138 @@
+package io.upm.runtime.provision;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.DatabaseUserSpec;
+import io.upm.api.DatabaseUserSpec.GrantSpec;
+import io.upm.api.DatabaseUserSpec.PasswordReference;
+import io.upm.api.Owners;
+import io.upm.api.ProvisionStatus.AppliedStatus;
+import io.upm.api.ProxySpec;
+import io.upm.api.UnitSet;
+import io.upm.runtime.connection.ConnectionSecrets;
+import io.upm.runtime.connection.GeneratedPasswords;
+import io.upm.runtime.connection.GeneratedSecrets;
+import io.upm.runtime.connection.Login;
+import io.upm.runtime.engine.Engine;
+import io.upm.runtime.engine.EngineRegistry;
+import io.upm.runtime.kube.RecentResults;
+import io.upm.runtime.kube.ReconcilerEnvironment;
+import io.upm.runtime.kube.SecretKeys;
+import io.upm.testkit.simulation.Outcome;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Generates the password of a DatabaseUser that names no Secret, and keeps its connection Secret
+ * current.
+ */
+final class UserAccess implements ClientAccess {
+  private final KubernetesClient client;
+  private final EngineRegistry engines;
+  private final GeneratedSecrets secrets;
+  private final GeneratedPasswords passwords;
+  private final ConnectionSecrets connections;
+  private final RecentResults<Boolean> generated;
+  private final RecentResults<Outcome> published;
+
+  UserAccess(ReconcilerEnvironment environment, EngineRegistry engines) {
+    this.client = environment.client();
+    this.engines = engines;
+    this.secrets = new GeneratedSecrets(client, DatabaseUserReconciler.FIELD_MANAGER);
+    this.passwords = new GeneratedPasswords(client, secrets);
+    this.connections = new ConnectionSecrets(client, secrets);
+    this.generated = new RecentResults<>(environment.clock(), SecretKeys.LONG_TTL);
+    this.published = new RecentResults<>(environment.clock(), ConnectionSecrets.CHECK_INTERVAL);
+  }
+
+  @Override
+  public void prepare(Declaration declared) {
+    Long generation = declared.meta().getGeneration();
+    if (spec(declared).secretRef() == null
+        && generated.find(declared.object(), generation).isEmpty()) {
+      passwords.ensureForUser(declared.object());
+      generated.put(declared.object(), generation, true);
+    }
+  }
+
+  @Override
+  public Outcome complete(Declaration declared, AppliedStatus applied, Engine engine) {
+    Optional<UnitSet> set =
+        find(declared, declared.spec().unitSet()).map(database -> entryPoint(declared, database));
+    if (set.isEmpty()) {
+      return Outcome.unchanged(declared);
+    }
+    List<Object> inputs =
+        List.of(
+            declared.meta().getGeneration(),
+            applied.hash(),
+            set.get().getMetadata().getUid(),
+            set.get().getSpec());
+    return published
+        .find(declared.object(), inputs)
+        .orElseGet(() -> {
+          Optional<Outcome> outcome =
+              login(declared, applied)
+                  .flatMap(login ->
+                      engineOf(set.get(), engine)
+                          .map(serving ->
+                              new Outcome(
+                                  connections.publishForUser(
+                                      declared.object(), set.get(), serving, login),
+                                  Optional.empty())));
+          outcome.ifPresent(result -> published.put(declared.object(), inputs, result));
+          return outcome.orElseGet(() -> Outcome.unchanged(declared));
+        });
+  }
+
+  /**
+   * Returns the database's proxy once that exists, because only it keeps connections through a
+   * failover.
+   */
+  private UnitSet entryPoint(Declaration declared, UnitSet database) {
+    return Optional.ofNullable(database.getSpec().proxy())
+        .flatMap(_ -> find(declared, database.getMetadata().getName() + ProxySpec.SUFFIX))
+        .filter(proxy -> Owners.controls(database, proxy))
+        .orElse(database);
+  }
+
+  private Optional<Engine> engineOf(UnitSet set, Engine ofDatabase) {
+    return set.getSpec().type().equals(ofDatabase.descriptor().engine())
+        ? Optional.of(ofDatabase)
+        : engines.find(set.getSpec().type());
+  }
+
+  /**
+   * Returns empty while the Secret has a newer password than the engine, with which no login would
+   * succeed.
+   */
+  private Optional<Login> login(Declaration declared, AppliedStatus applied) {
+    DatabaseUserSpec spec = spec(declared);
+    PasswordReference where = declared.password().orElseThrow();
+    String database =
+        Optional.ofNullable(spec.database())
+            .or(() ->
+                spec.grants().stream()
+                    .map(GrantSpec::database)
+                    .filter(name -> !name.contains("*"))
+                    .findFirst())
+            .orElse("");
+    return secrets
+        .find(declared.object(), where.name())
+        .filter(secret -> secret.getMetadata().getResourceVersion().equals(applied.secretVersion()))
+        .map(secret -> new Login(declared.name(), Login.password(secret, where.key()), database));
+  }
+
+  private Optional<UnitSet> find(Declaration declared, String name) {
+    return Optional.ofNullable(
+            client
+                .resources(UnitSet.class)
+                .inNamespace(declared.meta().getNamespace())
+                .withName(name)
+                .get())
+        .map(set -> set.copyWith(set.effectiveSpec()));
+  }
+
+  private static DatabaseUserSpec spec(Declaration declared) {
+    return (DatabaseUserSpec) declared.spec();
+  }
+}

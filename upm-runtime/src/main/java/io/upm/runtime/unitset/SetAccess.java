@@ -1,0 +1,162 @@
+package io.upm.runtime.unitset;
+
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.BindingStatus;
+import io.upm.api.DefaultsStatus;
+import io.upm.api.Names;
+import io.upm.api.NetworkPolicySpec;
+import io.upm.api.Owners;
+import io.upm.api.SecretSpec;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetStatus;
+import io.upm.runtime.connection.ClientEndpoint;
+import io.upm.runtime.connection.ConnectionSecrets;
+import io.upm.runtime.connection.GeneratedPasswords;
+import io.upm.runtime.connection.GeneratedSecrets;
+import io.upm.runtime.connection.ServerCertificates;
+import io.upm.runtime.engine.Engine;
+import io.upm.runtime.kube.Applier;
+import io.upm.runtime.kube.RecentResults;
+import io.upm.runtime.kube.RefusableWrites;
+import io.upm.runtime.kube.SecretKeys;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Maintains what gives access to a UnitSet: generated passwords, the server certificate, the
+ * administrator's connection Secret and the NetworkPolicy.
+ *
+ * <p>None of these is watched. The passwords are checked every minute, and everything else when an
+ * input changes and every ten minutes.
+ */
+final class SetAccess {
+  static final Duration CHECK_INTERVAL = SecretKeys.LONG_TTL.plusSeconds(1);
+
+  private final KubernetesClient client;
+  private final String runtimeNamespace;
+  private final SecretKeys secretKeys;
+  private final GeneratedPasswords passwords;
+  private final ServerCertificates certificates;
+  private final ConnectionSecrets connections;
+  private final Applier applier;
+  private final RecentResults<Outcome> recent;
+
+  /**
+   * The result of a check.
+   *
+   * @param failures a message for each failure that a user can fix
+   * @param binding the connection Secret, if there is one
+   */
+  record Outcome(List<String> failures, Optional<BindingStatus> binding) {}
+
+  SetAccess(KubernetesClient client, InstantSource clock, String runtimeNamespace) {
+    this.client = client;
+    this.runtimeNamespace = runtimeNamespace;
+    this.secretKeys = new SecretKeys(client);
+    var secrets = new GeneratedSecrets(client, SetActor.FIELD_MANAGER);
+    this.passwords = new GeneratedPasswords(client, secrets);
+    this.certificates = new ServerCertificates(secrets, clock);
+    this.connections = new ConnectionSecrets(client, secrets);
+    this.applier = new Applier(client, SetActor.FIELD_MANAGER);
+    this.recent = new RecentResults<>(clock, ConnectionSecrets.CHECK_INTERVAL);
+  }
+
+  Outcome reconcile(ObservedSet view, SetDecision decision) {
+    UnitSet set = view.set();
+    Optional<BindingStatus> last = Optional.ofNullable(set.getStatus()).map(UnitSetStatus::binding);
+    if (set.isMarkedForDeletion()) {
+      return new Outcome(List.of(), last);
+    }
+    boolean halted = !decision.problems().isEmpty() || !decision.haltReason().isEmpty();
+    List<Object> inputs = inputs(view, halted);
+    return recent
+        .find(set, inputs)
+        .orElseGet(() -> {
+          Outcome outcome =
+              halted
+                  ? new Outcome(renewCertificate(view), last)
+                  : check(view, view.engines().engine().orElseThrow());
+          if (outcome.failures().isEmpty()) {
+            recent.put(set, inputs, outcome);
+          }
+          return outcome;
+        });
+  }
+
+  /** A unit that stops being ready may be waiting for a Secret that was deleted. */
+  private List<Object> inputs(ObservedSet view, boolean halted) {
+    UnitSet set = view.set();
+    Optional<String> passwordVersion =
+        Optional.ofNullable(set.getSpec().secret())
+            .filter(_ -> !halted)
+            .flatMap(secret ->
+                secretKeys.of(set.getMetadata().getNamespace(), secret.name(), SecretKeys.LONG_TTL))
+            .map(SecretKeys.Keys::version);
+    return List.of(
+        set.getMetadata().getGeneration(),
+        halted,
+        view.defaults(),
+        view.references().ports(),
+        passwordVersion,
+        view.units().stream().allMatch(UnitState::isReady),
+        view.units().stream().filter(UnitState::hasNode).count());
+  }
+
+  /** The units of a paused or invalid set keep running, so their certificate must not expire. */
+  private List<String> renewCertificate(ObservedSet view) {
+    var writes = new RefusableWrites();
+    if (!view.units().isEmpty()
+        && view.set().recordedDefaults().map(DefaultsStatus::certificateSecret).isPresent()) {
+      writes.run("the server certificate", () -> certificates.renew(view.set()));
+    }
+    return writes.failures();
+  }
+
+  private Outcome check(ObservedSet view, Engine engine) {
+    UnitSet set = view.set();
+    var writes = new RefusableWrites();
+    SecretSpec secret = set.getSpec().secret();
+    if (secret != null && secret.name().equals(view.defaults().secret())) {
+      writes.run(
+          "the Secret with the passwords", () -> passwords.ensureForSet(set, engine.descriptor()));
+    }
+    if (view.defaults().certificateSecret() != null) {
+      writes.run("the server certificate", () -> certificates.ensure(set));
+    }
+    writes.run("the NetworkPolicy", () -> reconcileNetworkPolicy(view, engine));
+    return new Outcome(writes.failures(), publishConnection(view, engine));
+  }
+
+  /** The database works without it, so a refusal or a user's Secret of that name is no failure. */
+  private Optional<BindingStatus> publishConnection(ObservedSet view, Engine engine) {
+    Optional<String> groupCa =
+        GroupMembership.of(view.set(), engine)
+            .map(member -> Names.caCertificateSecret(member.name()));
+    return connections.publishForAdministrator(
+        new ClientEndpoint(view.set(), engine, view.references().ports()), groupCa);
+  }
+
+  private void reconcileNetworkPolicy(ObservedSet view, Engine engine) {
+    UnitSet set = view.set();
+    NetworkPolicySpec spec = set.getSpec().networkPolicy();
+    if (spec == null && set.getMetadata().getGeneration() <= 1) {
+      return;
+    }
+    var resource =
+        client
+            .network()
+            .v1()
+            .networkPolicies()
+            .inNamespace(set.getMetadata().getNamespace())
+            .withName(Names.networkPolicy(set.getMetadata().getName()));
+    Optional<NetworkPolicy> live = Optional.ofNullable(resource.get());
+    if (spec != null) {
+      applier.applyTo(NetworkPolicies.of(set, spec, engine.descriptor(), runtimeNamespace), live);
+    } else if (live.filter(policy -> Owners.controls(set, policy)).isPresent()) {
+      resource.delete();
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package io.upm.runtime.unitset;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.UnitSetSpec;
+import io.upm.api.UnitSetStatus;
+import java.util.List;
+import java.util.Set;
+
+/** Summarizes a UnitSet's conditions in one word, for {@code kubectl get}. Has no side effects. */
+final class SetState {
+  static final String DEGRADED = "Degraded";
+  private static final String STARTING = "Starting";
+  private static final String INVALID = "Invalid";
+  private static final String HIBERNATED = "Hibernated";
+  private static final String STOPPED = "Stopped";
+
+  /** A set that isn't ready after one of these states is starting, and not failing. */
+  private static final Set<String> NOT_STARTED = Set.of(STARTING, INVALID, HIBERNATED, STOPPED);
+
+  private SetState() {}
+
+  static String of(ObservedSet view, SetDecision decision, List<Condition> conditions) {
+    UnitSetSpec spec = view.set().getSpec();
+    if (!decision.problems().isEmpty()) {
+      return INVALID;
+    }
+    if (spec.pause()) {
+      return "Paused";
+    }
+    if (Conditions.isTrue(conditions, ConditionTypes.DEGRADED)) {
+      return DEGRADED;
+    }
+    if (spec.hibernate()) {
+      return Hibernation.isComplete(view) ? HIBERNATED : "Hibernating";
+    }
+    if (!view.units().isEmpty()
+        && view.units().stream()
+            .noneMatch(unit -> unit.getSpec().running() || unit.getSpec().hibernates())) {
+      return STOPPED;
+    }
+    boolean updating =
+        view.units().size() != spec.units()
+            || !decision.rollout().remaining().isEmpty()
+            || !decision.rollout().updateNow().isEmpty()
+            || !view.units().stream().allMatch(UnitState::isUpdated);
+    if (Conditions.isTrue(conditions, ConditionTypes.READY)) {
+      return updating ? "Updating" : "Ready";
+    }
+    UnitSetStatus last = view.set().getStatus();
+    if (last == null || (last.state() != null && NOT_STARTED.contains(last.state()))) {
+      return STARTING;
+    }
+    return updating || "Updating".equals(last.state()) ? "Updating" : "NotReady";
+  }
+}
