@@ -22,7 +22,6 @@ import io.upm.runtime.kube.RecentResults;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.RefusableWrites;
 import io.upm.runtime.kube.SecretKeys;
-import io.upm.testkit.simulation.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

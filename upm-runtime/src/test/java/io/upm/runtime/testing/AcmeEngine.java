@@ -17,12 +17,16 @@ import io.upm.spi.config.Parameter.Range;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.config.ParameterType;
 import io.upm.spi.engine.Account;
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineSeries;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Mode;
+import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.Port;
+import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
 import io.upm.spi.engine.Volume;
 import java.nio.file.Path;
@@ -48,6 +52,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   private volatile boolean usersEverywhere;
   private volatile boolean votes;
   private volatile boolean grouped;
+  private volatile Optional<SetDefaults> defaults = Optional.empty();
   private volatile String clientPort = "acme";
 
   /** Puts sets into the group that GROUP names, and gives the series 2.x an edition of its own. */
@@ -65,6 +70,42 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   @Override
   public Optional<String> edition(EngineVersion version) {
     return Optional.of("fork").filter(_ -> grouped && version.atLeast("2"));
+  }
+
+  /** Offers defaults with this version, describes connections, and has owners. */
+  public AcmeEngine offers(String version) {
+    defaults =
+        Optional.of(
+            new SetDefaults(
+                version, "growing", "pair", new Limits(768L << 20, 200), /* tls= */ true));
+    return this;
+  }
+
+  @Override
+  public Optional<SetDefaults> unitSetDefaults() {
+    return defaults;
+  }
+
+  @Override
+  public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
+    Port port = descriptor().clientPort();
+    return defaults.map(_ ->
+        new ConnectionProfile(
+            "acme",
+            request.port(port),
+            Map.of(
+                ConnectionProfile.DATABASE,
+                request.database(),
+                ConnectionProfile.URI,
+                "acme://" + request.address(port) + "/" + request.database()),
+            /* requiresLogin= */ true,
+            request.isEnabled("verbose")));
+  }
+
+  @Override
+  public Optional<Ownership> ownership(String database, String user) {
+    return defaults.map(
+        _ -> new Ownership(Map.of("keeper", user), Map.of(database, List.of("ALL")), Map.of()));
   }
 
   public AcmeEngine clientPort(String name) {
@@ -129,22 +170,25 @@ public final class AcmeEngine implements Engine, EngineRegistry {
 
   @Override
   public EngineDescriptor descriptor() {
-    return EngineDescriptor.of("acme", "ACME")
-        .series(EngineSeries.of("1.x", "1.0", "2.0", "acme:{version}"))
-        .series(EngineSeries.of("2.x", "2.0", "3.0", "acme:{version}"))
-        .port(new Port(clientPort, 7000, true))
-        .port(new Port("peer", 7001, false))
-        .volume(new Volume("data", Volume.Purpose.DATA, true))
-        .volume(new Volume("log", Volume.Purpose.LOG, false))
-        .account(new Account("admin", "ADM_USER", "root", true, "administrates"))
-        .account(new Account("replication", "REPL_USER", "replication", true, "replicates"))
-        .account(new Account("monitor", "MON_USER", "monitor", false, "monitors"))
-        .mode(new Mode("single", 1, "", "one unit on its own"))
-        .mode(new Mode("pair", 2, "AcmePair", "a source and replicas"))
-        .mode(new Mode("quorum", 3, "AcmeQuorum", "a majority"))
-        .userId(1999)
-        .minimum(new Limits(256L << 20, 100))
-        .build();
+    EngineDescriptor.Builder builder =
+        EngineDescriptor.of("acme", "ACME")
+            .series(EngineSeries.of("1.x", "1.0", "2.0", "acme:{version}"))
+            .series(EngineSeries.of("2.x", "2.0", "3.0", "acme:{version}"))
+            .port(new Port(clientPort, 7000, true))
+            .port(new Port("peer", 7001, false))
+            .volume(new Volume("data", Volume.Purpose.DATA, true))
+            .volume(new Volume("log", Volume.Purpose.LOG, false))
+            .account(new Account("admin", "ADM_USER", "root", true, "administrates"))
+            .account(new Account("replication", "REPL_USER", "replication", true, "replicates"))
+            .account(new Account("monitor", "MON_USER", "monitor", false, "monitors"))
+            .mode(new Mode("single", 1, "", "one unit on its own"))
+            .mode(new Mode("pair", 2, "AcmePair", "a source and replicas"))
+            .mode(new Mode("quorum", 3, "AcmeQuorum", "a majority"))
+            .userId(1999)
+            .minimum(new Limits(256L << 20, 100));
+    defaults.ifPresent(
+        _ -> builder.mode(new Mode("growing", 1, "AcmePair", "a primary that needs no replica")));
+    return builder.build();
   }
 
   @Override

@@ -104,11 +104,20 @@ final class SetWorld {
         List.copyOf(units.values()),
         List.copyOf(services.values()),
         new AddOnDecision.View(addOnKinds, List.copyOf(addOns.values()), domain),
-        new ObservedSet.References(secrets, new TreeMap<>(), false, hosts, encrypted),
+        new ObservedSet.References(
+            withGenerated(defaults), new TreeMap<>(), false, hosts, encrypted),
         new ObservedSet.Topology(topology, false),
         List.copyOf(budgets.values()),
         now,
         defaults);
+  }
+
+  private Map<String, Set<String>> withGenerated(DefaultsStatus defaults) {
+    var all = new TreeMap<>(secrets);
+    Optional.ofNullable(defaults.secret())
+        .ifPresent(name -> all.put(name, Set.of("root", "replication")));
+    Optional.ofNullable(defaults.certificateSecret()).ifPresent(name -> all.put(name, Set.of()));
+    return all;
   }
 
   /** Decides and carries it out; Units stay as they are until {@link #settle}. */
@@ -215,7 +224,9 @@ final class SetWorld {
 
   private UnitStatus status(Unit unit) {
     boolean ready =
-        !broken.contains(unit.getSpec().template().spec().getContainers().getFirst().getImage());
+        !unit.getSpec().hibernates()
+            && !broken.contains(
+                unit.getSpec().template().spec().getContainers().getFirst().getImage());
     boolean olderPod = !unit.getSpec().replacesPod() && !podOf(unit).equals(hash(unit));
     String name = unit.getMetadata().getName();
     if (!olderPod && !hash(unit).equals(pods.put(name, hash(unit)))) {
@@ -242,7 +253,13 @@ final class SetWorld {
         null,
         null,
         Stream.of(
-                condition(ConditionTypes.READY, ready, since),
+                unit.getSpec().hibernates()
+                    ? condition(ConditionTypes.READY, false, since)
+                        .edit()
+                        .withReason(Reasons.HIBERNATED)
+                        .build()
+                    : condition(ConditionTypes.READY, ready, since),
+                condition(ConditionTypes.ENGINE_RUNNING, ready, since),
                 condition(ConditionTypes.UPDATED, !olderPod, since),
                 config(name, buffer(unit).equals(startedWith.get(name))),
                 condition(ConditionTypes.VOLUMES_KEPT, false, since))
