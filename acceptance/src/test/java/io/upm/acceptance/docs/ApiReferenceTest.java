@@ -22,13 +22,17 @@ class ApiReferenceTest {
 
   /** Kubernetes describes its own types. */
   private static final Map<String, String> FOREIGN =
-      Map.of(
-          "spec.env", "core/v1 EnvVar",
-          "spec.extraVolume.volume", "core/v1 Volume",
-          "spec.template.spec", "core/v1 PodSpec",
-          "spec.volumeClaimTemplates.spec", "core/v1 PersistentVolumeClaimSpec",
-          "spec.topologySpreadConstraints.labelSelector", "meta/v1 LabelSelector",
-          "status.conditions", "meta/v1 Condition");
+      Map.ofEntries(
+          Map.entry("spec.env", "core/v1 EnvVar"),
+          Map.entry("spec.extraVolume.volume", "core/v1 Volume"),
+          Map.entry("spec.extraContainers", "core/v1 Container"),
+          Map.entry("spec.tolerations", "core/v1 Toleration"),
+          Map.entry("spec.networkPolicy.clients", "networking/v1 NetworkPolicyPeer"),
+          Map.entry("spec.networkPolicy.monitoring", "networking/v1 NetworkPolicyPeer"),
+          Map.entry("spec.template.spec", "core/v1 PodSpec"),
+          Map.entry("spec.volumeClaimTemplates.spec", "core/v1 PersistentVolumeClaimSpec"),
+          Map.entry("spec.topologySpreadConstraints.labelSelector", "meta/v1 LabelSelector"),
+          Map.entry("status.conditions", "meta/v1 Condition"));
 
   @Test
   void isUpToDate() throws IOException {
