@@ -42,6 +42,12 @@ public record Parameter(
    */
   public static final String THOUSANDS = "bytes; k is 1000, kb is 1024";
 
+  /**
+   * The unit of text that may have several lines, such as a script. Hosts before SPI 0.1.2 accept
+   * only one line.
+   */
+  public static final String LINES = "lines";
+
   private static final String BYTES = "bytes";
 
   /** Also accepts common spellings such as 512 MB and 1GiB. */
@@ -151,7 +157,7 @@ public record Parameter(
           case ENUMERATION -> allows(matchAllowedValue(value));
           case SET -> value.isEmpty() || splitList(value).allMatch(this::allows);
           case STRING ->
-              value.indexOf('\n') < 0
+              (value.indexOf('\n') < 0 || unit.equals(LINES))
                   && value.indexOf('\0') < 0
                   && (range.values().isEmpty() || allows(value));
         };
@@ -296,7 +302,7 @@ public record Parameter(
           case BOOLEAN -> "ON or OFF";
           case ENUMERATION -> "";
           case SET -> "a comma-separated list, each";
-          case STRING -> "text on one line";
+          case STRING -> unit.equals(LINES) ? "text of one or more" : "text on one line";
         };
     String bounds = range.toString().equals("any") ? "" : range.toString();
     return (kind

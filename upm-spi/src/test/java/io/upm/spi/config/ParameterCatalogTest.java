@@ -41,6 +41,15 @@ class ParameterCatalogTest {
   }
 
   @Test
+  void acceptsSeveralLinesOnlyWhereTheUnitAllowsThem() {
+    Parameter.Builder script = Parameter.named("script", ParameterType.STRING);
+    assertThat(script.describe("For tests.").check("a\nb")).isPresent();
+    Parameter lines = script.unit(Parameter.LINES).describe("For tests.");
+    assertThat(lines.check("a\nb")).isEmpty();
+    assertThat(lines.check("a\0b")).map(Problem::allowed).contains("use text of one or more lines");
+  }
+
+  @Test
   void writesTheWordsOfAListAsTheyWereChecked() {
     assertThat(modes.check("strict, ANSI ")).isEmpty();
     assertThat(modes.normalize("strict, ANSI ")).isEqualTo("strict,ANSI");
