@@ -87,6 +87,11 @@ spec:
                 required:
                 - name
                 type: object
+              store:
+                description: "BackupStore in the same namespace, which provides the destination and the Secret. parameters and secretRef override it."
+                maxLength: 253
+                minLength: 1
+                type: string
               type:
                 description: Engine whose plugin provides the action.
                 maxLength: 63

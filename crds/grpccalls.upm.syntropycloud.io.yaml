@@ -78,6 +78,11 @@ spec:
               stopEngine:
                 description: "If true and the action needs a stopped database, UPM stops it after all other checks, and starts it again afterwards. Otherwise such a call waits until the database is stopped."
                 type: boolean
+              store:
+                description: "BackupStore in the same namespace, which provides the Secret and the parameters of the object store. It is read when the action starts. parameters and secretRef override it."
+                maxLength: 253
+                minLength: 1
+                type: string
               targetUnit:
                 description: "Name of the Unit, in the same namespace."
                 maxLength: 63

@@ -116,6 +116,11 @@ spec:
                     required:
                     - name
                     type: object
+                  store:
+                    description: "BackupStore in the same namespace, which provides the endpoint and the Secret. Defaults to the Backup's store."
+                    maxLength: 253
+                    minLength: 1
+                    type: string
                 type: object
               sharedConfigName:
                 description: "ConfigMap with settings shared by several sets. Its key <type>_ports is a JSON list of {name, containerPort} that overrides the engine's port numbers."

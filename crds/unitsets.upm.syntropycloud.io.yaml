@@ -52,6 +52,48 @@ spec:
         properties:
           spec:
             properties:
+              backup:
+                description: Takes scheduled backups and archives the logs. Removing this field or the UnitSet deletes no backup.
+                properties:
+                  action:
+                    description: Action that takes the full backups. Defaults to the plugin's choice.
+                    maxLength: 63
+                    minLength: 1
+                    type: string
+                  archiveLogs:
+                    description: "Whether logs are archived for point-in-time recovery, if the engine supports that. Defaults to true. For some engines a change is rolled out unit by unit."
+                    type: boolean
+                  keepFor:
+                    description: "How far back a restore can go, in hours, days or weeks, such as 30d. Older backups and logs are deleted. Defaults to 14d."
+                    maxLength: 16
+                    minLength: 1
+                    type: string
+                  logSchedule:
+                    description: "When logs are archived, in cron format, if the engine doesn't archive each file as soon as it is complete. Defaults to every five minutes."
+                    maxLength: 200
+                    minLength: 1
+                    type: string
+                  schedule:
+                    description: "When full backups start, in cron format. Defaults to once a day between 02:00 and 03:00. The first backup starts as soon as the set is ready."
+                    maxLength: 200
+                    minLength: 1
+                    type: string
+                  store:
+                    description: BackupStore in the same namespace.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                  timeZone:
+                    description: "Time zone of the schedule, such as Europe/Berlin. Defaults to Etc/UTC."
+                    maxLength: 64
+                    minLength: 1
+                    type: string
+                  verify:
+                    description: "If true, each full backup gets a test restore."
+                    type: boolean
+                required:
+                - store
+                type: object
               certificateProfile:
                 description: "A certificate for each unit, issued by cert-manager and mounted at /CERT_MOUNT. It can't be combined with certificateSecret."
                 properties:
@@ -2464,6 +2506,11 @@ spec:
                     required:
                     - name
                     type: object
+                  store:
+                    description: "BackupStore in the same namespace, which provides the endpoint and the Secret. Defaults to the Backup's store."
+                    maxLength: 253
+                    minLength: 1
+                    type: string
                 type: object
               secret:
                 description: "Secret with the passwords of the database accounts. Without it, UPM generates them in the Secret <unitset>-secret."

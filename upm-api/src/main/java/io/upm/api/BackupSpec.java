@@ -37,6 +37,11 @@ public record BackupSpec(
         @JsonPropertyDescription(
             "Action that takes the backup. The engine's reference page lists the actions.")
         String action,
+    @Size(min = 1, max = 253)
+        @JsonPropertyDescription(
+            "BackupStore in the same namespace, which provides the destination and the Secret."
+                + " parameters and secretRef override it.")
+        @Nullable String store,
     @PreserveUnknownFields
         @JsonPropertyDescription(
             "Parameters of the action, as listed on the engine's reference page. Put"
@@ -81,12 +86,23 @@ public record BackupSpec(
   /** Returns the spec of the GrpcCall that takes the backup. */
   public GrpcCallSpec call(String targetUnit, @Nullable Integer secondsLeft) {
     return new GrpcCallSpec(
-        targetUnit, type, action, parameters, secretRef, null, secondsLeft, retries, null);
+            targetUnit, type, action, parameters, secretRef, null, secondsLeft, retries, null)
+        .withStore(store);
   }
 
   /** Returns a copy with {@code discard} set. */
   public BackupSpec withDiscard() {
     return new BackupSpec(
-        unitSet, unit, type, action, parameters, secretRef, deadlineSeconds, retries, verify, true);
+        unitSet,
+        unit,
+        type,
+        action,
+        store,
+        parameters,
+        secretRef,
+        deadlineSeconds,
+        retries,
+        verify,
+        true);
   }
 }

@@ -68,7 +68,38 @@ public record GrpcCallSpec(
             "If true and the action needs a stopped database, UPM stops it after all"
                 + " other checks, and starts it again afterwards. Otherwise such a call waits"
                 + " until the database is stopped.")
-        @Nullable Boolean stopEngine) {
+        @Nullable Boolean stopEngine,
+    @Size(min = 1, max = 253)
+        @JsonPropertyDescription(
+            "BackupStore in the same namespace, which provides the Secret and the parameters of the"
+                + " object store. It is read when the action starts. parameters and secretRef override it.")
+        @Nullable String store) {
+
+  /** Creates a spec without {@code store}. */
+  public GrpcCallSpec(
+      String targetUnit,
+      String type,
+      String action,
+      @Nullable JsonNode parameters,
+      @Nullable SecretReference secretRef,
+      @Nullable Integer ttlSecondsAfterFinished,
+      @Nullable Integer deadlineSeconds,
+      @Nullable Integer retries,
+      @Nullable Boolean cancel,
+      @Nullable Boolean stopEngine) {
+    this(
+        targetUnit,
+        type,
+        action,
+        parameters,
+        secretRef,
+        ttlSecondsAfterFinished,
+        deadlineSeconds,
+        retries,
+        cancel,
+        stopEngine,
+        null);
+  }
 
   /** Creates a spec without {@code stopEngine}. */
   public GrpcCallSpec(
@@ -102,6 +133,22 @@ public record GrpcCallSpec(
           @JsonPropertyDescription(
               "Name of the Secret. The action's parameters determine which keys are read.")
           String name) {}
+
+  /** Returns a copy that refers to a BackupStore. */
+  public GrpcCallSpec withStore(@Nullable String name) {
+    return new GrpcCallSpec(
+        targetUnit,
+        type,
+        action,
+        parameters,
+        secretRef,
+        ttlSecondsAfterFinished,
+        deadlineSeconds,
+        retries,
+        cancel,
+        stopEngine,
+        name);
+  }
 
   /** Whether the user asked to cancel the call. */
   public boolean cancelled() {

@@ -12,7 +12,7 @@ public final class Names {
   /** Version of the kind GrpcCall. */
   public static final String CALL_VERSION = "v1alpha1";
 
-  /** Version of the kinds Backup and BackupSchedule. */
+  /** Version of the kinds Backup, BackupSchedule and BackupStore. */
   public static final String BACKUP_VERSION = "v1alpha1";
 
   /** Version of the kinds Database and DatabaseUser. */
@@ -62,6 +62,13 @@ public final class Names {
 
   /** On a Backup: the BackupSchedule that created it. */
   public static final String LABEL_BACKUP_SCHEDULE = "upm.io/backup-schedule";
+
+  /**
+   * On a BackupSchedule, and on the Backups that it creates: an id of the data and of the place
+   * that it is backed up to. The schedule takes a backup at once while none with its id has
+   * succeeded.
+   */
+  public static final String ANNOTATION_BACKUP_TARGET = "upm.io/backup-target";
 
   /** On a Backup: the scheduled time that it was created for. */
   public static final String ANNOTATION_SCHEDULED = "upm.io/scheduled-at";
@@ -291,6 +298,21 @@ public final class Names {
   /** Returns the name of the DatabaseUser for a Database's {@code spec.owner}. */
   public static String owner(String database) {
     return database + "-owner";
+  }
+
+  /** Returns the name of the BackupSchedule for the full backups of a set's {@code spec.backup}. */
+  public static String backupSchedule(String set) {
+    return schedulePrefix(set) + "-backup";
+  }
+
+  /** Returns the name of the BackupSchedule that archives a set's logs. */
+  public static String logSchedule(String set) {
+    return schedulePrefix(set) + "-logs";
+  }
+
+  /** The name of a schedule has at most 50 characters, as that of a set does. */
+  private static String schedulePrefix(String set) {
+    return set.length() <= 43 ? set : "%s-%08x".formatted(set.substring(0, 34), set.hashCode());
   }
 
   /** Returns the name of a set's NetworkPolicy. */

@@ -31,7 +31,12 @@ public record RestoreFromSpec(
     @JsonPropertyDescription(
             "Secret in the same namespace with the credentials of the object store."
                 + " Defaults to the Backup's Secret.")
-        GrpcCallSpec.@Nullable SecretReference secretRef) {
+        GrpcCallSpec.@Nullable SecretReference secretRef,
+    @Size(min = 1, max = 253)
+        @JsonPropertyDescription(
+            "BackupStore in the same namespace, which provides the endpoint and the Secret."
+                + " Defaults to the Backup's store.")
+        @Nullable String store) {
   private static final String RESTORE = "restore";
   private static final int RETRIES = 3;
 
@@ -59,20 +64,22 @@ public record RestoreFromSpec(
   /** Returns the call for a restore that doesn't refer to a Backup. */
   public GrpcCallSpec call(String unit, String type) {
     return new GrpcCallSpec(
-        unit, type, actionName(Set.of()), parameterTree(), secretRef, null, null, RETRIES, null);
+            unit, type, actionName(Set.of()), parameterTree(), secretRef, null, null, RETRIES, null)
+        .withStore(store);
   }
 
   /** Returns the call for a restore from a Backup. */
   public GrpcCallSpec call(String unit, BackupSpec backupSpec, String name, JsonNode values) {
     return new GrpcCallSpec(
-        unit,
-        backupSpec.type(),
-        name,
-        values,
-        secretRef == null ? backupSpec.secretRef() : secretRef,
-        null,
-        null,
-        RETRIES,
-        null);
+            unit,
+            backupSpec.type(),
+            name,
+            values,
+            secretRef == null && store == null ? backupSpec.secretRef() : secretRef,
+            null,
+            null,
+            RETRIES,
+            null)
+        .withStore(store == null ? backupSpec.store() : store);
   }
 }

@@ -197,6 +197,9 @@ public record UnitSetSpec(
     @JsonPropertyDescription(
             "Creates a NetworkPolicy for the Pods. Write {} for the defaults. Removing this field removes it.")
         @Nullable NetworkPolicySpec networkPolicy,
+    @JsonPropertyDescription(
+            "Takes scheduled backups and archives the logs. Removing this field or the UnitSet deletes no backup.")
+        @Nullable SetBackupSpec backup,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         @JsonPropertyDescription(
             "Shuts the database down and deletes its Pods, the primary last. Volumes, Secrets and Services are kept.")

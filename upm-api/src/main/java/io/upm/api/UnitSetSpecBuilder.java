@@ -49,6 +49,7 @@ public final class UnitSetSpecBuilder {
   private List<Container> extraContainers = List.of();
   private @Nullable TlsSpec tls;
   private @Nullable NetworkPolicySpec networkPolicy;
+  private @Nullable SetBackupSpec backup;
   private boolean hibernate;
   private boolean pause;
 
@@ -94,6 +95,7 @@ public final class UnitSetSpecBuilder {
     extraContainers = spec.extraContainers();
     tls = spec.tls();
     networkPolicy = spec.networkPolicy();
+    backup = spec.backup();
     hibernate = spec.hibernate();
     pause = spec.pause();
   }
@@ -289,6 +291,11 @@ public final class UnitSetSpecBuilder {
     return this;
   }
 
+  public UnitSetSpecBuilder backup(@Nullable SetBackupSpec value) {
+    backup = value;
+    return this;
+  }
+
   public UnitSetSpecBuilder networkPolicy(@Nullable NetworkPolicySpec value) {
     networkPolicy = value;
     return this;
@@ -345,6 +352,7 @@ public final class UnitSetSpecBuilder {
         extraContainers,
         tls,
         networkPolicy,
+        backup,
         hibernate,
         pause);
   }

@@ -97,6 +97,7 @@ class CrdsTest {
         GrpcCall.class,
         Backup.class,
         BackupSchedule.class,
+        BackupStore.class,
         Database.class,
         DatabaseUser.class,
         FailoverRecord.class);

@@ -1,6 +1,7 @@
 package io.upm.spi;
 
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.BackupProfile;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -181,6 +182,16 @@ public interface EnginePlugin {
    * @throws PluginException if this instance can't have a shell, with what to do instead
    */
   default Optional<ClientShell> shell(ShellRequest request) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the backups that a UnitSet's {@code spec.backup} turns on; empty if one action can't
+   * back up a whole set in this mode.
+   *
+   * @param mode {@code spec.topology.mode}; empty for none
+   */
+  default Optional<BackupProfile> backupProfile(String mode) {
     return Optional.empty();
   }
 

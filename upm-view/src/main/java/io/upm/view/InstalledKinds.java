@@ -21,6 +21,7 @@ public final class InstalledKinds {
           "GrpcCall",
           "Backup",
           "BackupSchedule",
+          "BackupStore",
           "Database",
           "DatabaseUser",
           "FailoverRecord",

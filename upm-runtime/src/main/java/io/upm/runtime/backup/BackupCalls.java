@@ -55,15 +55,16 @@ final class BackupCalls {
         backup,
         discardCallName(backup),
         new GrpcCallSpec(
-            unit,
-            spec.type(),
-            removal.action(),
-            parameters(spec, location, removal),
-            spec.secretRef(),
-            null,
-            null,
-            MAX_ATTEMPTS,
-            null));
+                unit,
+                spec.type(),
+                removal.action(),
+                parameters(spec, location, removal),
+                spec.secretRef(),
+                null,
+                null,
+                MAX_ATTEMPTS,
+                null)
+            .withStore(spec.store()));
   }
 
   /** Returns the backup's location, and those of its parameters that the discard action accepts. */

@@ -89,7 +89,7 @@ final class TestRestoreObjects {
         .imagePullSecrets(original.imagePullSecrets())
         .serviceAccountName(original.serviceAccountName())
         .parameters(original.parameters())
-        .restoreFrom(new RestoreFromSpec(backup.getMetadata().getName(), null, null, null))
+        .restoreFrom(new RestoreFromSpec(backup.getMetadata().getName(), null, null, null, null))
         .persistentVolumeClaimRetentionPolicy(
             new ClaimRetentionSpec(
                 ClaimRetentionSpec.Policy.DELETE, ClaimRetentionSpec.Policy.DELETE))

@@ -132,7 +132,7 @@ final class TestRestores {
       case CREATE_SET ->
           view.original()
               .map(original ->
-                  create(view, decision, TestRestoreObjects.set(backup, original.getSpec())))
+                  create(view, decision, TestRestoreObjects.set(backup, original.effectiveSpec())))
               .orElseGet(() ->
                   DecideTestRestore.refused(
                       view, decision.status(), "the backup's UnitSet was deleted"));

@@ -11,6 +11,8 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.upm.api.BackupStore;
+import io.upm.api.BackupStoreSpec;
 import io.upm.api.EngineContainer;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
@@ -166,14 +168,15 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     boolean pending = call.getStatus() == null || !call.getStatus().ended();
     return new CallView(
         call,
-        pending ? problems(call.getSpec(), unit, engine) : List.of(),
+        pending ? problems(call, unit, engine) : List.of(),
         pending ? findBlocker(call, unit, engine, connected) : Optional.empty(),
         connected,
         watches.snapshot(operation(call)),
         clock.instant());
   }
 
-  private List<Problem> problems(GrpcCallSpec spec, Optional<Unit> unit, Optional<Engine> engine) {
+  private List<Problem> problems(GrpcCall call, Optional<Unit> unit, Optional<Engine> engine) {
+    GrpcCallSpec spec = call.getSpec();
     Optional<String> type = unit.flatMap(EngineContainer::of).map(EngineContainer::type);
     if (type.filter(is -> !is.equals(spec.type())).isPresent()) {
       return List.of(
@@ -182,7 +185,31 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
               spec.type(),
               "\"%s\", the type of Unit %s".formatted(type.get(), spec.targetUnit())));
     }
-    return engine.map(is -> ActionRules.check(is, spec)).orElse(List.of());
+    if (engine.isEmpty()) {
+      return List.of();
+    }
+    return store(call)
+        .flatMap(store ->
+            StoreCalls.checkEncryption(
+                "spec.store",
+                String.valueOf(spec.store()),
+                store,
+                engine.get().actionParameters(spec.action())))
+        .map(List::of)
+        .orElseGet(() -> ActionRules.check(engine.get(), spec));
+  }
+
+  /** Reads the call's BackupStore. A running call no longer needs it. */
+  private Optional<BackupStoreSpec> store(GrpcCall call) {
+    return Optional.ofNullable(call.getSpec().store())
+        .filter(_ -> !CallQueue.isRunning(call))
+        .map(name ->
+            client
+                .resources(BackupStore.class)
+                .inNamespace(call.getMetadata().getNamespace())
+                .withName(name)
+                .get())
+        .map(BackupStore::getSpec);
   }
 
   private Optional<Blocker> findBlocker(
@@ -214,8 +241,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
           "to give up: kubectl patch grpccall %s -n %s --type merge --patch '{\"spec\":{\"cancel\":true}}'"
               .formatted(call.getMetadata().getName(), call.getMetadata().getNamespace()));
     }
-    return missingSecret(call)
-        .flatMap(name -> blockedBy("there is a Secret %s".formatted(name), "create it"));
+    return missingReference(call);
   }
 
   private boolean lacksCurrentData(GrpcCall call) {
@@ -226,16 +252,22 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   }
 
   /** Uses a cache. The Secret is read again when the call starts. */
-  private Optional<String> missingSecret(GrpcCall call) {
+  private Optional<Blocker> missingReference(GrpcCall call) {
     String namespace = call.getMetadata().getNamespace();
-    return call.getSpec()
-        .secretName()
-        .filter(name -> secrets.of(namespace, name, SecretKeys.LONG_TTL).isEmpty());
+    GrpcCallSpec spec = call.getSpec();
+    Optional<BackupStoreSpec> store = store(call);
+    if (spec.store() != null && store.isEmpty() && !CallQueue.isRunning(call)) {
+      return blockedBy("there is a BackupStore %s".formatted(spec.store()), "create it");
+    }
+    return spec.secretName()
+        .or(() -> store.flatMap(BackupStoreSpec::secretName))
+        .filter(name -> secrets.of(namespace, name, SecretKeys.LONG_TTL).isEmpty())
+        .flatMap(name -> blockedBy("there is a Secret %s".formatted(name), "create it"));
   }
 
   /**
    * Returns whether the agent has deferred the call, for example until the engine runs, or the call
-   * lacks current data or its Secret.
+   * lacks current data, its store or its Secret.
    */
   private boolean isBlocked(GrpcCall call) {
     boolean deferred =
@@ -243,7 +275,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
             .snapshot(operation(call))
             .filter(snapshot -> snapshot.watch().end() == OperationWatch.StopReason.DEFERRED)
             .isPresent();
-    return deferred || lacksCurrentData(call) || missingSecret(call).isPresent();
+    return deferred || lacksCurrentData(call) || missingReference(call).isPresent();
   }
 
   private static Optional<Blocker> blockedBy(String predicate, String unblock) {
@@ -280,10 +312,16 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
 
   private void startWatch(CallView view, boolean begun) {
     GrpcCall call = view.call();
+    Optional<Engine> engine = units.find(CallQueue.unitOf(call)).flatMap(units::engine);
+    GrpcCallSpec spec = begun ? call.getSpec() : withStoreResolved(call, engine);
+    JsonNode parameters =
+        engine
+            .map(one -> one.exactParameters(spec.action(), spec.parameterTree()))
+            .orElseGet(spec::parameterTree);
     Map<String, ByteString> secrets =
         begun
             ? Map.of()
-            : call.getSpec().secretName().flatMap(name -> secret(call, name)).stream()
+            : spec.secretName().flatMap(name -> secret(call, name)).stream()
                 .flatMap(secret -> secret.getData().entrySet().stream())
                 .collect(
                     Collectors.toMap(
@@ -294,20 +332,24 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
         new OperationRequest(
             view.operation(),
             call.getSpec().action(),
-            parameters(call).toString(),
+            parameters.toString(),
             secrets,
             call.getSpec().stopsEngine(),
             begun),
         () -> trigger.requestReconcile(call));
   }
 
-  private JsonNode parameters(GrpcCall call) {
-    JsonNode given = call.getSpec().parameterTree();
-    return units
-        .find(CallQueue.unitOf(call))
-        .flatMap(units::engine)
-        .map(engine -> engine.exactParameters(call.getSpec().action(), given))
-        .orElse(given);
+  private GrpcCallSpec withStoreResolved(GrpcCall call, Optional<Engine> engine) {
+    GrpcCallSpec spec = call.getSpec();
+    if (spec.store() == null) {
+      return spec;
+    }
+    // Without its store, an action would look for the bucket in Amazon S3.
+    BackupStoreSpec store =
+        store(call)
+            .orElseThrow(() ->
+                new IllegalStateException("BackupStore %s was deleted".formatted(spec.store())));
+    return StoreCalls.resolve(spec, store, engine.orElseThrow().actionParameters(spec.action()));
   }
 
   /** Returns a Unit's unfinished calls. */

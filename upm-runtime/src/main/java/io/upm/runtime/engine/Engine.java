@@ -3,6 +3,7 @@ package io.upm.runtime.engine;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.host.archive.PluginKey;
 import io.upm.spi.Problem;
+import io.upm.spi.action.BackupProfile;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ParameterCatalog;
@@ -71,6 +72,16 @@ public interface Engine {
   /** See {@link io.upm.spi.EnginePlugin#shell}. */
   default Optional<ClientShell> shell(ShellRequest request) {
     return Optional.empty();
+  }
+
+  /** See {@link io.upm.spi.EnginePlugin#backupProfile}. */
+  default Optional<BackupProfile> backupProfile(String mode) {
+    return Optional.empty();
+  }
+
+  /** Returns the names of an action's parameters; none if there is no such action. */
+  default Set<String> actionParameters(String action) {
+    return Set.of();
   }
 
   /** See {@link io.upm.spi.EnginePlugin#proxy}. */

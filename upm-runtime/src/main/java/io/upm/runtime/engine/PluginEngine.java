@@ -11,6 +11,7 @@ import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.BackupProfile;
 import io.upm.spi.action.ProvisionDescriptor;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
 import io.upm.spi.config.ConfigInput;
@@ -157,6 +158,24 @@ public final class PluginEngine implements Engine {
   @Override
   public Optional<ClientShell> shell(ShellRequest request) {
     return callPlugin("shell", plugin -> Objects.requireNonNull(plugin.shell(request)));
+  }
+
+  @Override
+  public Optional<BackupProfile> backupProfile(String mode) {
+    return callPlugin(
+        "backupProfile", plugin -> Objects.requireNonNull(plugin.backupProfile(mode)));
+  }
+
+  @Override
+  public Set<String> actionParameters(String action) {
+    return callPlugin(
+        "actions",
+        plugin ->
+            plugin.actions(new DetachedAgentContext()).stream()
+                .filter(one -> one.descriptor().name().equals(action))
+                .findFirst()
+                .map(PluginEngine::parameterNames)
+                .orElse(Set.of()));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.upm.runtime.validation;
 
+import io.upm.api.BackupStoreSpec;
 import io.upm.api.GrpcCallSpec;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.Problem;
@@ -17,6 +18,12 @@ public final class ActionRules {
           new Problem(
               "spec.parameters", parameters.toString(), "use a map of parameter names to values"));
     }
-    return engine.checkAction(spec.action(), spec.parameterTree());
+    List<Problem> problems = engine.checkAction(spec.action(), spec.parameterTree());
+    // The store provides the destination when the call starts.
+    return spec.store() == null || spec.parameterTree().has(BackupStoreSpec.DESTINATION)
+        ? problems
+        : problems.stream()
+            .filter(one -> !one.field().equals("spec.parameters." + BackupStoreSpec.DESTINATION))
+            .toList();
   }
 }

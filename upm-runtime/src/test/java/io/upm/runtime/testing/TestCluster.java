@@ -45,6 +45,7 @@ public final class TestCluster implements AutoCloseable {
           "grpccalls.upm.syntropycloud.io",
           "backups.upm.syntropycloud.io",
           "backupschedules.upm.syntropycloud.io",
+          "backupstores.upm.syntropycloud.io",
           "databases.upm.syntropycloud.io",
           "databaseusers.upm.syntropycloud.io",
           "failoverrecords.upm.syntropycloud.io");

@@ -42,6 +42,7 @@ public record ListRow(
       case "Unit" -> unit(object, now);
       case "Backup" -> backup(object, now);
       case "BackupSchedule" -> schedule(object, now);
+      case "BackupStore" -> store(object, now);
       case "Database", "DatabaseUser" -> declared(object, now);
       case "FailoverRecord" -> record(object, now);
       default -> other(object, now);
@@ -108,6 +109,16 @@ public record ListRow(
         Fields.text(Fields.at(object, "spec", "schedule"))
             + (next.isEmpty() ? "" : ", next " + next),
         now);
+  }
+
+  private static ListRow store(GenericKubernetesResource object, Instant now) {
+    String endpoint = Fields.text(Fields.at(object, "spec", "endpoint"));
+    String location =
+        "s3://%s/%s"
+            .formatted(
+                Fields.at(object, "spec", "bucket"),
+                Fields.text(Fields.at(object, "spec", "prefix")).replaceFirst("^/+", ""));
+    return row(object, "", "", endpoint.isEmpty() ? location : location + " at " + endpoint, now);
   }
 
   private static ListRow declared(GenericKubernetesResource object, Instant now) {

@@ -15,6 +15,7 @@ import io.upm.plugin.elasticsearch.provision.DropElasticsearchUser;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.BackupProfile;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -73,6 +74,11 @@ public final class ElasticsearchPlugin implements EnginePlugin {
   @Override
   public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
     return UpgradePaths.obstacle(from, to);
+  }
+
+  @Override
+  public Optional<BackupProfile> backupProfile(String mode) {
+    return Optional.of(BackupProfile.withoutLogs("snapshot"));
   }
 
   @Override

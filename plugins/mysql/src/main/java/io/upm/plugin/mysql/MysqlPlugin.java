@@ -32,6 +32,7 @@ import io.upm.plugin.mysql.provision.DropUser;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.BackupProfile;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -74,6 +75,11 @@ public final class MysqlPlugin implements EnginePlugin {
   @Override
   public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
     return VersionPath.obstacle(from, to);
+  }
+
+  @Override
+  public Optional<BackupProfile> backupProfile(String mode) {
+    return Optional.of(new BackupProfile(LogicalBackup.NAME, BinlogBackup.NAME, Map.of()));
   }
 
   @Override

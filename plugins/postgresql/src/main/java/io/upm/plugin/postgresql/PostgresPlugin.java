@@ -1,6 +1,8 @@
 package io.upm.plugin.postgresql;
 
 import io.upm.plugin.kit.volume.DiscardReplaced;
+import io.upm.plugin.postgresql.archive.ArchiveSettings;
+import io.upm.plugin.postgresql.archive.BaseBackups;
 import io.upm.plugin.postgresql.archive.DiscardOnceArchived;
 import io.upm.plugin.postgresql.backup.BaseBackup;
 import io.upm.plugin.postgresql.backup.CheckRelations;
@@ -27,6 +29,7 @@ import io.upm.plugin.postgresql.upgrade.UpgradePreparation;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.BackupProfile;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -66,6 +69,11 @@ public final class PostgresPlugin implements EnginePlugin {
   @Override
   public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
     return DataCompatibility.obstacle(from, to);
+  }
+
+  @Override
+  public Optional<BackupProfile> backupProfile(String mode) {
+    return Optional.of(new BackupProfile(BaseBackups.METHOD, "", ArchiveSettings.NAMES));
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.upm.plugin.redis.replication.RedisReplication;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.BackupProfile;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -71,6 +72,13 @@ public final class RedisPlugin implements EnginePlugin {
   @Override
   public boolean sharesUser(Set<String> purposes) {
     return RedisEngine.sharesUser(purposes);
+  }
+
+  @Override
+  public Optional<BackupProfile> backupProfile(String mode) {
+    return RedisEngine.isCluster(mode)
+        ? Optional.empty()
+        : Optional.of(BackupProfile.withoutLogs("backup"));
   }
 
   @Override

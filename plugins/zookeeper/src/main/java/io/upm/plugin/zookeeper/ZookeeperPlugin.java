@@ -14,6 +14,7 @@ import io.upm.plugin.zookeeper.engine.ZookeeperLifecycle;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.BackupProfile;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -50,6 +51,11 @@ public final class ZookeeperPlugin implements EnginePlugin {
   @Override
   public boolean membersVote(String mode) {
     return mode.equals(ZookeeperEngine.ENSEMBLE);
+  }
+
+  @Override
+  public Optional<BackupProfile> backupProfile(String mode) {
+    return Optional.of(BackupProfile.withoutLogs("backup"));
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.upm.spi.store.ObjectStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -29,6 +30,22 @@ public record ArchiveSettings(Instance instance) {
   private static final String COMPRESSION = "WAL_COMPRESSION";
   private static final String ENCRYPTION = "WAL_ENCRYPTION";
   private static final String SECRET = "WAL_SECRET_MOUNT";
+
+  /** The variable for each parameter of a BackupStore. */
+  public static final Map<String, String> NAMES =
+      Map.of(
+          "destination",
+          DESTINATION,
+          "endpoint",
+          ENDPOINT,
+          "region",
+          REGION,
+          "compression",
+          COMPRESSION,
+          "encryption",
+          ENCRYPTION,
+          "secretMount",
+          SECRET);
 
   public boolean isEnabled() {
     return !value(DESTINATION).isEmpty();

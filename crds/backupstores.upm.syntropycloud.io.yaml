@@ -1,0 +1,105 @@
+# Generated from io.upm.api.BackupStore; edit that.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: backupstores.upm.syntropycloud.io
+spec:
+  group: upm.syntropycloud.io
+  names:
+    kind: BackupStore
+    plural: backupstores
+    singular: backupstore
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.bucket
+      name: BUCKET
+      priority: 0
+      type: string
+    - jsonPath: .spec.prefix
+      name: PREFIX
+      priority: 0
+      type: string
+    - jsonPath: .spec.endpoint
+      name: ENDPOINT
+      priority: 0
+      type: string
+    - jsonPath: .spec.encryption
+      name: ENCRYPTION
+      priority: 0
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: AGE
+      priority: 0
+      type: date
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          spec:
+            properties:
+              bucket:
+                description: "Name of the bucket, which must exist."
+                maxLength: 255
+                minLength: 1
+                type: string
+              compression:
+                description: "zstd (the default), gzip or none."
+                maxLength: 16
+                type: string
+              encryption:
+                description: "AES256 or none (the default). AES256 encrypts data before it leaves the Pod, with the Secret's encryptionKey."
+                maxLength: 16
+                type: string
+              endpoint:
+                description: URL of the object store. Defaults to Amazon S3.
+                maxLength: 512
+                type: string
+              prefix:
+                description: Folder in the bucket. A set's backups are in <prefix>/<namespace>/<unitset>/.
+                maxLength: 255
+                type: string
+              region:
+                description: Region of the bucket. Detected for Amazon S3; otherwise defaults to us-east-1.
+                maxLength: 63
+                type: string
+              secretRef:
+                description: "Secret in the same namespace with the keys accessKey and secretKey and, if needed, sessionToken, ca.crt for a private CA, and encryptionKey. Without an access key, the Pod's role is used."
+                properties:
+                  name:
+                    description: Name of the Secret. The action's parameters determine which keys are read.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
+                required:
+                - name
+                type: object
+            required:
+            - bucket
+            type: object
+            x-kubernetes-validations:
+            - fieldPath: .bucket
+              message: "use the bucket's name in lower case, such as backups, without s3:// and without a folder, which goes into prefix"
+              rule: "self.bucket.matches('^[a-z0-9][a-z0-9._-]{1,61}[a-z0-9]$')"
+            - fieldPath: .prefix
+              message: "use a folder such as production/databases, with letters, digits and the characters _ . / = + @ -"
+              rule: "!has(self.prefix) || self.prefix.matches('^[A-Za-z0-9_./=+@-]*$')"
+            - fieldPath: .endpoint
+              message: "use a URL such as https://s3.example.com, or omit it for Amazon S3"
+              rule: "!has(self.endpoint) || self.endpoint.trim().matches('^((?i)https?://[^ /][^ ]*)?$')"
+            - fieldPath: .compression
+              message: "use zstd, gzip or none"
+              rule: "!has(self.compression) || self.compression.lowerAscii() in ['zstd', 'gzip', 'none']"
+            - fieldPath: .encryption
+              message: use AES256 or none
+              rule: "!has(self.encryption) || self.encryption.lowerAscii() in ['aes256', 'none']"
+            - fieldPath: .secretRef
+              message: encryption needs a Secret with the key encryptionKey
+              rule: '!has(self.encryption) || self.encryption.lowerAscii() != ''aes256'' || has(self.secretRef)'
+          status:
+            type: object
+        type: object
+        required:
+        - spec
+    served: true
+    storage: true

@@ -1,0 +1,122 @@
+package io.upm.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import io.upm.api.GrpcCallSpec.SecretReference;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** An S3 bucket, its credentials, and how backups in it are encoded. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@ValidationRule(
+    value = "self.bucket.matches('^[a-z0-9][a-z0-9._-]{1,61}[a-z0-9]$')",
+    message =
+        "use the bucket's name in lower case, such as backups, without s3:// and without a folder, which goes into prefix",
+    fieldPath = ".bucket")
+@ValidationRule(
+    value = "!has(self.prefix) || self.prefix.matches('^[A-Za-z0-9_./=+@-]*$')",
+    message =
+        "use a folder such as production/databases, with letters, digits and the characters _ . / = + @ -",
+    fieldPath = ".prefix")
+@ValidationRule(
+    value = "!has(self.endpoint) || self.endpoint.trim().matches('^((?i)https?://[^ /][^ ]*)?$')",
+    message = "use a URL such as https://s3.example.com, or omit it for Amazon S3",
+    fieldPath = ".endpoint")
+@ValidationRule(
+    value = "!has(self.compression) || self.compression.lowerAscii() in ['zstd', 'gzip', 'none']",
+    message = "use zstd, gzip or none",
+    fieldPath = ".compression")
+@ValidationRule(
+    value = "!has(self.encryption) || self.encryption.lowerAscii() in ['aes256', 'none']",
+    message = "use AES256 or none",
+    fieldPath = ".encryption")
+@ValidationRule(
+    value =
+        "!has(self.encryption) || self.encryption.lowerAscii() != 'aes256' || has(self.secretRef)",
+    message = "encryption needs a Secret with the key encryptionKey",
+    fieldPath = ".secretRef")
+public record BackupStoreSpec(
+    @Required
+        @Size(min = 1, max = 255)
+        @JsonPropertyDescription("Name of the bucket, which must exist.")
+        String bucket,
+    @Size(max = 255)
+        @JsonPropertyDescription(
+            "Folder in the bucket. A set's backups are in <prefix>/<namespace>/<unitset>/.")
+        @Nullable String prefix,
+    @Size(max = 512) @JsonPropertyDescription("URL of the object store. Defaults to Amazon S3.")
+        @Nullable String endpoint,
+    @Size(max = 63)
+        @JsonPropertyDescription(
+            "Region of the bucket. Detected for Amazon S3; otherwise defaults to us-east-1.")
+        @Nullable String region,
+    @JsonPropertyDescription(
+            "Secret in the same namespace with the keys accessKey and secretKey and, if needed,"
+                + " sessionToken, ca.crt for a private CA, and encryptionKey. Without an access key, the Pod's role is used.")
+        @Nullable SecretReference secretRef,
+    @Size(max = 16) @JsonPropertyDescription("zstd (the default), gzip or none.")
+        @Nullable String compression,
+    @Size(max = 16)
+        @JsonPropertyDescription(
+            "AES256 or none (the default). AES256 encrypts data before it leaves the Pod, with the"
+                + " Secret's encryptionKey.")
+        @Nullable String encryption) {
+  /** The action parameter with the URL of the folder that backups are stored below. */
+  public static final String DESTINATION = "destination";
+
+  /** The action parameter that turns encryption on. */
+  public static final String ENCRYPTION = "encryption";
+
+  /** Returns the prefix of all keys: empty, or without a leading slash and with a trailing one. */
+  public String keyPrefix() {
+    return Arrays.stream(text(prefix).split("/", -1))
+        .filter(folder -> !folder.isEmpty())
+        .map(folder -> folder + "/")
+        .collect(Collectors.joining());
+  }
+
+  /** Returns the URL of the folder that backups are stored below. */
+  public String destination() {
+    return "s3://" + bucket + "/" + keyPrefix();
+  }
+
+  public boolean encrypts() {
+    return text(encryption).equalsIgnoreCase("AES256");
+  }
+
+  public Optional<String> secretName() {
+    return Optional.ofNullable(secretRef).map(SecretReference::name);
+  }
+
+  /** Returns the action parameters that this store stands for, without those that it omits. */
+  public Map<String, String> actionParameters() {
+    var parameters =
+        new TreeMap<>(
+            Map.of(
+                DESTINATION,
+                destination(),
+                "endpoint",
+                text(endpoint),
+                "region",
+                text(region),
+                "compression",
+                text(compression).toLowerCase(Locale.ROOT),
+                ENCRYPTION,
+                encrypts() ? "AES256" : ""));
+    parameters.values().removeIf(String::isEmpty);
+    return parameters;
+  }
+
+  private static String text(@Nullable String value) {
+    return Objects.requireNonNullElse(value, "").strip();
+  }
+}

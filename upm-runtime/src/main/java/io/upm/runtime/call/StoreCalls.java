@@ -1,0 +1,51 @@
+package io.upm.runtime.call;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.api.BackupStoreSpec;
+import io.upm.api.GrpcCallSpec;
+import io.upm.spi.Problem;
+import java.util.Optional;
+import java.util.Set;
+
+/** Fills in what a call's BackupStore stands for. Has no side effects. */
+public final class StoreCalls {
+  private StoreCalls() {}
+
+  /**
+   * Returns the call with the store's Secret and parameters, unless it has its own.
+   *
+   * @param accepted the names of the action's parameters
+   */
+  static GrpcCallSpec resolve(GrpcCallSpec call, BackupStoreSpec store, Set<String> accepted) {
+    ObjectNode parameters = JsonNodeFactory.instance.objectNode();
+    store.actionParameters().forEach(parameters::put);
+    parameters.retain(accepted);
+    call.parameterTree().properties().forEach(one -> parameters.set(one.getKey(), one.getValue()));
+    return new GrpcCallSpec(
+        call.targetUnit(),
+        call.type(),
+        call.action(),
+        parameters,
+        call.secretRef() == null ? store.secretRef() : call.secretRef(),
+        call.ttlSecondsAfterFinished(),
+        call.deadlineSeconds(),
+        call.retries(),
+        call.cancel(),
+        call.stopEngine());
+  }
+
+  /** Refuses an action that would write unencrypted data to a store that asks for encryption. */
+  public static Optional<Problem> checkEncryption(
+      String field, String name, BackupStoreSpec store, Set<String> accepted) {
+    return store.encrypts()
+            && accepted.contains(BackupStoreSpec.DESTINATION)
+            && !accepted.contains(BackupStoreSpec.ENCRYPTION)
+        ? Optional.of(
+            new Problem(
+                field,
+                name,
+                "use a BackupStore without encryption, because this engine can't encrypt its backups"))
+        : Optional.empty();
+  }
+}

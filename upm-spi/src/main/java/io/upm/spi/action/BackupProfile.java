@@ -1,0 +1,33 @@
+package io.upm.spi.action;
+
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * How an engine is backed up when a UnitSet names only a store.
+ *
+ * <p>A store supplies the action parameters {@code destination}, {@code endpoint}, {@code region},
+ * {@code compression} and {@code encryption}, as far as an action has them.
+ *
+ * @param action the action that takes a full backup
+ * @param logAction the backup action that archives the logs since the last backup, which the host
+ *     runs every few minutes; empty if there is none
+ * @param archiveSettings for an engine whose agent archives logs by itself: the name of the
+ *     instance's setting for each of the store's parameters, and for {@link #SECRET_MOUNT}. Empty
+ *     for other engines
+ */
+public record BackupProfile(String action, String logAction, Map<String, String> archiveSettings) {
+  /** The key of the setting that gets the folder in which the store's Secret is mounted. */
+  public static final String SECRET_MOUNT = "secretMount";
+
+  public BackupProfile {
+    Objects.requireNonNull(action, "action");
+    Objects.requireNonNull(logAction, "logAction");
+    archiveSettings = Map.copyOf(archiveSettings);
+  }
+
+  /** Returns the profile of an engine without point-in-time recovery. */
+  public static BackupProfile withoutLogs(String action) {
+    return new BackupProfile(action, "", Map.of());
+  }
+}
