@@ -67,7 +67,7 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
    * arguments.
    */
   private static final String EXTRACT_MANIFEST =
-      "folder=$1; shift; exec 3>&1; \"$@\" | tee /dev/fd/3 | tar -C \"$folder\" -b 256 -xif - "
+      "folder=$1; shift; exec 3>&1; \"$@\" | tee /dev/fd/3 | tar -C \"$folder\" -xf - "
           + PG_MANIFEST;
 
   private static final java.util.regex.Pattern RANGE =
@@ -240,7 +240,9 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
               List.of(
                   "bash", "-o", "pipefail", "-c", EXTRACT_MANIFEST, "backup", staging.toString()));
       command.addAll(program.command());
-      Feed feed = Feed.of(new ProcessSpec(command, program.environment(), program.directory()));
+      var environment = new HashMap<>(program.environment());
+      environment.putAll(BaseFiles.TAR_OPTIONS);
+      Feed feed = Feed.of(new ProcessSpec(command, environment, program.directory()));
       backup.put(DATA, feed, bytes -> context.progress(new Progress(bytes, 0, "uploading")));
     }
 

@@ -30,6 +30,12 @@ import java.util.Optional;
  * @param full the full backup that an incremental one depends on
  */
 record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
+  /**
+   * Options for GNU tar. BusyBox's tar would refuse them as arguments, and ignores the variable.
+   */
+  static final Map<String, String> TAR_OPTIONS =
+      Map.of("TAR_OPTIONS", "--blocking-factor=256 --ignore-zeros");
+
   static BaseFiles find(SourceParameters parameters, ActionContext context) {
     return of(FoundBackup.find(parameters, PostgresEngine.DESCRIPTOR, context), context);
   }
@@ -109,8 +115,8 @@ record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
     OwnerOnly.directory(folder);
     var tar =
         new ProcessSpec(
-            List.of("tar", "-C", folder.toString(), "--no-same-owner", "-b", "256", "-xif", "-"),
-            Map.of(),
+            List.of("tar", "-C", folder.toString(), "--no-same-owner", "-xf", "-"),
+            TAR_OPTIONS,
             folder);
     part.get(
         BaseBackup.DATA,

@@ -32,15 +32,22 @@ public record PostgresPrograms(Instance instance, Path folder) {
    */
   private static final String FOLDER_VARIABLE = "PG_BIN";
 
+  /** The folder in the Alpine variants of the official image. */
+  private static final Path ALPINE_FOLDER = Path.of("/usr/local/bin");
+
   private static final int REPORTED_LINES = 4;
   private static final Duration LOCAL_TIMEOUT = Duration.ofSeconds(10);
 
   /** Returns the programs of the instance's major version. */
   public static PostgresPrograms of(Instance instance) {
     String configured = instance.settings().get(FOLDER_VARIABLE);
-    return configured == null
-        ? of(instance, PostgresEngine.majorVersion(instance))
-        : new PostgresPrograms(instance, Path.of(configured));
+    if (configured != null) {
+      return new PostgresPrograms(instance, Path.of(configured));
+    }
+    PostgresPrograms debian = of(instance, PostgresEngine.majorVersion(instance));
+    return Files.notExists(debian.folder) && Files.exists(ALPINE_FOLDER.resolve("postgres"))
+        ? new PostgresPrograms(instance, ALPINE_FOLDER)
+        : debian;
   }
 
   /** Returns the programs of any major version, in the official image's folder. */

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessRunner;
@@ -90,6 +91,12 @@ public record UpgradePreparation(Instance instance) {
 
   private static void copyPrograms(Map<String, String> info, Path target, ImageTools tools)
       throws IOException {
+    // Otherwise the upgrade would fail only after the server has stopped.
+    if (!tools.attempt(List.of("env", "-C", "/", "true")).succeeded()) {
+      throw PluginException.user(
+          "A major upgrade needs GNU coreutils, which Alpine's images lack. First set spec.image to"
+              + " an image of this version that is built on Debian.");
+    }
     String modules = info.getOrDefault("pkglibdir", "");
     var copy = new ArrayList<>(List.of("cp", "-R", "--parents", "-t", target.toString(), modules));
     copy.add(info.getOrDefault("sharedir", ""));
