@@ -54,8 +54,7 @@ public final class KafkaEngine {
           true,
           "Nodes and UPM log in to nodes with its password.");
 
-  /** Apache's own image uses musl, on which the agent doesn't run. */
-  private static final String IMAGE = "quay.io/strimzi/kafka:latest-kafka-{version}";
+  private static final String IMAGE = "apache/kafka:{version}";
 
   public static final EngineDescriptor DESCRIPTOR =
       EngineDescriptor.of("kafka", "Kafka")
