@@ -239,7 +239,7 @@ final class Measure {
     }
 
     private ProcessHandle agent() {
-      return child("/bin/java");
+      return child("/bin/java.bin");
     }
 
     Memory memory() throws IOException {

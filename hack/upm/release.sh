@@ -121,6 +121,8 @@ java_for() (
     . "$IMAGES/lib/$file.sh"
   done
   # shellcheck source=/dev/null
+  . "$IMAGES/libc/build.sh"
+  # shellcheck source=/dev/null
   . "$IMAGES/java-arm64/build.sh"
   mkdir -p "$UPM_CACHE/work"
   jre "$CLI_MODULES" "$1"

@@ -45,6 +45,7 @@ declare_tests() {
   suite alone "$INSTALLED servers" "on nodes, one at a time"
   step demo "$DEMO_TITLE" "$INSTALLED" "$LANE"
   suite demo demo "demo"
+  suite musl agent "agent in an image without glibc"
   # These two create nodes of their own.
   suite release "java programs agent runtime" "release"
   suite cluster programs "cluster"
@@ -84,6 +85,7 @@ run_suite() {
     pages) checks "$REPO/hack/upm/check-pages" ;;
     chart) checks "$REPO/charts/check" ;;
     cluster) checks "$REPO/hack/cluster/cluster" smoke ;;
+    musl) checks "$REPO/images/musl/check" ;;
     release) release_tests ;;
     demo) checks "$REPO/hack/upm/check-demo" ;;
     *)

@@ -12,9 +12,9 @@
 
 # "nodes" are acceptance's tests on nodes that run side by side. "alone" are those that break nodes, swap plugins or measure times.
 SUITES=(scripts pages chart cluster images spi host testkit scenarios kit agent mysql mysql-router redis zookeeper kafka postgresql
-  elasticsearch pgbouncer proxysql api view runtime cli acceptance authors release nodes alone demo)
+  elasticsearch pgbouncer proxysql api view runtime cli acceptance authors musl release nodes alone demo)
 # Suites without classes that are in the second tier.
-SLOW_SUITES=(cluster release demo)
+SLOW_SUITES=(cluster musl release demo)
 ENGINES=(mysql mysql-router redis zookeeper kafka postgresql elasticsearch pgbouncer proxysql)
 
 declare -A JAVA_FOLDER=([spi]=upm-spi [host]=upm-host [testkit]=upm-testkit [scenarios]=upm-scenarios [kit]=plugins/kit
@@ -24,7 +24,7 @@ declare -A JAVA_FOLDER=([spi]=upm-spi [host]=upm-host [testkit]=upm-testkit [sce
   [acceptance]=acceptance)
 
 # Folders with programs in Go.
-declare -A GO_FOLDERS=([agent]="agent/launcher agent/mover" [images]="images/agent/install images/java-arm64")
+declare -A GO_FOLDERS=([agent]="agent/launcher agent/mover" [images]="images/agent/install images/libc")
 
 # The images that a plugin's integration tests run in containers.
 declare -A SERVER_IMAGES=([mysql]="mysql-8.0 mysql-9.7" [redis]="redis-7.0 redis-8" [zookeeper]="zookeeper-3.8 zookeeper-3.9"
@@ -36,7 +36,7 @@ declare -A TAG_IMAGE=([mysql-9.7]=mysql-9.7 [postgresql-debian]=postgresql-debia
 
 # An input is a file, a pattern or a folder. A folder stands for its files without pages (*.md) and integration tests (*IT.java), which are
 # inputs of their own. There are three special inputs: "." is every file, ":pages" every page, and ":code" every file but the pages.
-IMAGE_INPUTS="images/build images/lib images/versions images/base images/packages"
+IMAGE_INPUTS="images/build images/lib images/libc images/versions images/base images/packages"
 CLUSTER_INPUTS="hack/cluster hack/go.sh"
 # What runs on a node, whatever the engine. The modules' sources are added from their POMs.
 INSTALLED_INPUTS="$IMAGE_INPUTS $CLUSTER_INPUTS agent/instance-manager/jvm.flags agent/launcher agent/mover charts/upm crds images/agent images/runtime
@@ -51,7 +51,7 @@ CLI_FIXTURES="upm-api/src/test upm-view/src/test upm-runtime/src/test"
 # What a suite's checks or unit tests read, besides their module and the modules that it depends on.
 declare -A SUITE_INPUTS=([scripts]=:code [pages]=":pages examples hack/upm/check-pages hack/upm/release.sh"
   [chart]="charts crds hack/cluster/versions.env hack/upm/checks.sh" [cluster]="$CLUSTER_INPUTS"
-  [images]="images/agent/install images/java-arm64 hack/go.sh" [testkit]=upm-spi/api [agent]="agent/launcher agent/mover hack/go.sh"
+  [images]="images/agent/install images/libc hack/go.sh" [testkit]=upm-spi/api [agent]="agent/launcher agent/mover hack/go.sh"
   [mysql]=docs/reference/mysql.md [mysql-router]=docs/reference/mysql-router.md [redis]="docs/reference/redis*.md examples/redis-*.yaml"
   [zookeeper]=docs/reference/zookeeper.md [kafka]=docs/reference/kafka.md [postgresql]=docs/reference/postgresql.md
   [elasticsearch]="docs/reference/elasticsearch.md docs/reference/kibana.md"
@@ -61,6 +61,7 @@ declare -A SUITE_INPUTS=([scripts]=:code [pages]=":pages examples hack/upm/check
   [release]="$INSTALLED_INPUTS LICENSE examples/demo.yaml plugins/*/pom.xml plugins/*/src/main/assembly upm-testkit/src/main
     upm-scenarios/pom.xml upm-scenarios/src/main
     hack/upm/build.sh hack/upm/check-release hack/upm/release hack/upm/release.sh hack/upm/release/INSTALL.md"
+  [musl]="$INSTALLED_INPUTS images/musl hack/upm/checks.sh"
   [demo]="$INSTALLED_INPUTS kubectl-upm examples/demo.yaml hack/upm/build.sh hack/upm/check-demo hack/upm/demo.sh hack/upm/up.sh")
 
 # The same for a suite's integration tests, and for single ones.
@@ -175,6 +176,7 @@ collect_inputs() {
       done
       ;;
     authors) INPUTS+=" acceptance/pom.xml"; add_module_sources "upm-cli upm-scenarios plugins/kit" ;;
+    musl) add_module_sources agent/instance-manager ;;
     release) add_module_sources "$INSTALLED_MODULES" ;;
     demo) add_module_sources "$INSTALLED_MODULES"; add_engine_inputs mysql ;;
     *) if [[ -n ${JAVA_FOLDER[$suite]:-} ]]; then INPUTS+=" ${JAVA_FOLDER[$suite]}"; add_module_sources "${JAVA_FOLDER[$suite]}"; fi ;;

@@ -21,6 +21,24 @@ prepare_go() {
   done
 }
 
+# agent_jre ARCHITECTURE: prints the folder of a Java runtime that also runs in images without glibc.
+agent_jre() {
+  local plain target
+  plain=$(jre "$AGENT_MODULES" "$1")
+  target=$plain
+  # The runtime for arm64 has a C library already.
+  if [[ $1 == amd64 ]]; then
+    target=$plain-libc-$(fingerprint "$IMAGES/libc")
+    once "$target" make_agent_jre "$plain"
+  fi
+  echo "$target"
+}
+
+make_agent_jre() {
+  cp -al "$2" "$1/out"
+  add_libc "$1/out" amd64
+}
+
 # build_agent [ARCHITECTURE]
 build_agent() {
   local agent=$REPO/agent taken=$SNAPSHOTS/agent architecture=${1:-amd64}
@@ -32,7 +50,7 @@ build_agent() {
   cp -r "$agent/launcher" "$taken/launcher"
   cp -r "$agent/mover" "$taken/mover"
   publish "$(name_for agent "$architecture")" "$(fingerprint "$IMAGES"/agent/{build.sh,Containerfile,install} \
-    "$IMAGES"/lib/{chroot,image,java,rootfs}.sh "$(jre_inputs "$architecture")" "$taken" "=$(project_version)")" \
+    "$IMAGES"/lib/{chroot,image,java,rootfs}.sh "$IMAGES/libc" "$(jre_inputs "$architecture")" "$taken" "=$(project_version)")" \
     make_agent "$taken" "$architecture"
 }
 
@@ -40,7 +58,7 @@ make_agent() {
   local work=$1 taken=$2 architecture=$3 app=$1/context/app version runtime
   need go
   version=$(project_version)
-  runtime=$(jre "$AGENT_MODULES" "$architecture")
+  runtime=$(agent_jre "$architecture")
   mkdir -p "$work/context" "$app/opt/upm/bin"
   cp -al "$runtime" "$work/context/jre"
   cp -r "$taken/lib" "$app/opt/upm/lib"

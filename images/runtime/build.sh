@@ -8,7 +8,7 @@ RUNTIME_PACKAGES=(base-files libc6 libcrypt1 tzdata)
 prepare_java() {
   root_fs "$BOOKWORM" >/dev/null
   runtime_jre >/dev/null
-  jre "$AGENT_MODULES" >/dev/null
+  agent_jre amd64 >/dev/null
 }
 
 # runtime_jre: prints the folder of the Java runtime for amd64, with a shared archive of the JDK's classes that fits the entry point's flags.
@@ -34,7 +34,7 @@ build_runtime() {
   mkdir -p "$taken/work"
   cp "$REPO"/crds/*.yaml "$REPO/examples/demo.yaml" "$IMAGES/runtime/jvm.flags" "$taken/work/"
   digest=$(fingerprint "$IMAGES"/runtime/{build.sh,Containerfile} "$IMAGES"/lib/{chroot,image,java,rootfs}.sh \
-    "$(jre_inputs "$architecture")" "$taken" "=$(project_version)")
+    "$IMAGES/libc" "$(jre_inputs "$architecture")" "$taken" "=$(project_version)")
   if [[ -n $UNTRAINED && $architecture == amd64 && ! -e $UPM_CACHE/images/runtime-$digest.tar ]]; then
     publish runtime-untrained "$digest" make_runtime "$taken" "$architecture" runtime_arguments
   else

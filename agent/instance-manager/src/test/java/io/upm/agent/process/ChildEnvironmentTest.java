@@ -20,6 +20,17 @@ class ChildEnvironmentTest {
   }
 
   @Test
+  void restoresWhatWasHiddenFromTheAgent() {
+    var environment = new HashMap<>(Map.of("UPM_AGENT_ONLY", "LC_ALL", "LC_ALL", "C.UTF-8"));
+    environment.put("UPM_CHILD_ONLY_LC_ALL", "de_DE");
+    environment.put("UPM_CHILD_ONLY_LD_PRELOAD", "libjemalloc.so");
+
+    ChildEnvironment.prepare(environment, Map.of());
+
+    assertThat(environment).isEqualTo(Map.of("LC_ALL", "de_DE", "LD_PRELOAD", "libjemalloc.so"));
+  }
+
+  @Test
   void keepsEverythingWhenNothingIs() {
     var environment = new HashMap<>(Map.of("PATH", "/bin"));
 

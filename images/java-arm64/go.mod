@@ -1,3 +1,0 @@
-module upm.io/beside
-
-go 1.26

@@ -1,0 +1,3 @@
+module upm.io/libc
+
+go 1.26
