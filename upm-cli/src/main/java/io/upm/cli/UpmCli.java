@@ -2,6 +2,12 @@ package io.upm.cli;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.cli.author.AssembleCommand;
+import io.upm.cli.change.CreateCommand;
+import io.upm.cli.change.DeleteCommand;
+import io.upm.cli.change.RunCommand;
+import io.upm.cli.change.ScaleCommand;
+import io.upm.cli.change.SetCommand;
+import io.upm.cli.change.UpgradeCommand;
 import io.upm.cli.command.CompletionCommand;
 import io.upm.cli.command.ExplainCommand;
 import io.upm.cli.command.FenceCommand;
@@ -21,6 +27,7 @@ import io.upm.cli.command.SwitchoverCommand;
 import io.upm.cli.command.TopologyCommand;
 import io.upm.cli.command.UnfenceCommand;
 import io.upm.cli.command.VersionCommand;
+import io.upm.cli.connect.ConnectCommand;
 import io.upm.cli.report.ReportCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
@@ -36,12 +43,19 @@ import picocli.CommandLine.Command;
     versionProvider = VersionCommand.class,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
+      CreateCommand.class,
+      ConnectCommand.class,
       StatusCommand.class,
       GetCommand.class,
       LogsCommand.class,
       PlanCommand.class,
       ExplainCommand.class,
       ParametersCommand.class,
+      ScaleCommand.class,
+      SetCommand.class,
+      UpgradeCommand.class,
+      RunCommand.class,
+      DeleteCommand.class,
       RestartCommand.class,
       StopCommand.class,
       StartCommand.class,
@@ -61,7 +75,13 @@ import picocli.CommandLine.Command;
       CommandLine.HelpCommand.class
     },
     footerHeading = "%nExample:%n",
-    footer = {"  upm get --all-namespaces", "  upm status demo", "  upm plan -f demo.yaml"})
+    footer = {
+      "  upm create my-engine demo",
+      "  upm connect demo",
+      "  upm get --all-namespaces",
+      "  upm status demo",
+      "  upm plan -f demo.yaml"
+    })
 public final class UpmCli {
   /**
    * The name under which the tool was called, such as {@code kubectl upm}. The help uses this name.

@@ -34,6 +34,11 @@ class UpmCliTest {
         "logs x -f -p      | --follow and --previous can't be used together",
         "logs x --tail -1  | --tail: must be 0 or more, but is -1",
         "get -w -o json    | --watch works only with the output formats text, wide and name",
+        "scale x --units 0 | upm stop x --hibernate",
+        "set x             | nothing to change",
+        "set x --memory 4  | '4' is not a size such as 512Mi or 10Gi",
+        "connect x --uri -c y | --uri and --port open no shell",
+        "create toy X --plugins /nowhere | lower-case letters, digits and dashes",
         "completion fish   | expected one of [BASH, ZSH]",
         "pause x --kubeconfig /nowhere | --kubeconfig: file /nowhere doesn't exist or is not readable",
       })

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param backups the latest backups, newest first
  * @param concerns the problems; empty if there are none
  * @param warnings what is valid but may be unintended; it doesn't affect the exit code
+ * @param connectionSecrets the names of the Secrets for applications, the administrator's first
  * @param proxy the status of the proxy from {@code spec.proxy}; null for none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -33,13 +34,17 @@ public record StatusView(
     List<BackupRow> backups,
     List<Concern> concerns,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> connectionSecrets,
     @Nullable StatusView proxy) {
 
   /**
    * @param engine the value of {@code spec.type}; empty for a topology without a UnitSet
-   * @param version the value of {@code spec.version}, which an overridden image may not match
+   * @param version the value of {@code spec.version} or its default, which an overridden image may
+   *     not match
    * @param mode the replication or cluster mode; empty for none
    * @param paused whether spec changes are paused
+   * @param stopped {@code Stopped}, {@code Hibernating} or {@code Hibernated} if the user stopped
+   *     the whole set; otherwise empty
    */
   public record Subject(
       String kind,
@@ -51,7 +56,12 @@ public record StatusView(
       String mode,
       int wantedUnits,
       int readyUnits,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused) {}
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String stopped) {
+    public boolean wasStopped() {
+      return !stopped.isEmpty();
+    }
+  }
 
   /**
    * @param role the observed role; empty if it has none
@@ -99,11 +109,17 @@ public record StatusView(
   /**
    * @param address the address inside the cluster, such as {@code 10.0.0.1:3306}, followed by the
    *     node port and external address if there are any
+   * @param dnsAddress the same with the DNS name instead of the cluster IP
    * @param unit the unit of a per-unit Service; otherwise empty
    * @param endpoints the names of its current ready endpoints
    */
   public record ServiceRow(
-      String name, String type, String address, String unit, List<String> endpoints) {
+      String name,
+      String type,
+      String address,
+      String dnsAddress,
+      String unit,
+      List<String> endpoints) {
     public ServiceRow {
       endpoints = List.copyOf(endpoints);
     }
@@ -217,11 +233,22 @@ public record StatusView(
     services = List.copyOf(services);
     concerns = List.copyOf(concerns);
     warnings = List.copyOf(warnings);
+    connectionSecrets = List.copyOf(connectionSecrets);
   }
 
   public StatusView withConcerns(List<Concern> others) {
     return new StatusView(
-        subject, units, topologies, services, declared, calls, backups, others, warnings, proxy);
+        subject,
+        units,
+        topologies,
+        services,
+        declared,
+        calls,
+        backups,
+        others,
+        warnings,
+        connectionSecrets,
+        proxy);
   }
 
   /**
@@ -233,6 +260,8 @@ public record StatusView(
     StatusView view =
         given.withConcerns(
             given.concerns.stream()
+                // A proxy whose database is stopped has nothing to serve.
+                .filter(_ -> !subject.wasStopped())
                 .map(one ->
                     one.advice().contains(edit + ProxySpec.SUFFIX)
                         ? one.withAdvice(
@@ -244,7 +273,17 @@ public record StatusView(
                         : one)
                 .toList());
     return new StatusView(
-        subject, units, topologies, services, declared, calls, backups, concerns, warnings, view);
+        subject,
+        units,
+        topologies,
+        services,
+        declared,
+        calls,
+        backups,
+        concerns,
+        warnings,
+        connectionSecrets,
+        view);
   }
 
   /** Whether the object and its proxy are ready and have no problems. */

@@ -36,6 +36,7 @@ public final class Views {
                 "orders-0-svc",
                 "NodePort",
                 "10.80.7.9:3306, node port 31306",
+                "orders-0-svc.shop.svc:3306, node port 31306",
                 "orders-0",
                 List.of("orders-0"))),
         List.of(
@@ -64,6 +65,7 @@ public final class Views {
                 "s3://backups/engine/shop/orders/20261121T020000Z-orders-2/")),
         List.of(),
         List.of(),
+        List.of("orders-admin-connection", "app-connection"),
         /* proxy= */ null);
   }
 
@@ -98,12 +100,13 @@ public final class Views {
                 null,
                 "bring the server back. If you no longer need it, remove it from its UnitSet or topology")),
         List.of(),
+        List.of(),
         /* proxy= */ null);
   }
 
   public static StatusView withoutUnits() {
     return new StatusView(
-        new Subject("Replication", "prod", "legacy", true, "", "", "rpl_async", 2, 2, false),
+        new Subject("Replication", "prod", "legacy", true, "", "", "rpl_async", 2, 2, false, ""),
         List.of(
             external("db1", "Source", "db1.example.com:3306"),
             external("db2", "Replica", "db2.example.com:3306")),
@@ -114,12 +117,23 @@ public final class Views {
         List.of(),
         List.of(),
         List.of(),
+        List.of(),
         /* proxy= */ null);
   }
 
   private static Subject subject(boolean ready, int readyUnits) {
     return new Subject(
-        "UnitSet", "shop", "orders", ready, "engine", "8.0.33", "semi_sync", 3, readyUnits, false);
+        "UnitSet",
+        "shop",
+        "orders",
+        ready,
+        "engine",
+        "8.0.33",
+        "semi_sync",
+        3,
+        readyUnits,
+        false,
+        "");
   }
 
   private static UnitRow unit(int ordinal, String role, @Nullable Long lag) {
@@ -161,6 +175,7 @@ public final class Views {
   }
 
   private static ServiceRow service(String name, String address, String... endpoints) {
-    return new ServiceRow(name, "ClusterIP", address, "", List.of(endpoints));
+    return new ServiceRow(
+        name, "ClusterIP", address, name + ".shop.svc:3306", "", List.of(endpoints));
   }
 }

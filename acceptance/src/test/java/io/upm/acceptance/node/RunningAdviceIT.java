@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
   "VOLUME_OWNER",
   "FULL",
   "PASSWORDS",
-  "START",
+  "START_SET",
   "LOGS",
   "MEMORY",
   "REVERT",
@@ -162,7 +162,7 @@ class RunningAdviceIT {
     var set = started("crashes", "", "memory: 256Mi", "memory: 640Mi");
 
     Advised.shell("upm stop crashes -n " + cluster.namespace, "");
-    upm.await(set.name(), remedy("START", "Stopped")).type();
+    upm.await(set.name(), remedy("START_SET", "Stopped")).type();
     set.awaitReady();
 
     set.run("echo 'written by hand' >>" + MANIFEST);

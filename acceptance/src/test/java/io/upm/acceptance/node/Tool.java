@@ -70,12 +70,32 @@ final class Tool {
     return Objects.requireNonNull(System.getenv("UPM_KUBECONFIG"));
   }
 
+  /** Runs {@code upm connect} with this standard input. */
+  Result connect(String input, String... arguments) {
+    var all = new ArrayList<>(List.of("connect", "--namespace", namespace));
+    all.addAll(List.of(arguments));
+    return runAsIs(all, input);
+  }
+
+  /** Starts a command in a terminal, whose screen is the output of the process. */
+  Process startInTerminal(String arguments) throws IOException {
+    var builder =
+        new ProcessBuilder(
+            "script", "-qefc", "%s %s -n %s".formatted(SCRIPT, arguments, namespace), "/dev/null");
+    builder.environment().put("KUBECONFIG", kubeconfig());
+    return builder.redirectErrorStream(true).start();
+  }
+
   /** For commands that ask no cluster. */
   Result runOffline(String... arguments) {
     return runAsIs(List.of(arguments));
   }
 
   private static Result runAsIs(List<String> arguments) {
+    return runAsIs(arguments, "");
+  }
+
+  private static Result runAsIs(List<String> arguments, String input) {
     var command = new ArrayList<String>(List.of(SCRIPT.toString()));
     command.addAll(arguments);
     try {
@@ -85,6 +105,9 @@ final class Tool {
       builder.redirectOutput(out.toFile()).redirectError(err.toFile());
       builder.environment().put("KUBECONFIG", kubeconfig());
       Process process = builder.start();
+      try (var stdin = process.getOutputStream()) {
+        stdin.write(input.getBytes(StandardCharsets.UTF_8));
+      }
       if (!process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)) {
         process.destroyForcibly();
         throw new AssertionError(command + " doesn't end");

@@ -2,17 +2,20 @@ package io.upm.cli.command;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.BytesLimitTerminateTimeTailPrettyLoggable;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
 import io.fabric8.kubernetes.client.dsl.Loggable;
 import io.fabric8.kubernetes.client.dsl.TimeTailPrettyLoggable;
 import io.upm.api.EngineContainer;
 import io.upm.api.Unit;
+import io.upm.api.UnitLabels;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.DurationConverter;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.LogLine;
+import io.upm.view.ViewException;
 import io.upm.view.operation.Target;
 import io.upm.view.operation.TargetReader;
 import java.io.BufferedReader;
@@ -24,7 +27,12 @@ import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,7 +45,9 @@ import picocli.CommandLine.Spec;
 /** {@code upm logs}. */
 @Command(
     name = "logs",
-    description = {"Shows the logs of a unit's engine and agent."},
+    description = {
+      "Shows the logs of the engine and the agent, of one unit or of all units of a UnitSet."
+    },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
@@ -49,6 +59,7 @@ import picocli.CommandLine.Spec;
     },
     footerHeading = "%nExample:%n",
     footer = {
+      "  upm logs demo --tail 20",
       "  upm logs demo-0 --tail 50",
       "  upm logs demo-0 --of agent --since 10m --follow",
       "  upm logs demo-0 --of slow -f",
@@ -61,7 +72,10 @@ public final class LogsCommand implements Callable<Integer> {
 
   @Mixin private final Connection connection = new Connection();
 
-  @Parameters(paramLabel = "UNIT", description = "Name of the Unit.")
+  @Parameters(
+      paramLabel = "NAME",
+      description =
+          "Name of the Unit or UnitSet. With several units, each line begins with its unit's name.")
   @SuppressWarnings("NullAway.Init") // required
   private String name;
 
@@ -80,7 +94,7 @@ public final class LogsCommand implements Callable<Integer> {
       names = "--tail",
       paramLabel = "LINES",
       description =
-          "Shows only this many last lines, counted before --of filters them. Default: all.")
+          "Shows only this many last lines of each unit, counted before --of filters them. Default: all.")
   private @Nullable Integer tail;
 
   @Option(
@@ -111,26 +125,80 @@ public final class LogsCommand implements Callable<Integer> {
     }
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
-      Target target = new TargetReader(client, namespace).find("unit/" + name);
-      Unit unit = target.replicasFirst().getFirst();
-      Pod pod = target.pod(unit).orElseThrow(() -> noPod());
-      String container =
-          EngineContainer.of(unit)
-              .map(EngineContainer::type)
-              .orElseGet(() -> pod.getSpec().getContainers().getFirst().getName());
-      requireStarted(pod, container);
-      print(client.pods().inNamespace(namespace).withName(name).inContainer(container));
-      return ExitCodes.OK;
+      Target target = find(new TargetReader(client, namespace));
+      List<Unit> units =
+          target.replicasFirst().stream()
+              .sorted(Comparator.comparing(UnitLabels::ordinal))
+              .toList();
+      if (units.size() <= 1) {
+        print(client, target, target.preferredUnit(), "");
+        return ExitCodes.OK;
+      }
+      return printAll(client, target, units) ? ExitCodes.OK : ExitCodes.FAILURE;
     }
   }
 
-  private CliException noPod() {
-    return new CliException(
-        ExitCodes.FAILURE,
-        "%s has no Pod. To see why, run: upm status unit/%s".formatted(name, name));
+  /** A bare name selects a Unit first, because earlier versions accepted only those. */
+  private Target find(TargetReader reader) {
+    if (!name.contains("/")) {
+      try {
+        return reader.find("unit/" + name);
+      } catch (ViewException ignored) {
+        // It may be a UnitSet.
+      }
+    }
+    return reader.find(name);
+  }
+
+  /** Returns whether any unit has a log. Followed logs are interleaved, and others are not. */
+  private boolean printAll(KubernetesClient client, Target target, List<Unit> units) {
+    try (ExecutorService executor =
+        follow
+            ? Executors.newVirtualThreadPerTaskExecutor()
+            : Executors.newSingleThreadExecutor()) {
+      List<CompletableFuture<Boolean>> printed =
+          units.stream()
+              .map(unit ->
+                  CompletableFuture.supplyAsync(() -> tryPrint(client, target, unit), executor))
+              .toList();
+      return printed.stream().map(CompletableFuture::join).toList().contains(true);
+    }
+  }
+
+  private boolean tryPrint(KubernetesClient client, Target target, Unit unit) {
+    try {
+      print(client, target, unit, "[%s] ".formatted(unit.getMetadata().getName()));
+      return true;
+    } catch (CliException | KubernetesClientException | UncheckedIOException e) {
+      PrintWriter err = spec.commandLine().getErr();
+      err.println("upm: " + e.getMessage());
+      err.flush();
+      return false;
+    }
+  }
+
+  private void print(KubernetesClient client, Target target, Unit unit, String prefix) {
+    String unitName = unit.getMetadata().getName();
+    Pod pod =
+        target
+            .pod(unit)
+            .orElseThrow(() ->
+                new CliException(
+                    ExitCodes.FAILURE,
+                    "%s has no Pod. To see why, run: upm status %s -n %s"
+                        .formatted(unitName, target.setName(), target.namespace())));
+    String container =
+        EngineContainer.of(unit)
+            .map(EngineContainer::type)
+            .orElseGet(() -> pod.getSpec().getContainers().getFirst().getName());
+    requireStarted(pod, container);
+    print(
+        client.pods().inNamespace(target.namespace()).withName(unitName).inContainer(container),
+        prefix);
   }
 
   private void requireStarted(Pod pod, String container) {
+    String podName = pod.getMetadata().getName();
     var statuses =
         pod.getStatus() == null
             ? java.util.List.<io.fabric8.kubernetes.api.model.ContainerStatus>of()
@@ -145,17 +213,17 @@ public final class LogsCommand implements Callable<Integer> {
           ExitCodes.FAILURE,
           ("container \"%s\" of %s hasn't started yet. To see why, run: kubectl -n %s"
                   + " describe pod %s")
-              .formatted(container, name, pod.getMetadata().getNamespace(), name));
+              .formatted(container, podName, pod.getMetadata().getNamespace(), podName));
     }
     if (previous && status.map(one -> one.getRestartCount() == 0).orElse(true)) {
       throw new CliException(
           ExitCodes.FAILURE,
           "container \"%s\" of %s was never restarted, so it has no previous log"
-              .formatted(container, name));
+              .formatted(container, podName));
     }
   }
 
-  private void print(BytesLimitTerminateTimeTailPrettyLoggable log) {
+  private void print(BytesLimitTerminateTimeTailPrettyLoggable log, String prefix) {
     TimeTailPrettyLoggable whole = previous ? log.terminated() : log;
     var recent = since == null ? whole : whole.sinceSeconds((int) Math.max(1, since.toSeconds()));
     Loggable shown = tail == null ? recent : recent.tailingLines(tail);
@@ -163,11 +231,11 @@ public final class LogsCommand implements Callable<Integer> {
       if (follow) {
         try (LogWatch watch = shown.watchLog();
             InputStream lines = watch.getOutput()) {
-          copy(new InputStreamReader(lines, StandardCharsets.UTF_8));
+          copy(new InputStreamReader(lines, StandardCharsets.UTF_8), prefix);
         }
       } else {
         try (Reader lines = shown.getLogReader()) {
-          if (copy(lines) == 0 && !selector.equals(LogLine.ALL)) {
+          if (copy(lines, prefix) == 0 && !selector.equals(LogLine.ALL)) {
             spec.commandLine()
                 .getErr()
                 .println("upm: the log has no lines from '%s'".formatted(selector));
@@ -179,7 +247,7 @@ public final class LogsCommand implements Callable<Integer> {
     }
   }
 
-  private long copy(Reader reader) throws IOException {
+  private long copy(Reader reader, String prefix) throws IOException {
     long copied = 0;
     PrintWriter out = spec.commandLine().getOut();
     var lines = new BufferedReader(reader);
@@ -187,7 +255,7 @@ public final class LogsCommand implements Callable<Integer> {
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       LogLine read = LogLine.of(line);
       if (shown.test(read)) {
-        out.println(read.text());
+        out.println(prefix + read.text());
         out.flush();
         copied++;
       }

@@ -23,7 +23,6 @@ import java.io.PrintWriter;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -45,20 +44,17 @@ final class PrimaryChangeAction {
   @SuppressWarnings("NullAway.Init") // required
   private String name;
 
-  @Option(
-      names = "--to",
-      paramLabel = "UNIT",
-      required = true,
-      description = "Unit that becomes the primary.")
-  @SuppressWarnings("NullAway.Init") // required
-  private String to;
-
-  int run(EditFactory editFactory) throws InterruptedException {
+  /**
+   * @param requested the new primary; empty to choose the best replica
+   */
+  int run(Optional<String> requested, EditFactory editFactory) throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
       var finder = new TopologyFinder(client, namespace);
       Found topology = finder.findByName(name);
-      if (finder.progress(topology).isReadySource(to)) {
+      TopologyProgress before = finder.progress(topology);
+      String to = requested.orElseGet(before::bestSwitchoverTarget);
+      if (before.isReadySource(to)) {
         print("%s is already the primary".formatted(to));
         return ExitCodes.OK;
       }
@@ -75,7 +71,7 @@ final class PrimaryChangeAction {
             new Poller(changes::await, progress)
                 .pollUntilDone(
                     waiting.timeout(),
-                    () -> checkProgress(finder, finder.refresh(topology), epoch));
+                    () -> checkProgress(finder, finder.refresh(topology), to, epoch));
         return result.done() ? ExitCodes.OK : reportTimeout();
       }
     }
@@ -83,7 +79,7 @@ final class PrimaryChangeAction {
 
   /** Checks progress, and fails if the operation has been abandoned since it was requested. */
   private Poller.Result<TopologyProgress> checkProgress(
-      TopologyFinder finder, Found now, long startEpoch) {
+      TopologyFinder finder, Found now, String to, long startEpoch) {
     Poller.Result<TopologyProgress> result = finder.progress(now).ofPrimaryChange(to);
     if (result.done()) {
       return result;

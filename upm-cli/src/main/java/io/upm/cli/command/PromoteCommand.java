@@ -2,6 +2,7 @@ package io.upm.cli.command;
 
 import io.upm.cli.support.ExitCodes;
 import io.upm.view.operation.TopologyEdit;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,6 +32,14 @@ public final class PromoteCommand implements Callable<Integer> {
   @Mixin private final PrimaryChangeAction takeOver = new PrimaryChangeAction();
 
   @Option(
+      names = "--to",
+      paramLabel = "UNIT",
+      required = true,
+      description = "Unit that becomes the primary.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String to;
+
+  @Option(
       names = "--accept-data-loss",
       description =
           "Promotes the unit even if it may lack acknowledged writes. Without this, it is"
@@ -39,6 +48,8 @@ public final class PromoteCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return takeOver.run((topology, to) -> TopologyEdit.promotion(topology, to, acceptDataLoss));
+    return takeOver.run(
+        Optional.of(to),
+        (topology, unit) -> TopologyEdit.promotion(topology, unit, acceptDataLoss));
   }
 }

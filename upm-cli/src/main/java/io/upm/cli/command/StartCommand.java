@@ -9,7 +9,9 @@ import picocli.CommandLine.Option;
 /** {@code upm start}. */
 @Command(
     name = "start",
-    description = {"Starts the stopped engine of a unit, or of all units of a UnitSet."},
+    description = {
+      "Starts the stopped engine of a unit, or of all units of a UnitSet. It also ends hibernation."
+    },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {

@@ -1,13 +1,16 @@
 package io.upm.cli.command;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.UnitSet;
 import io.upm.cli.support.ChangeSignal;
+import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.DurationText;
 import io.upm.view.operation.Patches;
 import io.upm.view.operation.Poller;
+import io.upm.view.operation.SetEdit;
 import io.upm.view.operation.StartStopProgress;
 import io.upm.view.operation.Target;
 import io.upm.view.operation.TargetReader;
@@ -15,7 +18,9 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -38,6 +43,13 @@ final class StartStopAction {
   int setRunning(boolean running) throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       Target target = new TargetReader(client, connection.namespace(client)).find(name);
+      if (target.hibernates()) {
+        if (!running) {
+          print("%s is hibernated already".formatted(target.setName()));
+          return ExitCodes.OK;
+        }
+        setHibernate(client, target, false);
+      }
       var order = new ArrayList<String>();
       target.replicasFirst().forEach(unit -> order.add(unit.getMetadata().getName()));
       if (running) {
@@ -60,6 +72,55 @@ final class StartStopAction {
     }
   }
 
+  /** Has the runtime shut the set down and delete its Pods. */
+  int hibernate() throws InterruptedException {
+    try (KubernetesClient client = connection.open()) {
+      Target target = new TargetReader(client, connection.namespace(client)).find(name);
+      setHibernate(client, target, true);
+      print("hibernating " + target.displayName());
+      if (!waiting.waits()) {
+        return ExitCodes.OK;
+      }
+      if (!await(client, target, StartStopProgress::checkHibernation)) {
+        return ExitCodes.FAILURE;
+      }
+      print(
+          "%1$s is hibernated. To start it, run: upm start %1$s -n %2$s"
+              .formatted(target.name(), target.namespace()));
+      return ExitCodes.OK;
+    }
+  }
+
+  private static void setHibernate(KubernetesClient client, Target target, boolean hibernate) {
+    UnitSet set =
+        target
+            .set()
+            .orElseThrow(() ->
+                new CliException(
+                    ExitCodes.USAGE,
+                    "only a UnitSet can hibernate, and %s has none".formatted(target.name())));
+    Optional<String> database = SetEdit.databaseOf(set);
+    if (!target.whole() || database.isPresent()) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          "%s hibernates only together with UnitSet %s. Name that instead"
+              .formatted(target.name(), database.orElse(target.setName())));
+    }
+    if (set.getSpec().pause()) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "%1$s is paused, so its hibernation can't change. Resume it first: upm resume %1$s -n %2$s"
+              .formatted(target.name(), target.namespace()));
+    }
+    new Patches(client, target.namespace()).setHibernate(target.name(), hibernate);
+  }
+
+  private void print(String line) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.println(line);
+    out.flush();
+  }
+
   /** Starts the units that have an empty volume and are waiting for their lost data. */
   int startWithoutData() throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
@@ -80,17 +141,19 @@ final class StartStopAction {
       throws InterruptedException {
     var patches = new Patches(client, target.namespace());
     units.forEach(unit -> patches.setStartup(unit, running));
-    if (!waiting.waits()) {
-      return true;
-    }
+    return !waiting.waits()
+        || await(client, target, now -> StartStopProgress.check(now, units, running));
+  }
+
+  private boolean await(
+      KubernetesClient client, Target target, Function<Target, Poller.Result<Target>> check)
+      throws InterruptedException {
     var reader = new TargetReader(client, target.namespace());
     PrintWriter err = spec.commandLine().getErr();
     try (var changes = new ChangeSignal(client, target.namespace())) {
       var result =
           new Poller(changes::await, err)
-              .pollUntilDone(
-                  waiting.timeout(),
-                  () -> StartStopProgress.check(reader.refresh(target), units, running));
+              .pollUntilDone(waiting.timeout(), () -> check.apply(reader.refresh(target)));
       if (!result.done()) {
         err.printf(
             "upm: timed out after %s (%s). The operation continues; to check it, run:"

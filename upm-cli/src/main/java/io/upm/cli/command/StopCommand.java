@@ -4,6 +4,7 @@ import io.upm.cli.support.ExitCodes;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code upm stop}. */
 @Command(
@@ -22,12 +23,18 @@ import picocli.CommandLine.Mixin;
       ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
-    footer = {"  upm stop demo-2", "  upm stop demo --timeout 20m"})
+    footer = {"  upm stop demo-2", "  upm stop demo --timeout 20m", "  upm stop demo --hibernate"})
 public final class StopCommand implements Callable<Integer> {
   @Mixin private final StartStopAction action = new StartStopAction();
 
+  @Option(
+      names = "--hibernate",
+      description =
+          "Also deletes the Pods of a UnitSet, which releases their CPU and memory. Volumes, Secrets and Services are kept.")
+  private boolean hibernate;
+
   @Override
   public Integer call() throws InterruptedException {
-    return action.setRunning(false);
+    return hibernate ? action.hibernate() : action.setRunning(false);
   }
 }

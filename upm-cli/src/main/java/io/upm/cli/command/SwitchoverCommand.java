@@ -2,9 +2,12 @@ package io.upm.cli.command;
 
 import io.upm.cli.support.ExitCodes;
 import io.upm.view.operation.TopologyEdit;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code upm switchover}. */
 @Command(
@@ -18,18 +21,25 @@ import picocli.CommandLine.Mixin;
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
-      "1:not finished within --timeout, abandoned, or the topology is paused",
+      "1:no replica is ready, not finished within --timeout, abandoned, or the topology is paused",
       ExitCodes.HELP_USAGE,
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
-    footer = {"  upm switchover demo --to demo-1"})
+    footer = {"  upm switchover demo", "  upm switchover demo --to demo-1"})
 public final class SwitchoverCommand implements Callable<Integer> {
   @Mixin private final PrimaryChangeAction takeOver = new PrimaryChangeAction();
 
+  @Option(
+      names = "--to",
+      paramLabel = "UNIT",
+      description =
+          "Unit that becomes the primary. Default: the ready replica with the smallest lag.")
+  private @Nullable String to;
+
   @Override
   public Integer call() throws InterruptedException {
-    return takeOver.run(TopologyEdit::switchover);
+    return takeOver.run(Optional.ofNullable(to), TopologyEdit::switchover);
   }
 }

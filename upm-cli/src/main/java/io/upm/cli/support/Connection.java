@@ -55,6 +55,11 @@ public final class Connection {
     return Optional.ofNullable(client.getConfiguration().getNamespace()).orElse("default");
   }
 
+  /** Returns the namespace only if the command line names it. */
+  public Optional<String> namedNamespace() {
+    return Optional.ofNullable(namespace);
+  }
+
   private Config config() {
     if (kubeconfig == null) {
       return requireContext(Config.autoConfigure(context));

@@ -28,13 +28,19 @@ public final class ListText {
           row.kind(),
           row.name(),
           row.ready(),
-          row.role(),
+          StatusText.role(row.role()),
           row.details(),
           row.age(),
           row.message()
         }
         : new String[] {
-          row.kind(), row.name(), row.ready(), row.role(), row.details(), row.age(), row.message()
+          row.kind(),
+          row.name(),
+          row.ready(),
+          StatusText.role(row.role()),
+          row.details(),
+          row.age(),
+          row.message()
         };
   }
 

@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -60,11 +62,13 @@ public final class StatusText {
             title(),
             units(),
             services(),
+            connecting(),
             topologies(),
             declared(),
             calls(),
             backups(),
             pauseNotice(),
+            stopNotice(),
             warnings(),
             concerns())
         .filter(part -> !part.isEmpty())
@@ -74,7 +78,10 @@ public final class StatusText {
 
   private List<String> title() {
     Subject subject = view.subject();
-    String state = subject.ready() ? style.good("Ready") : style.bad("not Ready");
+    String state =
+        subject.wasStopped()
+            ? subject.stopped()
+            : subject.ready() ? style.good("Ready") : style.bad("not Ready");
     String details =
         Stream.of(
                 (subject.engine() + " " + subject.version()).strip(),
@@ -110,7 +117,7 @@ public final class StatusText {
     for (UnitRow unit : view.units()) {
       table.row(
           unit.name(),
-          unit.role(),
+          role(unit.role()),
           ready(unit),
           lag(unit),
           unit.position(),
@@ -140,7 +147,7 @@ public final class StatusText {
     for (UnitRow unit : view.units()) {
       table.row(
           unit.name(),
-          unit.role(),
+          role(unit.role()),
           ready(unit),
           lag(unit),
           unit.node(),
@@ -167,20 +174,29 @@ public final class StatusText {
         new Table(
             Column.of("SERVICE"),
             Column.of("TYPE"),
-            Column.flexible("ADDRESS"),
+            Column.of("ADDRESS"),
             Column.flexible("ENDPOINTS"));
     for (ServiceRow service : shown) {
       table.row(
           service.name(),
           service.type(),
-          service.address(),
+          options.wide() ? service.address() : service.dnsAddress(),
           service.endpoints().isEmpty() ? "none" : String.join(", ", service.endpoints()));
     }
     return lines(table);
   }
 
+  /** A topology without a UnitSet has no Pods to connect to. */
+  private List<String> connecting() {
+    Subject subject = view.subject();
+    return subject.engine().isEmpty() || subject.readyUnits() == 0 || subject.wasStopped()
+        ? List.of()
+        : ConnectText.lines(view, Optional.empty());
+  }
+
   private List<String> topologies() {
     return view.topologies().stream()
+        .filter(_ -> !view.subject().wasStopped())
         .map(topology ->
             "%s %s: %s%s"
                 .formatted(
@@ -196,7 +212,7 @@ public final class StatusText {
    * aren't ready are listed as problems.
    */
   private List<String> declared() {
-    if (view.declared().isEmpty()) {
+    if (view.declared().isEmpty() || view.subject().wasStopped()) {
       return List.of();
     }
     if (options.wide()) {
@@ -290,6 +306,22 @@ public final class StatusText {
             "",
             Hint.RESUME.render(new ProblemFinder.Subject(set.kind(), set.namespace(), set.name())))
         : List.of();
+  }
+
+  private List<String> stopNotice() {
+    Subject set = view.subject();
+    // A proxy is started with its database.
+    return set.wasStopped() && !set.mode().equals("proxy")
+        ? wrapped(
+            "",
+            Hint.START_SET.render(
+                new ProblemFinder.Subject(set.kind(), set.namespace(), set.name())))
+        : List.of();
+  }
+
+  /** Topologies capitalize roles, and engines don't. */
+  static String role(String role) {
+    return role.isEmpty() ? "" : role.substring(0, 1).toUpperCase(Locale.ROOT) + role.substring(1);
   }
 
   private List<String> warnings() {

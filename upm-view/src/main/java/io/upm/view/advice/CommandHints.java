@@ -29,6 +29,12 @@ public final class CommandHints {
   /** The commands that operate on namespaced objects. */
   private static final Set<String> NAMESPACED_COMMANDS =
       Set.of(
+          "connect",
+          "delete",
+          "run",
+          "scale",
+          "set",
+          "upgrade",
           "fence",
           "get",
           "logs",

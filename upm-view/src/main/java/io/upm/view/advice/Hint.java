@@ -88,6 +88,7 @@ public enum Hint {
           + " WHERE describe pod SELF"),
   LOGS("Check the engine's log: upm logs SELF -n NAMESPACE --tail 50"),
   START("To start the engine, run: upm start unit/SELF -n NAMESPACE"),
+  START_SET("The UnitSet was stopped on purpose. To start it, run: upm start SELF -n NAMESPACE"),
   RESTART("Restart the unit at a convenient time: upm restart unit/SELF -n NAMESPACE"),
   RESTART_SET(
       "At a convenient time, do a rolling restart, which switches the primary"

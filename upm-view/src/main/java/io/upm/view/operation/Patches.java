@@ -55,6 +55,18 @@ public final class Patches {
     patch(UnitSet.class, set, patch);
   }
 
+  /** Sets {@code spec.hibernate}, or removes it. */
+  public void setHibernate(String set, boolean hibernate) {
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
+    patch.putObject("spec").put("hibernate", hibernate ? Boolean.TRUE : null);
+    patch(UnitSet.class, set, patch);
+  }
+
+  /** Applies an edit of a set's spec. */
+  public void apply(SetEdit edit) {
+    patch(UnitSet.class, edit.editedSet(), edit.patch());
+  }
+
   private static ObjectNode restartPatch(Instant now) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     patch

@@ -35,6 +35,12 @@ public final class Restart {
    * @throws ViewException if the restart is impossible or unsafe
    */
   public static Restart of(Target target, boolean force) {
+    if (target.hibernates()) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "%1$s is hibernated, so it has no Pods to restart. To start it, run: upm start %1$s"
+              .formatted(target.setName()));
+    }
     List<Unit> selected = target.whole() ? unitsOfSet(target) : singleUnit(target, force);
     selected.forEach(unit -> requireNoDeletedClaim(target, unit));
     var uids = new HashMap<String, String>();

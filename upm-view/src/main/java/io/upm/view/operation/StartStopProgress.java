@@ -36,6 +36,16 @@ public final class StartStopProgress {
     return new Poller.Result<>(now, done, message);
   }
 
+  /** A set is hibernated once its last Pod is gone. */
+  public static Poller.Result<Target> checkHibernation(Target now) {
+    String pods =
+        now.pods().stream()
+            .map(pod -> pod.getMetadata().getName())
+            .sorted()
+            .collect(Collectors.joining(", "));
+    return new Poller.Result<>(now, pods.isEmpty(), pods.isEmpty() ? "" : "shutting down " + pods);
+  }
+
   /**
    * Returns the units that are waiting for lost data, each with its {@code status.dataClaim}.
    *

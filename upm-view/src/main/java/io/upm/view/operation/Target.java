@@ -6,10 +6,12 @@ import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
+import io.upm.api.UnitStatus;
 import io.upm.api.UpdateStrategySpec;
 import io.upm.spi.topology.NodeReport;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
+import io.upm.view.ViewException;
 import io.upm.view.advice.CommandHints;
 import io.upm.view.advice.ProblemFinder;
 import java.util.Comparator;
@@ -84,6 +86,59 @@ public record Target(
 
   public boolean isPrimary(Unit unit) {
     return unit.getMetadata().getName().equals(source);
+  }
+
+  /** Whether the set's spec asks for hibernation. */
+  public boolean hibernates() {
+    return set.filter(one -> one.getSpec().hibernate()).isPresent();
+  }
+
+  /**
+   * Returns the unit that a request goes to: the named one, or else the primary. Without a primary,
+   * it is the first unit, and ready units come first.
+   */
+  public Unit preferredUnit() {
+    return replicasFirst().stream()
+        .min(
+            Comparator.<Unit, Boolean>comparing(unit -> !isPrimary(unit))
+                .thenComparing(unit ->
+                    unit.getStatus() == null || unit.getStatus().phase() != UnitStatus.Phase.READY)
+                .thenComparing(UnitLabels::ordinal))
+        .orElseThrow(() -> unavailable(displayName() + " has no units yet"));
+  }
+
+  /**
+   * Returns the {@linkplain #preferredUnit preferred unit} for a client.
+   *
+   * @throws ViewException if it is stopped, or its Pod isn't running
+   */
+  public Unit servingUnit() {
+    Unit unit = preferredUnit();
+    String unitName = unit.getMetadata().getName();
+    if (hibernates() || !unit.getSpec().running()) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "%s is stopped. To start it, run: upm start %s -n %s"
+              .formatted(unitName, hibernates() ? setName() : name, namespace));
+    }
+    if (pod(unit)
+        .map(Pod::getStatus)
+        .filter(status -> "Running".equals(status.getPhase()))
+        .isEmpty()) {
+      throw unavailable("the Pod of %s isn't running".formatted(unitName));
+    }
+    return unit;
+  }
+
+  /** Returns the name of the set, or of the unit if it has none. */
+  public String setName() {
+    return set.map(one -> one.getMetadata().getName()).orElse(name);
+  }
+
+  private ViewException unavailable(String reason) {
+    return new ViewException(
+        ViewException.Kind.REFUSED,
+        "%s. To see why, run: upm status %s -n %s".formatted(reason, setName(), namespace));
   }
 
   /** Returns the kind and name, for messages. */

@@ -33,6 +33,13 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
     return node.equals(preferredSource(object)) || item(object, node).isPresent();
   }
 
+  /** Whether {@link #switchover} accepts the node. */
+  static boolean canBecomePreferred(GenericKubernetesResource object, String node) {
+    return item(object, node)
+        .filter(item -> !Boolean.TRUE.equals(item.fields().get("isolated")))
+        .isPresent();
+  }
+
   /** Returns the name of the preferred source; empty for a kind without one. */
   private static String preferredSource(GenericKubernetesResource object) {
     return Fields.text(Fields.at(object, "spec", sourceField(object), "name"));

@@ -2,6 +2,8 @@ package io.upm.view.operation;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.upm.view.Fields;
+import io.upm.view.ViewException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +30,30 @@ public record TopologyProgress(
   boolean servesWrites(String name) {
     return isReadySource(name)
         || (isSettledSource(name) && isObserved() && isReachable(name) && isAmong(writers, name));
+  }
+
+  /**
+   * Chooses the target of a switchover: the ready replica with the smallest lag.
+   *
+   * @throws ViewException if there is none
+   */
+  public String bestSwitchoverTarget() {
+    String source = Fields.text(Fields.at(topology, "status", "source"));
+    return Fields.entries(Fields.at(topology, "status", "topology")).keySet().stream()
+        .filter(name -> !name.equals(source) && Boolean.TRUE.equals(node(name).get("ready")))
+        .filter(name -> TopologyEdit.canBecomePreferred(topology, name))
+        .min(
+            // A node that serves no reads may be lagging, or may have no data, like a Sentinel.
+            Comparator.<String, Boolean>comparing(name -> !isAmong(readers, name))
+                .thenComparingLong(name ->
+                    Objects.requireNonNullElse(
+                        Fields.number(node(name).get("lagSeconds")), Long.MAX_VALUE)))
+        .orElseThrow(() ->
+            new ViewException(
+                ViewException.Kind.REFUSED,
+                "%1$s has no ready replica to switch over to. To see its units, run: upm status %1$s -n %2$s"
+                    .formatted(
+                        topology.getMetadata().getName(), topology.getMetadata().getNamespace())));
   }
 
   /** The progress of a switchover or a promotion. */

@@ -102,20 +102,21 @@ public final class ClusterReader {
   }
 
   private RelatedObjects relatedObjects(String namespace, String name, List<Unit> units) {
+    Set<String> installed = new InstalledKinds(client).all().keySet();
     return new RelatedObjects(
-        listIfInstalled(Backup.class, namespace).stream()
+        listIfInstalled(installed, Backup.class, namespace).stream()
             .filter(backup -> targetsSet(backup.getSpec(), name, units))
             .toList(),
-        listIfInstalled(BackupSchedule.class, namespace).stream()
+        listIfInstalled(installed, BackupSchedule.class, namespace).stream()
             .filter(schedule -> targetsSet(schedule.getSpec().backup(), name, units))
             .toList(),
-        listIfInstalled(Database.class, namespace).stream()
+        listIfInstalled(installed, Database.class, namespace).stream()
             .filter(database -> database.getSpec().unitSet().equals(name))
             .toList(),
-        listIfInstalled(DatabaseUser.class, namespace).stream()
+        listIfInstalled(installed, DatabaseUser.class, namespace).stream()
             .filter(user -> user.getSpec().unitSet().equals(name))
             .toList(),
-        listIfInstalled(GrpcCall.class, namespace).stream()
+        listIfInstalled(installed, GrpcCall.class, namespace).stream()
             .filter(call -> isAmong(units, call.getSpec().targetUnit()))
             .toList());
   }
@@ -124,8 +125,9 @@ public final class ClusterReader {
    * Returns an empty list if the CRD is not installed, as with a runtime that is older than this
    * tool.
    */
-  private <T extends HasMetadata> List<T> listIfInstalled(Class<T> kind, String namespace) {
-    return new InstalledKinds(client).all().containsKey(HasMetadata.getKind(kind))
+  private <T extends HasMetadata> List<T> listIfInstalled(
+      Set<String> installed, Class<T> kind, String namespace) {
+    return installed.contains(HasMetadata.getKind(kind))
         ? client.resources(kind).inNamespace(namespace).list().getItems()
         : List.of();
   }

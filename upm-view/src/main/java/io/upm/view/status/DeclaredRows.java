@@ -3,13 +3,16 @@ package io.upm.view.status;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.upm.api.ProvisionSpec;
 import io.upm.api.ProvisionStatus;
+import io.upm.api.UnitStatus;
 import io.upm.view.RelatedObjects;
 import io.upm.view.StatusView.Concern;
 import io.upm.view.StatusView.DeclaredRow;
+import io.upm.view.advice.CommandHints;
 import io.upm.view.advice.ProblemFinder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -56,9 +59,16 @@ final class DeclaredRows {
             ProblemFinder.unobservedGeneration(
                 object, status == null ? null : status.observedGeneration()));
     if (status != null) {
-      concerns.addAll(
-          ProblemFinder.inConditions(
-              ProblemFinder.Subject.of(object), status.conditions(), !concerns.isEmpty()));
+      var subject = ProblemFinder.Subject.of(object);
+      // What the runtime says that the user can do is better than the general hint to wait.
+      Optional<String> unblock =
+          Optional.ofNullable(status.waitingFor())
+              .map(UnitStatus.WaitingFor::unblock)
+              .filter(text -> !text.isBlank())
+              .map(text -> CommandHints.complete(subject, text));
+      ProblemFinder.inConditions(subject, status.conditions(), !concerns.isEmpty()).stream()
+          .map(concern -> unblock.map(concern::withAdvice).orElse(concern))
+          .forEach(concerns::add);
     }
     return concerns;
   }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One row of {@code upm get}.
@@ -64,9 +65,9 @@ public record ListRow(
         Stream.of(
                 (Fields.text(Fields.at(object, "spec", "type"))
                         + " "
-                        + Fields.text(Fields.at(object, "spec", "version")))
+                        + orDefault(object, Fields.at(object, "spec", "version"), "version"))
                     .strip(),
-                Fields.text(Fields.at(object, "spec", "topology", "mode")),
+                orDefault(object, Fields.at(object, "spec", "topology", "mode"), "mode"),
                 Boolean.TRUE.equals(Fields.at(object, "spec", "pause")) ? "paused" : "")
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(", "));
@@ -76,6 +77,11 @@ public record ListRow(
         "",
         details,
         now);
+  }
+
+  private static String orDefault(
+      GenericKubernetesResource set, @Nullable Object value, String field) {
+    return Fields.text(value == null ? Fields.at(set, "status", "defaults", field) : value);
   }
 
   private static ListRow unit(GenericKubernetesResource object, Instant now) {
@@ -178,6 +184,13 @@ public record ListRow(
   private static String message(GenericKubernetesResource object) {
     if (object.getMetadata().getDeletionTimestamp() != null) {
       return "being deleted";
+    }
+    if (Boolean.TRUE.equals(Fields.at(object, "spec", "hibernate"))) {
+      return "hibernated";
+    }
+    if ("Stopped".equals(Fields.at(object, "status", "state"))
+        || Boolean.FALSE.equals(Fields.at(object, "spec", "startup"))) {
+      return "stopped";
     }
     List<Condition> conditions = Fields.conditions(object);
     if (isReady(object) || Boolean.TRUE.equals(Fields.at(object, "status", "ready"))) {

@@ -56,20 +56,18 @@ public final class ServiceRows {
   private ServiceRow row(Service service) {
     String name = service.getMetadata().getName();
     Map<String, String> labels = service.getMetadata().getLabels();
+    String ip = service.getSpec().getClusterIP();
+    String dnsName = name + "." + service.getMetadata().getNamespace();
     return new ServiceRow(
         name,
         service.getSpec().getType(),
-        address(service),
+        address(service, "None".equals(ip) ? dnsName : ip),
+        address(service, dnsName + ".svc"),
         labels == null ? "" : labels.getOrDefault(Names.LABEL_UNIT, ""),
         endpoints(snapshot.slices(), name));
   }
 
-  private static String address(Service service) {
-    String ip = service.getSpec().getClusterIP();
-    String clusterAddress =
-        "None".equals(ip)
-            ? service.getMetadata().getName() + "." + service.getMetadata().getNamespace()
-            : ip;
+  private static String address(Service service, String clusterAddress) {
     List<ServicePort> ports = service.getSpec().getPorts();
     var parts =
         Stream.concat(

@@ -3,8 +3,10 @@ package io.upm.view.status;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.upm.api.BackupSchedule;
+import io.upm.api.BindingStatus;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
+import io.upm.api.ProvisionStatus;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
 import io.upm.view.Fields;
@@ -35,6 +37,9 @@ public final class StatusAssembly {
   private static final Set<String> PENDING_CHANGES =
       Set.of("RollingOut", "ScalingOut", "ScalingIn");
 
+  private static final Set<String> PROBLEMS_WHILE_STOPPED =
+      Set.of(ConditionTypes.VALID, ConditionTypes.VOLUMES_KEPT, ConditionTypes.VOLUMES_SIZED);
+
   private final Snapshot snapshot;
   private final List<UnitRow> units;
 
@@ -62,26 +67,59 @@ public final class StatusAssembly {
         DeclaredRows.of(snapshot.related()),
         CallRows.of(snapshot.related().calls()),
         BackupRows.of(snapshot.related().backups()),
-        concerns(),
+        stoppedState().isEmpty() ? concerns() : concernsWhileStopped(),
         warnings(),
+        connectionSecrets(),
         /* proxy= */ null);
   }
 
   private Subject subject(UnitSet set) {
-    var spec = set.getSpec();
+    var spec = set.effectiveSpec();
     UnitSetStatus status = set.getStatus();
     return new Subject(
         set.getKind(),
         set.getMetadata().getNamespace(),
         set.getMetadata().getName(),
         ProblemFinder.unobservedGeneration(set, observedGeneration(set)).isEmpty()
-            && isTrue(ConditionTypes.READY, conditions(set)),
+            && isTrue(ConditionTypes.READY, conditions(set))
+            && stoppedState().isEmpty(),
         spec.type(),
         spec.version(),
         spec.topology() == null ? "" : spec.topology().mode(),
         spec.units(),
         status == null ? 0 : status.readyUnits(),
-        spec.pause());
+        spec.pause(),
+        stoppedState());
+  }
+
+  /** Returns how the user has stopped the whole set; empty if it should run. */
+  private String stoppedState() {
+    if (snapshot.set().filter(set -> set.getSpec().hibernate()).isPresent()) {
+      return snapshot.pods().isEmpty() ? "Hibernated" : "Hibernating";
+    }
+    boolean stopped =
+        !snapshot.units().isEmpty()
+            && snapshot.units().stream().noneMatch(unit -> unit.getSpec().running());
+    return stopped ? "Stopped" : "";
+  }
+
+  /** Most problems of a stopped set only say that it is stopped. */
+  private List<Concern> concernsWhileStopped() {
+    return concerns().stream()
+        .filter(concern ->
+            PROBLEMS_WHILE_STOPPED.stream()
+                .anyMatch(type -> concern.condition().startsWith(type + "=")))
+        .toList();
+  }
+
+  private List<String> connectionSecrets() {
+    return Stream.concat(
+            snapshot.set().map(UnitSet::getStatus).map(UnitSetStatus::binding).stream(),
+            snapshot.related().users().stream()
+                .flatMap(user ->
+                    Optional.ofNullable(user.getStatus()).map(ProvisionStatus::binding).stream()))
+        .map(BindingStatus::name)
+        .toList();
   }
 
   private Subject topologySubject() {
@@ -96,7 +134,8 @@ public final class StatusAssembly {
         Fields.text(Fields.at(topology, "spec", "mode")),
         units.size(),
         Math.toIntExact(units.stream().filter(UnitRow::ready).count()),
-        false);
+        /* paused= */ false,
+        /* stopped= */ "");
   }
 
   private static TopologyRow topologyRow(GenericKubernetesResource topology) {

@@ -30,7 +30,17 @@ class StatusAssemblyTest {
     assertThat(view.subject())
         .isEqualTo(
             new StatusView.Subject(
-                "UnitSet", "shop", "orders", true, "engine", "8.0.33", "semi_sync", 2, 2, false));
+                "UnitSet",
+                "shop",
+                "orders",
+                true,
+                "engine",
+                "8.0.33",
+                "semi_sync",
+                2,
+                2,
+                false,
+                ""));
   }
 
   @Test
@@ -54,19 +64,31 @@ class StatusAssemblyTest {
     assertThat(view.services())
         .containsExactly(
             new ServiceRow(
-                "orders-readwrite", "ClusterIP", "10.80.0.11:3306", "", List.of("orders-0")),
+                "orders-readwrite",
+                "ClusterIP",
+                "10.80.0.11:3306",
+                "orders-readwrite.shop.svc:3306",
+                "",
+                List.of("orders-0")),
             new ServiceRow(
                 "orders-readonly",
                 "NodePort",
                 "10.80.0.12:3306, node port 30306",
+                "orders-readonly.shop.svc:3306, node port 30306",
                 "",
                 List.of("orders-1")),
             new ServiceRow(
-                "orders-1-svc", "ClusterIP", "10.80.0.13:3306", "orders-1", List.of("192.0.2.77")),
+                "orders-1-svc",
+                "ClusterIP",
+                "10.80.0.13:3306",
+                "orders-1-svc.shop.svc:3306",
+                "orders-1",
+                List.of("192.0.2.77")),
             new ServiceRow(
                 "orders-headless-svc",
                 "ClusterIP",
                 "orders-headless-svc.shop:3306",
+                "orders-headless-svc.shop.svc:3306",
                 "",
                 List.of()));
   }

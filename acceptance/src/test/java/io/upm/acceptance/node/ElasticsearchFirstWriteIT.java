@@ -1,0 +1,18 @@
+package io.upm.acceptance.node;
+
+import io.upm.plugin.mysql.simulation.Statements;
+import org.junit.jupiter.api.Tag;
+
+/** The first write to a new database of this engine. */
+@Tag("elasticsearch")
+class ElasticsearchFirstWriteIT extends FirstWrite {
+  ElasticsearchFirstWriteIT() {
+    super(
+        "elasticsearch",
+        new Statements(
+            "PUT /notes/_doc/1\n{\"text\": \"%s\"}".formatted(VALUE),
+            "GET /notes/_doc/1",
+            "GET /missing\nGET /",
+            "> "));
+  }
+}

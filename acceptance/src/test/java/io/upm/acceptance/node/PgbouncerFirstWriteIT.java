@@ -1,0 +1,12 @@
+package io.upm.acceptance.node;
+
+import org.junit.jupiter.api.Tag;
+
+/** The first write to a new database of this engine. */
+@Tag("pgbouncer")
+@Tag("postgresql")
+class PgbouncerFirstWriteIT extends FirstWrite {
+  PgbouncerFirstWriteIT() {
+    super("pgbouncer", sql("app=>"));
+  }
+}

@@ -1,0 +1,13 @@
+package io.upm.acceptance.node;
+
+import org.junit.jupiter.api.Tag;
+
+/** The first write to a new database of this engine. */
+@Tag("proxysql")
+@Tag("mysql")
+@NeedsProxysql
+class ProxysqlFirstWriteIT extends FirstWrite {
+  ProxysqlFirstWriteIT() {
+    super("proxysql", sql("[app]>"));
+  }
+}

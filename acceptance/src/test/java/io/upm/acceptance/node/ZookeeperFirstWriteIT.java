@@ -1,0 +1,14 @@
+package io.upm.acceptance.node;
+
+import io.upm.plugin.mysql.simulation.Statements;
+import org.junit.jupiter.api.Tag;
+
+/** The first write to a new database of this engine. */
+@Tag("zookeeper")
+class ZookeeperFirstWriteIT extends FirstWrite {
+  ZookeeperFirstWriteIT() {
+    super(
+        "zookeeper",
+        new Statements("create /note " + VALUE, "get /note", "get /missing", "JLine support"));
+  }
+}

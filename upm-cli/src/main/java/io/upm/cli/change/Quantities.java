@@ -1,0 +1,46 @@
+package io.upm.cli.change;
+
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Reads sizes and CPU amounts as people type them, and returns Kubernetes quantities. */
+final class Quantities {
+  private Quantities() {}
+
+  /**
+   * Reads a size. Only Kubernetes' own {@code 10G} is decimal; {@code 10GB} and {@code 10g} mean
+   * {@code 10Gi}.
+   */
+  static final class Size implements ITypeConverter<String> {
+    private static final Pattern PATTERN =
+        Pattern.compile("(?i)(\\d{1,9}(?:\\.\\d{1,3})?) *([MGTP])(i?B?)");
+
+    @Override
+    public String convert(String text) {
+      Matcher size = PATTERN.matcher(text.strip());
+      if (!size.matches() || Double.parseDouble(size.group(1)) == 0) {
+        throw new TypeConversionException(
+            "'%s' is not a size such as 512Mi or 10Gi".formatted(text));
+      }
+      String unit = size.group(2).toUpperCase(Locale.ROOT);
+      boolean decimal = size.group(3).isEmpty() && unit.equals(size.group(2));
+      return size.group(1) + unit + (decimal ? "" : "i");
+    }
+  }
+
+  /** Reads a number of cores or millicores. */
+  static final class Cpu implements ITypeConverter<String> {
+    @Override
+    public String convert(String text) {
+      String amount = text.strip().toLowerCase(Locale.ROOT).replaceFirst(" +m$", "m");
+      if (!amount.matches("\\d{1,4}(\\.\\d{1,3})?|\\d{1,7}m") || !amount.matches(".*[1-9].*")) {
+        throw new TypeConversionException(
+            "'%s' is not a CPU amount such as 2, 0.5 or 500m".formatted(text));
+      }
+      return amount;
+    }
+  }
+}

@@ -1,0 +1,145 @@
+package io.upm.cli.change;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import io.upm.cli.command.LocalPlugins;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.WaitOptions;
+import io.upm.view.Fields;
+import io.upm.view.operation.ActionCall;
+import io.upm.view.operation.Target;
+import io.upm.view.operation.TargetReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code upm run}. */
+@Command(
+    name = "run",
+    description = {
+      "Runs one of the engine's actions as a GrpcCall, and shows its progress and result. It asks for confirmation if the action may lose data. upm explain lists the actions."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.HELP_OK,
+      "1:the action failed, or was not finished within --timeout",
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
+    },
+    footerHeading = "%nExample:%n",
+    footer = {
+      "  upm run demo set-variable variables.max_connections=500",
+      "  upm run demo-1 my-action --secret my-keys"
+    })
+public final class RunCommand implements Callable<Integer> {
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Mixin private final Connection connection = new Connection();
+  @Mixin private final WaitOptions waiting = new WaitOptions();
+  @Mixin private final Confirmation confirmation = new Confirmation();
+  @Mixin private final LocalPlugins plugins = new LocalPlugins();
+
+  @Parameters(
+      index = "0",
+      paramLabel = "NAME",
+      description = "Name of the Unit, or of a UnitSet to run it on the primary.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String name;
+
+  @Parameters(index = "1", paramLabel = "ACTION", description = "Name of the action.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String action;
+
+  @Parameters(
+      index = "2..*",
+      paramLabel = "PARAMETER=VALUE",
+      description =
+          "Its parameters. A dot selects a field of an object, and a value in braces or brackets is JSON. Put passwords into --secret instead.")
+  private List<String> assignments = List.of();
+
+  @Option(
+      names = "--secret",
+      paramLabel = "SECRET",
+      description = "Secret with the passwords and keys that the action reads.")
+  private @Nullable String secret;
+
+  @Option(
+      names = "--stop-engine",
+      description = "Lets UPM stop the engine if the action needs that, and start it afterwards.")
+  private boolean stopEngine;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    var request =
+        new ActionCall.Request(
+            action, Assignments.nested(assignments), Optional.ofNullable(secret), stopEngine);
+    try (KubernetesClient client = connection.open()) {
+      var change = new SetChange(client, connection.namespace(client), spec.commandLine(), waiting);
+      Target target = new TargetReader(client, connection.namespace(client)).find(name);
+      GrpcCall planned = ActionCall.of(target.preferredUnit(), request);
+      String unit = planned.getSpec().targetUnit();
+      if (mayLoseData(planned.getSpec().type())) {
+        // A mistake in the parameters is reported before the question.
+        client.resource(planned).dryRun().create();
+        change.print("The action %s may lose data on %s.".formatted(action, unit));
+        confirmation.require(unit);
+      }
+      GrpcCall call = client.resource(planned).create();
+      String callName = call.getMetadata().getName();
+      change.print("running %s on %s with GrpcCall %s".formatted(action, unit, callName));
+      if (!waiting.waits()) {
+        return ExitCodes.OK;
+      }
+      return report(
+          change,
+          change
+              .await(
+                  "kubectl get grpccall " + callName,
+                  () -> ActionCall.checkProgress(client.resource(call).require()))
+              .getStatus());
+    }
+  }
+
+  /** Without the plugin, any action may. */
+  private boolean mayLoseData(String type) {
+    return plugins
+        .ask(
+            type,
+            engine ->
+                engine.actions().stream()
+                    .anyMatch(one -> one.name().equals(action) && one.destructive()))
+        .orElse(true);
+  }
+
+  private int report(SetChange change, GrpcCallStatus status) {
+    if (status.result() != GrpcCallStatus.Result.SUCCESS) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          Stream.concat(
+                  Stream.of("%s failed: %s".formatted(action, status.message())),
+                  status.log().stream())
+              .collect(Collectors.joining("\n  ")));
+    }
+    change.print("%s succeeded: %s".formatted(action, Fields.text(status.message())));
+    new TreeMap<>(status.values())
+        .forEach((key, value) -> change.print("  %s: %s".formatted(key, value)));
+    return ExitCodes.OK;
+  }
+}

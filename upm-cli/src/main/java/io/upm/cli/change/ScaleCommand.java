@@ -1,0 +1,84 @@
+package io.upm.cli.change;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.ClaimRetentionSpec;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.WaitOptions;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code upm scale}. */
+@Command(
+    name = "scale",
+    description = {
+      "Changes the number of units. New units copy the data and join. Those with the highest numbers are removed first, a primary after a switchover. It asks for confirmation if that deletes volumes."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.HELP_OK,
+      "1:the spec was refused, or the change was not finished within --timeout",
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
+    },
+    footerHeading = "%nExample:%n",
+    footer = {"  upm scale demo --units 3", "  upm scale demo-proxy --units 4"})
+public final class ScaleCommand implements Callable<Integer> {
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Mixin private final Connection connection = new Connection();
+  @Mixin private final WaitOptions waiting = new WaitOptions();
+  @Mixin private final Confirmation confirmation = new Confirmation();
+
+  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the UnitSet.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String name;
+
+  @Option(
+      names = {"--units", "--replicas"},
+      paramLabel = "NUMBER",
+      required = true,
+      description = "Number of units, including the primary.")
+  private int units;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (units < 1) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          "--units: must be at least 1, but is %d. To release the Pods and keep the data, run: upm stop %s --hibernate"
+              .formatted(units, name));
+    }
+    try (KubernetesClient client = connection.open()) {
+      var change = new SetChange(client, connection.namespace(client), spec.commandLine(), waiting);
+      UnitSet set = change.read(name);
+      UnitSetSpec current = set.effectiveSpec();
+      String setName = set.getMetadata().getName();
+      if (units < current.units()) {
+        boolean deletes =
+            ClaimRetentionSpec.orDefault(current.persistentVolumeClaimRetentionPolicy())
+                .deletesWhenScaled();
+        change.print("The volumes of the removed units are " + (deletes ? "deleted." : "kept."));
+        if (deletes) {
+          confirmation.require(setName);
+        }
+      }
+      return change.apply(
+          name,
+          edit -> edit.units(units),
+          "scaling %s from %d to %d units".formatted(setName, current.units(), units));
+    }
+  }
+}

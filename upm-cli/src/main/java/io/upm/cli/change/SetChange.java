@@ -1,0 +1,178 @@
+package io.upm.cli.change;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.api.Names;
+import io.upm.api.ProxySpec;
+import io.upm.api.UnitSet;
+import io.upm.cli.support.ChangeSignal;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.WaitOptions;
+import io.upm.view.DurationText;
+import io.upm.view.Snapshot;
+import io.upm.view.StatusView;
+import io.upm.view.ViewException;
+import io.upm.view.operation.Patches;
+import io.upm.view.operation.Poller;
+import io.upm.view.operation.SetChangeProgress;
+import io.upm.view.operation.SetEdit;
+import io.upm.view.operation.WaitMessages;
+import io.upm.view.status.ClusterReader;
+import io.upm.view.status.StatusAssembly;
+import java.io.PrintWriter;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import picocli.CommandLine;
+
+/** Changes a UnitSet's spec, waits until that has taken effect, and prints the progress. */
+final class SetChange {
+  private static final int MAX_ATTEMPTS = 5;
+
+  private final KubernetesClient client;
+  private final String namespace;
+  private final CommandLine command;
+  private final WaitOptions waiting;
+  private final Instant start = Instant.now();
+
+  SetChange(KubernetesClient client, String namespace, CommandLine command, WaitOptions waiting) {
+    this.client = client;
+    this.namespace = namespace;
+    this.command = command;
+    this.waiting = waiting;
+  }
+
+  /**
+   * @param name the name, optionally as {@code unitset/NAME}
+   */
+  UnitSet read(String name) {
+    String plain = name.replaceFirst("^(unitsets?|us)/", "");
+    return Optional.ofNullable(
+            client.resources(UnitSet.class).inNamespace(namespace).withName(plain).get())
+        .orElseThrow(() -> ViewException.notFound("UnitSet", plain, namespace));
+  }
+
+  /** Patches the set, and returns the name of the one that has the patch. */
+  String patch(String name, Consumer<SetEdit> change) {
+    for (int attempt = 1; ; attempt++) {
+      var edit = new SetEdit(read(name));
+      change.accept(edit);
+      try {
+        new Patches(client, namespace).apply(edit);
+        return edit.editedSet();
+      } catch (KubernetesClientException e) {
+        if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == MAX_ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /**
+   * Patches the set and waits for the result.
+   *
+   * @param summary what is printed once the API server has accepted the change
+   */
+  int apply(String name, Consumer<SetEdit> change, String summary) throws InterruptedException {
+    String edited = patch(name, change);
+    print(summary);
+    Snapshot now = new ClusterReader(client).read(namespace, edited);
+    Optional<String> held =
+        now.set().flatMap(set -> SetChangeProgress.holdsChanges(set, now.units()));
+    held.ifPresent(this::print);
+    if (held.isEmpty() && waiting.waits()) {
+      awaitWithProxy(edited, _ -> true).forEach(this::printResult);
+    }
+    return ExitCodes.OK;
+  }
+
+  /**
+   * Waits for a set, and then for its proxy if it has one.
+   *
+   * @param also a further condition for the set
+   * @return their final states
+   */
+  List<Snapshot> awaitWithProxy(String name, Predicate<Snapshot> also) throws InterruptedException {
+    Snapshot database =
+        await(name, snapshot -> SetChangeProgress.isDone(snapshot) && also.test(snapshot));
+    return database.set().filter(set -> set.getSpec().proxy() != null).isPresent()
+        ? List.of(database, await(name + ProxySpec.SUFFIX, SetChangeProgress::isDone))
+        : List.of(database);
+  }
+
+  private Snapshot await(String name, Predicate<Snapshot> isDone) throws InterruptedException {
+    var reader = new ClusterReader(client);
+    var messages = new WaitMessages(name, Instant.now());
+    return await(
+        "upm status " + name,
+        () -> {
+          Snapshot snapshot = reader.read(namespace, name);
+          boolean done = isDone.test(snapshot);
+          return new Poller.Result<>(
+              snapshot, done, done ? "" : messages.next(snapshot, Instant.now()));
+        });
+  }
+
+  /**
+   * Polls until the check is done. All waits of one command share its timeout.
+   *
+   * @param checkCommand the command that shows the state after a timeout
+   */
+  <T> T await(String checkCommand, Supplier<Poller.Result<T>> check) throws InterruptedException {
+    try (var changes = new ChangeSignal(client, namespace)) {
+      Poller.Result<T> result =
+          new Poller(changes::await, command.getErr())
+              .pollUntilDone(Duration.between(Instant.now(), start.plus(waiting.timeout())), check);
+      if (!result.done()) {
+        throw new CliException(
+            ExitCodes.FAILURE,
+            "timed out after %s. The operation continues; to check it, run: %s -n %s"
+                .formatted(DurationText.format(waiting.timeout()), checkCommand, namespace));
+      }
+      return result.value();
+    }
+  }
+
+  void printResult(Snapshot snapshot) {
+    StatusView view = StatusAssembly.assemble(snapshot);
+    StatusView.Subject set = view.subject();
+    print(
+        "%s is ready after %s: %s %s, %d %s%s."
+            .formatted(
+                set.name(),
+                DurationText.format(Duration.between(start, Instant.now())),
+                set.engine(),
+                set.version(),
+                set.readyUnits(),
+                set.readyUnits() == 1 ? "unit" : "units",
+                set.mode().isEmpty() ? "" : ", mode " + set.mode()));
+    view.warnings().forEach(warning -> print("Warning: " + warning));
+    SetChangeProgress.restartNotice(snapshot).ifPresent(this::print);
+  }
+
+  /** Returns the names of a set's PVCs. */
+  List<String> claims(String set) {
+    return client
+        .persistentVolumeClaims()
+        .inNamespace(namespace)
+        .withLabel(Names.LABEL_SET, set)
+        .list()
+        .getItems()
+        .stream()
+        .map(claim -> claim.getMetadata().getName())
+        .sorted()
+        .toList();
+  }
+
+  void print(String line) {
+    PrintWriter out = command.getOut();
+    out.println(line);
+    out.flush();
+  }
+}

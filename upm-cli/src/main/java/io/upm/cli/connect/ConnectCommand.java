@@ -1,0 +1,234 @@
+package io.upm.cli.connect;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.Unit;
+import io.upm.api.VolumeNames;
+import io.upm.cli.command.LocalPlugins;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.ExitCodes;
+import io.upm.host.document.InstanceDocument;
+import io.upm.host.document.InstanceDocuments;
+import io.upm.runtime.engine.Engine;
+import io.upm.spi.engine.Account;
+import io.upm.spi.instance.ClientShell;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.ShellRequest;
+import io.upm.view.operation.Target;
+import io.upm.view.operation.TargetReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code upm connect}. */
+@Command(
+    name = "connect",
+    description = {
+      "Opens the engine's own shell in the primary's Pod, logged in as the administrator. It is"
+          + " interactive on a terminal, and otherwise reads standard input. Arguments after --"
+          + " go to the engine's client."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      "0:done. Once the client has started, the exit code is the client's",
+      "1:the database isn't running, or the login can't be read",
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
+    },
+    footerHeading = "%nExample:%n",
+    footer = {
+      "  upm connect demo",
+      "  upm connect demo --user app < schema.sql",
+      "  upm connect demo --command 'SELECT 1'",
+      "  upm connect demo --user app --port 15432 --uri"
+    })
+public final class ConnectCommand implements Callable<Integer> {
+  private static final int MAX_PORT = 65_535;
+  private static final int PROGRAM_NOT_FOUND = 127;
+
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Mixin private final Connection connection = new Connection();
+  @Mixin private final LocalPlugins plugins = new LocalPlugins();
+
+  @Parameters(
+      index = "0",
+      paramLabel = "NAME",
+      description = "Name of the UnitSet, or of a Unit to connect to instead of the primary.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String name;
+
+  @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "Arguments for the client.")
+  private List<String> arguments = List.of();
+
+  @Option(
+      names = {"-u", "--user"},
+      paramLabel = "USER",
+      description = "Logs in as this DatabaseUser. Its name in the engine works too.")
+  private @Nullable String user;
+
+  @Option(
+      names = {"-d", "--database"},
+      paramLabel = "DATABASE",
+      description = "Database that the shell opens. Default: the user's, or the engine's default.")
+  private @Nullable String database;
+
+  @Option(
+      names = {"-c", "--command"},
+      paramLabel = "TEXT",
+      description = "Runs this text instead of reading standard input.")
+  private @Nullable String command;
+
+  @Option(
+      names = "--uri",
+      description = "Prints the connection URI, which contains the password, and opens no shell.")
+  private boolean uri;
+
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description =
+          "Forwards this local port to the primary until it is interrupted, and opens no shell."
+              + " 0 chooses a free port.")
+  private @Nullable Integer port;
+
+  @Override
+  public Integer call() throws InterruptedException, IOException {
+    checkOptions();
+    try (KubernetesClient client = connection.open()) {
+      var reader = new TargetReader(client, connection.namespace(client));
+      Target target = reader.find(name);
+      var destination = new Destination(client, target, Optional.ofNullable(user));
+      if (port != null) {
+        forwardPort(client, target, destination, port);
+      } else if (uri) {
+        printUri(destination.uri(Optional.empty()));
+      } else {
+        return runShell(client, target, destination);
+      }
+      return ExitCodes.OK;
+    }
+  }
+
+  private void checkOptions() {
+    if (port != null && (port < 0 || port > MAX_PORT)) {
+      throw new CliException(
+          ExitCodes.USAGE, "--port: must be from 0 to %d, but is %d".formatted(MAX_PORT, port));
+    }
+    if ((uri || port != null) && (command != null || database != null || !arguments.isEmpty())) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          "--uri and --port open no shell, so they take no --command, --database or arguments");
+    }
+  }
+
+  private void printUri(String text) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.println(text);
+    out.flush();
+  }
+
+  private void note(String line) {
+    PrintWriter err = spec.commandLine().getErr();
+    err.println(line);
+    err.flush();
+  }
+
+  private void forwardPort(
+      KubernetesClient client, Target target, Destination destination, int localPort)
+      throws IOException {
+    int remotePort = destination.port(target.servingUnit());
+    var reader = new TargetReader(client, target.namespace());
+    try (var local = new LocalPort(localPort)) {
+      if (uri) {
+        printUri(destination.uri(Optional.of(local.address())));
+      }
+      note(
+          "Forwarding %s to port %d of %s. Press Ctrl-C to stop."
+              .formatted(local.address(), remotePort, target.displayName()));
+      local.serve(
+          () ->
+              client
+                  .pods()
+                  .inNamespace(target.namespace())
+                  .withName(reader.refresh(target).servingUnit().getMetadata().getName()),
+          remotePort,
+          spec.commandLine().getErr());
+    }
+  }
+
+  /** A shell, with the request that it answers. */
+  private record Described(ShellRequest request, ClientShell shell) {}
+
+  private int runShell(KubernetesClient client, Target target, Destination destination)
+      throws InterruptedException, IOException {
+    Unit unit = target.servingUnit();
+    Pod pod = target.pod(unit).orElseThrow();
+    InstanceDocument document = destination.document(unit);
+    Described described =
+        plugins
+            .ask(document.engine(), engine -> describe(engine, destination, pod, document))
+            .orElseThrow(() -> plugins.notFound(document.engine()));
+    String podName = pod.getMetadata().getName();
+    if (described.request().terminal()) {
+      note("Connecting to %s as %s.".formatted(podName, described.request().login().user()));
+    }
+    var place =
+        new PodProcess.Place(client, target.namespace(), podName, Destination.engine(unit).type());
+    InputStream input =
+        command == null
+            ? System.in
+            : new ByteArrayInputStream((command + "\n").getBytes(StandardCharsets.UTF_8));
+    int exitCode = new ShellSession(place, described.request(), described.shell()).run(input);
+    if (exitCode == PROGRAM_NOT_FOUND) {
+      note(
+          "upm: a program was not found in the image of %s. To use a client on this machine, run: upm connect %s -n %s --port 0 --uri"
+              .formatted(podName, name, target.namespace()));
+    }
+    return exitCode;
+  }
+
+  private Described describe(
+      Engine engine, Destination destination, Pod pod, InstanceDocument document) {
+    Path run = Path.of(VolumeNames.RUN_PATH);
+    Instance instance =
+        InstanceDocuments.toInstance(document, engine.descriptor().dataVolume().name(), run);
+    Account administrator = engine.descriptor().account("admin").orElseThrow(() -> noShell(engine));
+    var request =
+        new ShellRequest(
+            instance,
+            engine.parameters(instance.version()).normalize(document.parameters()),
+            destination.login(
+                pod, document, instance.user(administrator), Optional.ofNullable(database)),
+            run.resolve("connect-" + UUID.randomUUID()),
+            command == null && Terminal.isPresent(),
+            arguments);
+    return new Described(request, engine.shell(request).orElseThrow(() -> noShell(engine)));
+  }
+
+  private CliException noShell(Engine engine) {
+    return new CliException(
+        ExitCodes.FAILURE,
+        "the plugin for %s has no shell. To use a client on this machine, add --port 0"
+            .formatted(engine.descriptor().displayName()));
+  }
+}

@@ -1,0 +1,28 @@
+package io.upm.cli.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.api.UnitSet;
+import io.upm.view.Snapshot;
+import io.upm.view.Snapshots;
+import io.upm.view.status.StatusAssembly;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class StoppedTextTest {
+  @Test
+  void aHibernatedSetReadsLikeNoIncident() {
+    Snapshot snapshot = Snapshots.crashed();
+    UnitSet set = snapshot.set().orElseThrow();
+    set.setSpec(set.getSpec().toBuilder().hibernate(true).build());
+
+    String text =
+        StatusText.render(
+            StatusAssembly.assemble(snapshot),
+            new StatusText.Options(false, Style.PLAIN, Instant.EPOCH));
+
+    assertThat(text)
+        .contains("Hibernating", "upm start orders -n shop")
+        .doesNotContain("not Ready", "Problems", "Wait a moment", "upm connect");
+  }
+}

@@ -1,0 +1,192 @@
+package io.upm.view.operation;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.Names;
+import io.upm.api.ProvisionStatus;
+import io.upm.api.Reasons;
+import io.upm.api.SetTopologySpec;
+import io.upm.api.StorageSpec;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
+import io.upm.api.UnitStatus;
+import io.upm.api.UpdateStrategySpec;
+import io.upm.view.Fields;
+import io.upm.view.Snapshot;
+import io.upm.view.StatusView;
+import io.upm.view.ViewException;
+import io.upm.view.status.StatusAssembly;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether a UnitSet's current spec has taken effect. It does no I/O. */
+public final class SetChangeProgress {
+  private SetChangeProgress() {}
+
+  /**
+   * Whether the units match the spec and serve. Parameters that wait for a restart count as
+   * applied, because that restart is the user's decision.
+   *
+   * @throws ViewException if the spec was refused, so that waiting is useless
+   */
+  public static boolean isDone(Snapshot snapshot) {
+    UnitSet set = snapshot.set().orElse(null);
+    if (set == null
+        || set.getStatus() == null
+        || !isObserved(set, set.getStatus().observedGeneration())) {
+      return false;
+    }
+    List<Condition> conditions = set.getStatus().conditions();
+    failIf(set, conditions, ConditionTypes.VALID, _ -> true);
+    List<Unit> observed =
+        snapshot.units().stream()
+            .filter(unit ->
+                unit.getStatus() != null && isObserved(unit, unit.getStatus().observedGeneration()))
+            .toList();
+    for (Unit unit : observed) {
+      failIf(unit, unit.getStatus().conditions(), ConditionTypes.CONFIG_APPLIED, "Refused"::equals);
+      failIf(
+          unit,
+          unit.getStatus().conditions(),
+          ConditionTypes.VOLUMES_SIZED,
+          "NotExpandable"::equals);
+    }
+    return Conditions.isTrue(conditions, ConditionTypes.READY)
+        && !Conditions.isTrue(conditions, ConditionTypes.PROGRESSING)
+        && observed.size() == set.getSpec().units()
+        && observed.stream()
+            .allMatch(unit -> hasConfiguration(unit) && hasCapacity(unit, set.effectiveSpec()))
+        && StatusAssembly.assemble(snapshot).topologies().stream()
+            .allMatch(StatusView.TopologyRow::ready)
+        && !awaitsReplicatedMode(set);
+  }
+
+  /** Returns why a change of the set is not rolled out by itself; empty if it is. */
+  public static Optional<String> holdsChanges(UnitSet set, List<Unit> units) {
+    String name = set.getMetadata().getName();
+    String where = name + " -n " + set.getMetadata().getNamespace();
+    UpdateStrategySpec strategy = UpdateStrategySpec.orDefault(set.getSpec().updateStrategy());
+    if (set.getSpec().pause()) {
+      return Optional.of(
+          "%s is paused. To apply the change, run: upm resume %s".formatted(name, where));
+    }
+    if (set.getSpec().hibernate() || units.stream().anyMatch(unit -> !unit.getSpec().running())) {
+      return Optional.of(
+          "%s has stopped units. To complete the change, run: upm start %s".formatted(name, where));
+    }
+    return strategy.onDelete() || strategy.partition() > 0
+        ? Optional.of(
+            "The updateStrategy of %s may hold back some units. To follow the change, run: upm status %s"
+                .formatted(name, where))
+        : Optional.empty();
+  }
+
+  /** Returns what the user still has to do for parameters that need a restart. */
+  public static Optional<String> restartNotice(Snapshot snapshot) {
+    return snapshot.units().stream()
+        .flatMap(unit -> configCondition(unit).stream())
+        .filter(condition -> Reasons.RESTART_NEEDED.equals(condition.getReason()))
+        .findFirst()
+        .flatMap(condition ->
+            snapshot
+                .set()
+                .map(set ->
+                    "A restart is needed (%s). At a convenient time, run: upm restart %s -n %s"
+                        .formatted(
+                            condition.getMessage(),
+                            set.getMetadata().getName(),
+                            set.getMetadata().getNamespace())));
+  }
+
+  /**
+   * Whether a declared database and its owner can be used.
+   *
+   * @throws ViewException if one of them was refused
+   */
+  public static boolean isProvisioned(Snapshot snapshot, String database) {
+    List<CustomResource<?, ProvisionStatus>> objects = new ArrayList<>();
+    snapshot.related().databases().stream()
+        .filter(one -> one.getMetadata().getName().equals(database))
+        .forEach(objects::add);
+    snapshot.related().users().stream()
+        .filter(one -> one.getMetadata().getName().equals(Names.owner(database)))
+        .forEach(objects::add);
+    List<CustomResource<?, ProvisionStatus>> reported =
+        objects.stream().filter(one -> one.getStatus() != null).toList();
+    reported.forEach(one ->
+        failIf(
+            one,
+            one.getStatus().conditions(),
+            ConditionTypes.READY,
+            Set.of("Invalid", "InvalidSpec")::contains));
+    return reported.size() == 2
+        && reported.stream()
+            .allMatch(one -> Conditions.isTrue(one.getStatus().conditions(), ConditionTypes.READY));
+  }
+
+  private static boolean isObserved(HasMetadata object, @Nullable Long generation) {
+    return Objects.equals(object.getMetadata().getGeneration(), generation);
+  }
+
+  private static void failIf(
+      HasMetadata object, List<Condition> conditions, String type, Predicate<String> reason) {
+    Optional<Condition> refusal =
+        Conditions.find(conditions, type)
+            .filter(one ->
+                Conditions.FALSE.equals(one.getStatus())
+                    && reason.test(Fields.text(one.getReason())));
+    if (refusal.isPresent()) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "%s %s can't apply its spec, which stays as it is until you correct it: %s"
+              .formatted(
+                  object.getKind(), object.getMetadata().getName(), refusal.get().getMessage()));
+    }
+  }
+
+  private static Optional<Condition> configCondition(Unit unit) {
+    return Optional.ofNullable(unit.getStatus())
+        .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.CONFIG_APPLIED));
+  }
+
+  private static boolean hasConfiguration(Unit unit) {
+    return configCondition(unit)
+        .filter(one -> Reasons.HANDING_OVER.equals(one.getReason()))
+        .isEmpty();
+  }
+
+  private static boolean hasCapacity(Unit unit, UnitSetSpec spec) {
+    for (UnitStatus.ClaimStatus claim : unit.getStatus().persistentVolumeClaim()) {
+      UnitStatus.ClaimCapacity capacity = claim.capacity();
+      for (StorageSpec storage : spec.storages()) {
+        if (capacity != null
+            && claim.name().equals(Names.claim(unit.getMetadata().getName(), storage.name()))
+            && capacity.storage().compareTo(new Quantity(storage.size())) < 0) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /** A set without a mode of its own is briefly ready before it changes to its replicated mode. */
+  private static boolean awaitsReplicatedMode(UnitSet set) {
+    SetTopologySpec topology = set.getSpec().topology();
+    return set.getSpec().units() > 1
+        && (topology == null || topology.mode().isEmpty())
+        && set.recordedDefaults()
+            .filter(defaults -> defaults.mode() != null && defaults.replicatedMode() != null)
+            .filter(defaults -> !Objects.equals(defaults.mode(), defaults.replicatedMode()))
+            .isPresent();
+  }
+}

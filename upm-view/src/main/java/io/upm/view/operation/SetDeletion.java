@@ -1,0 +1,70 @@
+package io.upm.view.operation;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.upm.api.ClaimRetentionSpec;
+import io.upm.api.ProxySpec;
+import io.upm.api.SecretSpec;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
+import io.upm.view.RelatedObjects;
+import io.upm.view.Snapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What the deletion of a UnitSet removes and what it keeps. It does no I/O. */
+public record SetDeletion(List<String> deleted, List<String> kept) {
+  public SetDeletion {
+    deleted = List.copyOf(deleted);
+    kept = List.copyOf(kept);
+  }
+
+  /**
+   * @param claims the names of the set's PVCs, including those of units that were scaled in
+   * @param deleteVolumes whether the user asked to delete them
+   */
+  public static SetDeletion of(Snapshot snapshot, List<String> claims, boolean deleteVolumes) {
+    UnitSet set = snapshot.set().orElseThrow();
+    String name = set.getMetadata().getName();
+    UnitSetSpec spec = set.effectiveSpec();
+    boolean losesVolumes =
+        deleteVolumes
+            || ClaimRetentionSpec.orDefault(spec.persistentVolumeClaimRetentionPolicy())
+                .deletesWithSet();
+    var deleted = new ArrayList<String>();
+    var kept = new ArrayList<String>();
+    deleted.add(
+        "UnitSet %s with its Pods and Services. Its clients are disconnected.".formatted(name));
+    if (spec.proxy() != null) {
+      deleted.add("Its proxy, %s%s.".formatted(name, ProxySpec.SUFFIX));
+    }
+    if (claims.isEmpty()) {
+      deleted.add("ALL DATA, because the set has no persistent volumes.");
+    } else if (losesVolumes) {
+      deleted.add("ALL DATA, in the PVCs %s.".formatted(String.join(", ", claims)));
+    } else {
+      kept.add(
+          "The data, in the PVCs %s. A new UnitSet named %s uses them again."
+              .formatted(String.join(", ", claims), name));
+    }
+    SecretSpec secret = spec.secret();
+    if (secret != null) {
+      boolean generated = set.getSpec().secret() == null;
+      (generated && (losesVolumes || claims.isEmpty()) ? deleted : kept)
+          .add("The passwords, in Secret %s.".formatted(secret.name()));
+    }
+    RelatedObjects related = snapshot.related();
+    Stream.of(related.backups(), related.schedules(), related.databases(), related.users())
+        .filter(objects -> !objects.isEmpty())
+        .map(SetDeletion::describe)
+        .forEach(kept::add);
+    return new SetDeletion(deleted, kept);
+  }
+
+  private static String describe(List<? extends HasMetadata> objects) {
+    HasMetadata first = objects.getFirst();
+    return objects.size() == 1
+        ? "%s %s.".formatted(first.getKind(), first.getMetadata().getName())
+        : "%d objects of kind %s.".formatted(objects.size(), first.getKind());
+  }
+}

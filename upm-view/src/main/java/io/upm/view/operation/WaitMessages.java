@@ -1,0 +1,97 @@
+package io.upm.view.operation;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetStatus;
+import io.upm.view.Snapshot;
+import io.upm.view.StatusView;
+import io.upm.view.StatusView.Concern;
+import io.upm.view.status.StatusAssembly;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Writes the progress lines of a wait for a UnitSet. A sound start passes through states that look
+ * like problems, so a problem is shown only if it lasts or is certain. No line is repeated, and the
+ * number of ready units never goes down.
+ */
+public final class WaitMessages {
+  private static final Duration LASTING = Duration.ofSeconds(30);
+  private static final Set<String> CERTAIN_REASONS = Set.of("Crashed", "Refused", "InvalidSpec");
+
+  private final String name;
+  private final Instant start;
+  private final Set<String> shown = new HashSet<>();
+  private int mostReady;
+
+  public WaitMessages(String name, Instant start) {
+    this.name = name;
+    this.start = start;
+  }
+
+  /** Returns the next line; empty if there is nothing new. */
+  public String next(Snapshot snapshot, Instant now) {
+    if (!snapshot.found()) {
+      return name + " doesn't exist yet";
+    }
+    StatusView view = StatusAssembly.assemble(snapshot);
+    String stage = stage(snapshot, view.subject());
+    boolean newStage = shown.add(stage);
+    return view.concerns().stream()
+        .filter(concern -> isWorthShowing(concern, now))
+        .findFirst()
+        .filter(concern -> shown.add(concern.about() + concern.condition() + concern.reason()))
+        .map(concern -> stage + "; " + describe(concern))
+        .orElse(newStage ? stage : "");
+  }
+
+  private String stage(Snapshot snapshot, StatusView.Subject subject) {
+    if (subject.wasStopped()) {
+      return name + " is stopped";
+    }
+    Optional<UnitSetStatus> status = snapshot.set().map(UnitSet::getStatus);
+    String progressing =
+        status
+            .flatMap(one -> Conditions.find(one.conditions(), ConditionTypes.PROGRESSING))
+            .map(Condition::getReason)
+            .orElse("");
+    String updating = status.map(UnitSetStatus::inUpdate).orElse("false");
+    if (progressing.equals("RollingOut") && !updating.equals("false")) {
+      return "updating " + updating;
+    }
+    if (progressing.equals("ScalingIn")) {
+      return "removing a unit of %s, which has %d".formatted(name, snapshot.units().size());
+    }
+    mostReady = Math.max(mostReady, subject.readyUnits());
+    if (mostReady > 0) {
+      return "%s has %d of %d ready"
+          .formatted(name, Math.min(mostReady, subject.wantedUnits()), subject.wantedUnits());
+    }
+    return snapshot.pods().stream()
+            .map(Pod::getStatus)
+            .anyMatch(pod -> pod != null && "Running".equals(pod.getPhase()))
+        ? name + " is starting"
+        : "the Pods of %s are being created".formatted(name);
+  }
+
+  private boolean isWorthShowing(Concern concern, Instant now) {
+    Instant since = Objects.requireNonNullElse(concern.since(), start);
+    return CERTAIN_REASONS.contains(concern.reason()) || !since.plus(LASTING).isAfter(now);
+  }
+
+  private static String describe(Concern concern) {
+    return concern.condition().equals(Concern.WAITING)
+        ? "%s is waiting until %s".formatted(concern.about(), concern.reason())
+        : "%s: %s"
+            .formatted(
+                concern.about(),
+                concern.message().isBlank() ? concern.reason() : concern.message());
+  }
+}
