@@ -80,6 +80,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: orders-readwrite
+  namespace: shop
   ownerReferences: [{kind: MysqlReplication, name: orders, uid: topology-uid}]
 spec: {type: ClusterIP, clusterIP: 10.80.0.11, ports: [{port: 3306}]}
 ---
@@ -92,6 +93,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: orders-readonly
+  namespace: shop
   ownerReferences: [{kind: MysqlReplication, name: orders, uid: topology-uid}]
 spec: {type: ClusterIP, clusterIP: 10.80.0.12, ports: [{port: 3306}]}
 ---

@@ -3,6 +3,7 @@ package io.upm.cli.change;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.ProxySpec;
 import io.upm.cli.command.LocalPlugins;
 import io.upm.cli.command.StatusCommand;
@@ -193,7 +194,7 @@ public final class CreateCommand implements Callable<Integer> {
     }
   }
 
-  /** Checks both objects first, so that a refused database leaves no UnitSet behind. */
+  /** Checks the database first, so that a mistake in it leaves no UnitSet behind. */
   private void create(
       KubernetesClient client, SetChange change, Manifest set, Optional<Manifest> declared) {
     String namespace = connection.namespace(client);
@@ -212,11 +213,27 @@ public final class CreateCommand implements Callable<Integer> {
     missing.ifPresent(one -> one.in(client, namespace).dryRun().create());
     List<String> claims = change.claims(set.name());
     set.in(client, namespace).create();
-    missing.ifPresent(one -> one.in(client, namespace).create());
+    missing.ifPresent(one -> createDatabaseObject(client, namespace, set, one));
     change.print("creating UnitSet %s in namespace %s".formatted(set.name(), namespace));
     if (!claims.isEmpty()) {
       change.print(
           "It uses the existing data in the PVCs %s.".formatted(String.join(", ", claims)));
+    }
+  }
+
+  /** The engine's own checks of a database need its UnitSet, so the dry run has skipped them. */
+  private static void createDatabaseObject(
+      KubernetesClient client, String namespace, Manifest set, Manifest database) {
+    try {
+      database.in(client, namespace).create();
+    } catch (KubernetesClientException e) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "UnitSet %1$s was created, but its database was refused: %2$s. To start again, run: upm delete %1$s -n %3$s"
+              .formatted(
+                  set.name(),
+                  e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage(),
+                  namespace));
     }
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.upm.api.DefaultsStatus;
 import io.upm.api.TestManifests;
 import io.upm.cli.command.ManifestFile.Manifest;
 import io.upm.cli.support.CliException;
@@ -103,7 +104,9 @@ class ManifestFileTest {
 
     try (var client = new KubernetesClientBuilder().withConfig(noCluster).build()) {
       assertThat(
-              new SetReferences(client, planned.references()).read(TestManifests.set()).secrets())
+              new SetReferences(client, planned.references())
+                  .read(TestManifests.set(), DefaultsStatus.NONE, Optional.empty())
+                  .secrets())
           .isEqualTo(Map.of("db-secret", Set.of("boss")));
     }
   }

@@ -93,19 +93,16 @@ public final class SetChangeProgress {
 
   /** Returns what the user still has to do for parameters that need a restart. */
   public static Optional<String> restartNotice(Snapshot snapshot) {
-    return snapshot.units().stream()
-        .flatMap(unit -> configCondition(unit).stream())
-        .filter(condition -> Reasons.RESTART_NEEDED.equals(condition.getReason()))
-        .findFirst()
-        .flatMap(condition ->
-            snapshot
-                .set()
-                .map(set ->
-                    "A restart is needed (%s). At a convenient time, run: upm restart %s -n %s"
-                        .formatted(
-                            condition.getMessage(),
-                            set.getMetadata().getName(),
-                            set.getMetadata().getNamespace())));
+    boolean needed =
+        snapshot.units().stream()
+            .flatMap(unit -> configCondition(unit).stream())
+            .anyMatch(condition -> Reasons.RESTART_NEEDED.equals(condition.getReason()));
+    return snapshot
+        .set()
+        .filter(_ -> needed)
+        .map(set ->
+            "Some parameters take effect only after a restart. At a convenient time, run: upm restart %s -n %s"
+                .formatted(set.getMetadata().getName(), set.getMetadata().getNamespace()));
   }
 
   /**

@@ -43,6 +43,7 @@ class HintSelectorTest {
       EngineRunning       | Crashed            | it ended           | upm logs orders-1 -n shop
       EngineRunning       | Starting           |                    | Wait a moment
       EngineRunning       | Blocked            | the engine may not write to its data volume /d | get pvc --selector unit-operator/unit.name=orders-1
+      Ready               | Hibernating        |                    | Wait a moment
       EngineRunning       | Stopped            |                    | upm start unit/orders-1
       AgentConnected      | PodNotRunning      | ErrImagePull: x:9  | spec.version
       AgentConnected      | PodNotRunning      | claim c asks for StorageClass "fast", which isn't there | kubectl get storageclass
