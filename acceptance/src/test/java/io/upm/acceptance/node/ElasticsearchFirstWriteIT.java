@@ -1,6 +1,5 @@
 package io.upm.acceptance.node;
 
-import io.upm.plugin.mysql.simulation.Statements;
 import org.junit.jupiter.api.Tag;
 
 /** The first write to a new database of this engine. */
