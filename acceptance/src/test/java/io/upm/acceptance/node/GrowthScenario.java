@@ -1,0 +1,113 @@
+package io.upm.acceptance.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The life of a set from a short manifest: it starts with one unit, grows to three, hibernates
+ * while a client writes, and resumes with every acknowledged write.
+ *
+ * <p>A subclass declares its tags itself, because the test runner reads them from its source file.
+ */
+abstract class GrowthScenario {
+  static final String SET = "short";
+
+  private static final int MIN_WRITES = 20;
+  private static final int CLIENT_TIMEOUT_MILLIS = 5000;
+
+  private final String engine;
+  private final String replicatedMode;
+
+  GrowthScenario(String engine, String replicatedMode) {
+    this.engine = engine;
+    this.replicatedMode = replicatedMode;
+  }
+
+  /**
+   * @param host the address of the read-write Service
+   */
+  abstract Ledger client(Cluster cluster, String host);
+
+  /** Whether the client's writes are acknowledged without a replica. */
+  boolean writesToOneUnit() {
+    return true;
+  }
+
+  static String secret(Cluster cluster, String name, String key) {
+    return new String(
+        Base64.getDecoder()
+            .decode(
+                cluster
+                    .client
+                    .secrets()
+                    .inNamespace(cluster.namespace)
+                    .withName(name)
+                    .require()
+                    .getData()
+                    .get(key)),
+        StandardCharsets.UTF_8);
+  }
+
+  static String connection(Cluster cluster, String key) {
+    return secret(cluster, SET + "-admin-connection", key);
+  }
+
+  @Test
+  void growsHibernatesAndResumesWithEveryAcknowledgedWrite() throws Exception {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-growth-" + engine)) {
+      cluster.apply(
+          """
+          apiVersion: upm.syntropycloud.io/v1alpha2
+          kind: UnitSet
+          metadata: {name: %s}
+          spec: {type: %s, units: 1, storageSize: 2Gi}
+          """
+              .formatted(SET, engine));
+      cluster.awaitReady(SET, 1);
+      assertThat(connection(cluster, "host"))
+          .isEqualTo("%s-readwrite.%s.svc".formatted(SET, cluster.namespace));
+      if (!writesToOneUnit()) {
+        grow(cluster);
+      }
+      Ledger client = client(cluster, cluster.service(SET + "-readwrite").getSpec().getClusterIP());
+      try (var writer = NumberedWriter.start(client, CLIENT_TIMEOUT_MILLIS)) {
+        awaitMoreWrites(cluster, writer);
+        grow(cluster);
+        awaitMoreWrites(cluster, writer);
+
+        cluster.edit("UnitSet", SET, spec -> spec.put("hibernate", true));
+        awaitStatus(cluster, "Hibernated", "state");
+        assertThat(cluster.client.pods().inNamespace(cluster.namespace).list().getItems())
+            .isEmpty();
+
+        cluster.edit("UnitSet", SET, spec -> spec.remove("hibernate"));
+        cluster.awaitReady(SET, 3);
+        awaitMoreWrites(cluster, writer);
+        NumberedWriter.awaitRows(cluster, client, writer.stop());
+      }
+    }
+  }
+
+  private void grow(Cluster cluster) {
+    cluster.edit("UnitSet", SET, spec -> spec.put("units", 3));
+    awaitStatus(cluster, replicatedMode, "defaults", "mode");
+    cluster.awaitReady(SET, 3);
+    awaitStatus(cluster, "Ready", "state");
+  }
+
+  private static void awaitStatus(Cluster cluster, String value, String... field) {
+    String[] path = Stream.concat(Stream.of("status"), Stream.of(field)).toArray(String[]::new);
+    cluster.await(
+        "%s is %s".formatted(String.join(".", path), value),
+        () -> value.equals(Cluster.at(cluster.find("UnitSet", SET).orElseThrow(), path)));
+  }
+
+  private static void awaitMoreWrites(Cluster cluster, NumberedWriter writer) {
+    int target = writer.acknowledgedSoFar() + MIN_WRITES;
+    cluster.await("more acknowledged writes", () -> writer.acknowledgedSoFar() >= target);
+  }
+}
