@@ -8,6 +8,8 @@ import io.upm.cli.change.RunCommand;
 import io.upm.cli.change.ScaleCommand;
 import io.upm.cli.change.SetCommand;
 import io.upm.cli.change.UpgradeCommand;
+import io.upm.cli.command.BackupCommand;
+import io.upm.cli.command.BackupsCommand;
 import io.upm.cli.command.CompletionCommand;
 import io.upm.cli.command.ExplainCommand;
 import io.upm.cli.command.FenceCommand;
@@ -19,6 +21,7 @@ import io.upm.cli.command.PlanCommand;
 import io.upm.cli.command.PromoteCommand;
 import io.upm.cli.command.RebuildCommand;
 import io.upm.cli.command.RestartCommand;
+import io.upm.cli.command.RestoreCommand;
 import io.upm.cli.command.ResumeCommand;
 import io.upm.cli.command.StartCommand;
 import io.upm.cli.command.StatusCommand;
@@ -67,6 +70,9 @@ import picocli.CommandLine.Command;
       FenceCommand.class,
       UnfenceCommand.class,
       RebuildCommand.class,
+      BackupCommand.class,
+      BackupsCommand.class,
+      RestoreCommand.class,
       PluginCommand.class,
       AssembleCommand.class,
       ReportCommand.class,

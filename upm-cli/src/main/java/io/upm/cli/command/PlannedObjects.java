@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.BackupStore;
 import io.upm.runtime.plan.DryRun;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,12 +23,14 @@ final class PlannedObjects {
       case "Secret" -> references.add(Serialization.unmarshal(object.toString(), Secret.class));
       case "ConfigMap" ->
           references.add(Serialization.unmarshal(object.toString(), ConfigMap.class));
+      case "BackupStore" ->
+          references.add(Serialization.unmarshal(object.toString(), BackupStore.class));
       case "Namespace", "Project" -> namespaces.add(object.path("metadata").path("name").asText());
       default -> {}
     }
   }
 
-  /** The Secrets and ConfigMaps, in the order in which they would be applied. */
+  /** The Secrets, ConfigMaps and BackupStores, in the order in which they would be applied. */
   List<HasMetadata> references() {
     return List.copyOf(references);
   }

@@ -17,6 +17,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.runtime.backup.BackupRules;
 import io.upm.runtime.backup.ScheduleRules;
+import io.upm.runtime.backup.SetBackupRules;
 import io.upm.runtime.call.CallRules;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
@@ -255,6 +256,9 @@ public final class AdmissionValidator {
     return switch (validateSet(request, set, old)) {
       case SetValidation.Verdict.Invalid wrong ->
           SetDefaulting.asWritten(wrong.problems(), defaults);
+      case SetValidation.Verdict.Valid fine
+          when !SetBackupRules.check(set.getSpec(), fine.plan().engine()).isEmpty() ->
+          SetBackupRules.check(set.getSpec(), fine.plan().engine());
       case SetValidation.Verdict.Valid fine ->
           old.isObject()
               ? JoiningSet.changeOfCluster(effective(request, old), set, fine.plan().engine())

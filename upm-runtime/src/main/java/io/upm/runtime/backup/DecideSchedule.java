@@ -6,6 +6,7 @@ import io.upm.api.BackupScheduleStatus;
 import io.upm.api.BackupStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,12 @@ final class DecideSchedule {
 
   private ScheduleDecision decide() {
     Optional<Instant> last = lastScheduleTime();
-    Optional<Instant> due = dueTime(last);
+    Optional<Instant> due =
+        dueTime(last)
+            .or(() ->
+                FirstBackup.dueFrom(view)
+                    .filter(time -> !time.isAfter(view.now()))
+                    .map(_ -> view.now().truncatedTo(ChronoUnit.MINUTES)));
     Optional<Instant> next =
         spec.suspended() || !view.problems().isEmpty()
             ? Optional.empty()
@@ -119,6 +125,7 @@ final class DecideSchedule {
   private Optional<Duration> recheck(Optional<Instant> next) {
     return Stream.of(
             next.map(time -> Duration.between(view.now(), time)),
+            FirstBackup.dueFrom(view).map(time -> Duration.between(view.now(), time)),
             Retention.untilNextExpiry(view.backups(), spec, view.now()))
         .flatMap(Optional::stream)
         .filter(Duration::isPositive)

@@ -32,6 +32,9 @@ final class ScheduledBackups {
             .withLabels(Map.of(Names.LABEL_BACKUP_SCHEDULE, schedule.getMetadata().getName()))
             .withAnnotations(Map.of(Names.ANNOTATION_SCHEDULED, time.toString()))
             .build());
+    FirstBackup.target(schedule)
+        .ifPresent(
+            id -> backup.getMetadata().getAnnotations().put(Names.ANNOTATION_BACKUP_TARGET, id));
     backup.setSpec(schedule.getSpec().backup());
     return backup;
   }

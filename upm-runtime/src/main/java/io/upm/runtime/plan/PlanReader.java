@@ -108,9 +108,10 @@ public final class PlanReader {
             topology(snapshot, name),
             () -> references.defaultsOfRetainedVolume(desired, engine));
     UnitSet effective = SetDefaulting.apply(desired, defaults);
+    ObservedSet.References referenced = references.read(effective, defaults, engine);
     var view =
         new ObservedSet(
-            effective,
+            referenced.backup().applyTo(effective, engine),
             new ObservedSet.Engines(
                 plugins.all().stream().map(one -> one.descriptor().engine()).sorted().toList(),
                 engine),
@@ -120,7 +121,7 @@ public final class PlanReader {
                     snapshot.set().filter(set -> Owners.controls(set, service)).isPresent())
                 .toList(),
             AddOnDecision.View.NONE,
-            references.read(effective, defaults, engine),
+            referenced,
             new ObservedSet.Topology(topology(snapshot, name), false),
             List.of(),
             Instant.now(),

@@ -71,7 +71,10 @@ public final class DecideUnitSet {
     SetSubject subject = subject();
     LegacyLabels legacyLabels = LegacyLabels.of(view, subject);
     List<Problem> implied =
-        legacyLabels.problem(view).or(() -> GroupMembership.changeOfGroup(view)).stream().toList();
+        Stream.concat(
+                legacyLabels.problem(view).or(() -> GroupMembership.changeOfGroup(view)).stream(),
+                view.references().backup().problems().stream())
+            .toList();
     return switch (SetValidation.validate(view.set(), subject, view.references().ports())) {
       case SetValidation.Verdict.Invalid invalid ->
           SetDecision.nothing(

@@ -7,6 +7,7 @@ import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
 import io.upm.api.UnitSet;
+import io.upm.runtime.backup.ResolvedBackup;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.validation.PlacementRules;
@@ -83,13 +84,25 @@ public record ObservedSet(
    * @param sharedMissing whether the spec names a shared configuration that doesn't exist
    * @param hosts the hostname labels of the existing nodes that units are pinned to, by node name
    * @param encrypted the keys of the password Secret whose values are binary
+   * @param backup its {@code spec.backup}, with the store
    */
   public record References(
       Map<String, Set<String>> secrets,
       SortedMap<String, Integer> ports,
       boolean sharedMissing,
       Map<String, String> hosts,
-      Set<String> encrypted) {
+      Set<String> encrypted,
+      ResolvedBackup backup) {
+    /** Creates the references of a set without {@code spec.backup}. */
+    public References(
+        Map<String, Set<String>> secrets,
+        SortedMap<String, Integer> ports,
+        boolean sharedMissing,
+        Map<String, String> hosts,
+        Set<String> encrypted) {
+      this(secrets, ports, sharedMissing, hosts, encrypted, ResolvedBackup.NONE);
+    }
+
     /** Creates the references of a set whose units aren't pinned to nodes. */
     public References(
         Map<String, Set<String>> secrets, SortedMap<String, Integer> ports, boolean sharedMissing) {

@@ -73,8 +73,9 @@ final class SetObserver {
             topology,
             () -> references.defaultsOfRetainedVolume(stored, engine));
     UnitSet set = SetDefaulting.apply(stored, defaults);
+    ObservedSet.References referenced = references.read(set, defaults, engine);
     return new ObservedSet(
-        set,
+        referenced.backup().applyTo(set, engine),
         new ObservedSet.Engines(
             engines.all().stream().map(one -> one.descriptor().engine()).sorted().toList(), engine),
         units,
@@ -83,7 +84,7 @@ final class SetObserver {
             .filter(service -> Owners.controls(set, service))
             .toList(),
         new AddOnDecision.View(addOns.available(), addOns.of(set), domain),
-        references.read(set, defaults, engine),
+        referenced,
         new ObservedSet.Topology(topology, now.isBefore(firstReconcileTime(now).plus(WARM_UP))),
         known == null ? List.of() : known.in(ref.namespace()),
         now,

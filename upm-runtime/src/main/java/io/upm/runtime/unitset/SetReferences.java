@@ -4,19 +4,24 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.BackupStore;
+import io.upm.api.BackupStoreSpec;
 import io.upm.api.Conditions;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
 import io.upm.api.SecretSpec.CipherSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
+import io.upm.runtime.backup.ResolvedBackup;
 import io.upm.runtime.engine.Engine;
+import io.upm.runtime.kube.RecentResults;
 import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.kube.SharedConfig;
 import io.upm.runtime.validation.AccountUsers;
 import io.upm.runtime.validation.PlacementRules;
 import io.upm.runtime.validation.SecretRules;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +32,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Reads the Secrets, ConfigMap and nodes that a UnitSet's spec refers to. */
+/** Reads the Secrets, ConfigMap, BackupStore and nodes that a UnitSet's spec refers to. */
 public final class SetReferences {
   private final KubernetesClient client;
   private final SecretKeys secretKeys;
   private final HostLabels hosts;
+  private final RecentResults<BackupStoreSpec> stores =
+      new RecentResults<>(InstantSource.system(), SecretKeys.LONG_TTL);
   private final List<HasMetadata> planned;
 
   public SetReferences(KubernetesClient client) {
@@ -97,7 +104,39 @@ public final class SetReferences {
         ports = SharedConfig.ports(map.getData(), set.getSpec().type());
       }
     }
-    return new ObservedSet.References(secrets, ports, missing, hosts.of(nodes(set)), encrypted);
+    return new ObservedSet.References(
+        secrets,
+        ports,
+        missing,
+        hosts.of(nodes(set)),
+        encrypted,
+        ResolvedBackup.of(
+            set.getSpec(),
+            engine,
+            name -> store(set, name),
+            name -> keys(namespace, name, maxAge).map(SecretKeys.Keys::names)));
+  }
+
+  private Optional<BackupStoreSpec> store(UnitSet set, String name) {
+    String namespace = set.getMetadata().getNamespace();
+    Optional<BackupStoreSpec> recent = wasValid(set) ? stores.find(set, name) : Optional.empty();
+    if (recent.isPresent()) {
+      return recent;
+    }
+    Optional<BackupStoreSpec> store =
+        planned(BackupStore.class, namespace, name)
+            .or(() ->
+                Optional.ofNullable(
+                    client
+                        .resources(BackupStore.class)
+                        .inNamespace(namespace)
+                        .withName(name)
+                        .get()))
+            .map(BackupStore::getSpec);
+    store
+        .filter(_ -> set.getMetadata().getUid() != null)
+        .ifPresent(found -> stores.put(set, name, found));
+    return store;
   }
 
   private Optional<SecretKeys.Keys> keys(String namespace, String name, Duration maxAge) {

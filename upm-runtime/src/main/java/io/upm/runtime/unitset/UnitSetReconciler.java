@@ -2,6 +2,7 @@ package io.upm.runtime.unitset;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -13,6 +14,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import io.upm.api.BackupSchedule;
 import io.upm.api.Conditions;
 import io.upm.api.Names;
 import io.upm.api.Owners;
@@ -21,6 +23,9 @@ import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.api.UnitSetStatus;
 import io.upm.runtime.addon.AddOns;
+import io.upm.runtime.backup.ResolvedBackup;
+import io.upm.runtime.backup.SetSchedules;
+import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.kube.DeletedResources;
@@ -30,6 +35,7 @@ import io.upm.runtime.kube.LeanStore;
 import io.upm.runtime.kube.LegacyOperator;
 import io.upm.runtime.kube.ReconcileTrigger;
 import io.upm.runtime.kube.ReconcilerEnvironment;
+import io.upm.runtime.kube.ServedKinds;
 import io.upm.runtime.kube.StatusWriter;
 import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.plugin.UnitSetUse;
@@ -72,6 +78,8 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   private final GroupSecrets groupSecrets;
   private final SetAccess access;
   private final ProxySets proxies;
+  private final SetSchedules schedules;
+  private final KubernetesClient client;
   private final GroupRollouts groupRollouts = new GroupRollouts();
   private final EngineRegistry engines;
   private final TopologyObjects topologies;
@@ -82,6 +90,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   private final Events events;
   private final LegacyOperator legacyOperator = new LegacyOperator();
   private volatile @Nullable IndexerResourceCache<UnitSet> sets;
+  private volatile @Nullable InformerEventSource<BackupSchedule, UnitSet> ownSchedules;
   private volatile boolean stopping;
   private final ReconcileTrigger<UnitSet> trigger = new ReconcileTrigger<>("unitset-nudges");
 
@@ -97,6 +106,8 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     this.actor = new SetActor(environment.client(), topologies, addOns);
     this.groupSecrets = new GroupSecrets(environment.client(), environment.clock());
     this.proxies = new ProxySets(environment.client(), engines);
+    this.schedules = new SetSchedules(environment.client(), SetActor.FIELD_MANAGER);
+    this.client = environment.client();
     this.engines = engines;
     this.topologies = topologies;
     this.statusWriter =
@@ -181,11 +192,19 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
                     .forEach(trigger::requestReconcile)));
     var budgets = new DisruptionBudgetSource(context);
     observer.watch(budgets);
-    return List.of(
-        children(Unit.class, context),
-        children(Service.class, context),
-        budgets.source(),
-        trigger.source());
+    var sources =
+        new ArrayList<EventSource<?, UnitSet>>(
+            List.of(
+                children(Unit.class, context),
+                children(Service.class, context),
+                budgets.source(),
+                trigger.source()));
+    if (ServedKinds.isServed(client, Names.BACKUP_VERSION, "backupschedules")) {
+      InformerEventSource<BackupSchedule, UnitSet> source = children(BackupSchedule.class, context);
+      ownSchedules = source;
+      sources.add(source);
+    }
+    return sources;
   }
 
   @Override
@@ -288,10 +307,29 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
         && !set.isMarkedForDeletion()) {
       var proxy = new ResourceID(ProxyPlan.nameFor(set), set.getMetadata().getNamespace());
       failures.addAll(proxies.reconcile(set, Objects.requireNonNull(sets).get(proxy)));
+      failures.addAll(reconcileBackupSchedules(view, decision));
     }
     // A database reverts edits of its proxy, and recreates the proxy's Secret.
     ProxySets.databaseOf(ResourceID.fromResource(set)).ifPresent(trigger::requestReconcile);
     return failures;
+  }
+
+  private List<String> reconcileBackupSchedules(ObservedSet view, SetDecision decision) {
+    InformerEventSource<BackupSchedule, UnitSet> source = ownSchedules;
+    Optional<Engine> engine = view.engines().engine();
+    if (source == null || engine.isEmpty()) {
+      return List.of();
+    }
+    return schedules.reconcile(
+        view.set(),
+        engine.get(),
+        view.references().backup(),
+        List.copyOf(source.getSecondaryResources(view.set())),
+        () -> {
+          var conditions = SetReport.status(view, decision, List.of()).conditions();
+          return Conditions.isTrue(conditions, SetConditions.READY)
+              && !Conditions.isTrue(conditions, SetConditions.PROGRESSING);
+        });
   }
 
   private List<GroupMembership> setsOfGroup(GroupMembership member) {
@@ -310,7 +348,8 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   private static Optional<Duration> recheck(
       ObservedSet view, SetDecision decision, List<String> failures) {
     if (!decision.problems().isEmpty()) {
-      return decision.problems().stream().anyMatch(SecretRules::isAboutSecret)
+      return decision.problems().stream()
+              .anyMatch(one -> SecretRules.isAboutSecret(one) || ResolvedBackup.isAboutStore(one))
           ? Optional.of(SECRET_RETRY)
           : Optional.empty();
     }

@@ -9,6 +9,7 @@ import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.engine.Provision;
 import io.upm.spi.Problem;
+import io.upm.spi.action.BackupProfile;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.Impact;
@@ -50,6 +51,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   private volatile long renderFloorMiB = 512;
   private volatile boolean keepsData = true;
   private volatile boolean usersEverywhere;
+  private volatile Optional<BackupProfile> backupProfile = Optional.empty();
   private volatile boolean votes;
   private volatile boolean grouped;
   private volatile Optional<SetDefaults> defaults = Optional.empty();
@@ -285,6 +287,24 @@ public final class AcmeEngine implements Engine, EngineRegistry {
     return List.of(
         new ActionSummary("copy", "Copies a shelf.", List.of("shelf", "[page]"), "running", false),
         new ActionSummary("tear", "", List.of("page"), "any", true));
+  }
+
+  /** Offers backups for {@code spec.backup}. */
+  public AcmeEngine backupProfile(BackupProfile value) {
+    backupProfile = Optional.of(value);
+    return this;
+  }
+
+  @Override
+  public Optional<BackupProfile> backupProfile(String mode) {
+    return backupProfile;
+  }
+
+  @Override
+  public Set<String> actionParameters(String action) {
+    return action.equals("copy")
+        ? Set.of("destination", "endpoint", "encryption")
+        : Set.of("destination");
   }
 
   @Override

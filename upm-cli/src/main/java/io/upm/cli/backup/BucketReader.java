@@ -1,0 +1,279 @@
+package io.upm.cli.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.upm.api.BackupStoreSpec;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.ExitCodes;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManagerFactory;
+import javax.xml.XMLConstants;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Document;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/**
+ * Lists folders and reads small objects in a BackupStore's bucket. The tool does that by itself,
+ * because after a disaster no database is left whose agent could. All failures are thrown as {@link
+ * CliException}.
+ */
+public final class BucketReader implements AutoCloseable {
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
+  private static final int MAX_BODY_BYTES = 8 << 20;
+  private static final int ATTEMPTS = 3;
+  private static final int OK = 200;
+  private static final int FIRST_SERVER_ERROR = 500;
+
+  private final BackupStoreSpec store;
+  private final String endpoint;
+  private final RequestSigner signer;
+  private final HttpClient http;
+  private volatile String region;
+
+  /**
+   * Creates a reader.
+   *
+   * @param endpoint the URL of the object store; empty for Amazon S3
+   * @param secret the keys of the store's Secret
+   */
+  public BucketReader(BackupStoreSpec store, String endpoint, Map<String, String> secret) {
+    this.store = store;
+    this.endpoint = endpoint.strip().replaceFirst("/+$", "");
+    this.region = store.actionParameters().getOrDefault("region", "us-east-1");
+    this.signer =
+        new RequestSigner(
+            credential(secret, "accessKey"),
+            credential(secret, "secretKey"),
+            credential(secret, "sessionToken"));
+    var client =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(CONNECT_TIMEOUT);
+    String ca = secret.getOrDefault("ca.crt", "");
+    this.http = (ca.isBlank() ? client : client.sslContext(trusting(ca))).build();
+  }
+
+  /** The HTTP client would quote an invalid header in its error. */
+  private static String credential(Map<String, String> secret, String key) {
+    String value = secret.getOrDefault(key, "").strip();
+    if (!key.equals("secretKey") && !value.matches("[ -~]*")) {
+      throw failure(
+          "the %s of the store's Secret has a line break or a character that isn't ASCII"
+              .formatted(key));
+    }
+    return value;
+  }
+
+  /** Returns the URL of a folder, given its keys' prefix. */
+  String location(String prefix) {
+    return "s3://" + store.bucket() + "/" + prefix;
+  }
+
+  /** Returns the names of the folders directly below a prefix. */
+  List<String> folders(String prefix) {
+    var folders = new ArrayList<String>();
+    Optional<String> token = Optional.empty();
+    do {
+      String query =
+          token.map(next -> "continuation-token=" + RequestSigner.escape(next) + "&").orElse("")
+              + "delimiter=%2F&list-type=2&prefix="
+              + RequestSigner.escape(prefix);
+      HttpResponse<byte[]> response = get("?" + query);
+      Document page =
+          parse(response.body())
+              .filter(
+                  xml -> response.statusCode() == OK && !texts(xml, "ListBucketResult").isEmpty())
+              .orElseThrow(() -> refusal(prefix, response));
+      texts(page, "Prefix").stream()
+          .filter(one -> one.startsWith(prefix) && one.length() > prefix.length())
+          .forEach(one -> folders.add(one.substring(prefix.length(), one.length() - 1)));
+      token =
+          texts(page, "NextContinuationToken").stream().filter(next -> !next.isEmpty()).findFirst();
+    } while (token.isPresent());
+    return folders;
+  }
+
+  /** Returns an object, or empty if it doesn't exist. */
+  Optional<byte[]> read(String key) {
+    HttpResponse<byte[]> response = get(RequestSigner.escape(key).replace("%2F", "/"));
+    return switch (response.statusCode()) {
+      case OK -> Optional.of(response.body());
+      case 404 -> Optional.empty();
+      default -> throw refusal(key, response);
+    };
+  }
+
+  private HttpResponse<byte[]> get(String path) {
+    for (int attempt = 1; ; attempt++) {
+      String signedFor = region;
+      URI uri = uri(bucketUrl(endpoint, store.bucket(), signedFor) + path);
+      var request = HttpRequest.newBuilder(uri).timeout(REQUEST_TIMEOUT);
+      signer.headers(uri, signedFor, Instant.now()).forEach(request::header);
+      try {
+        HttpResponse<byte[]> response =
+            http.send(
+                request.build(),
+                HttpResponse.BodyHandlers.limiting(
+                    HttpResponse.BodyHandlers.ofByteArray(), MAX_BODY_BYTES));
+        // Amazon S3 names the bucket's region when it refuses a request for another one.
+        Optional<String> other =
+            response
+                .headers()
+                .firstValue("x-amz-bucket-region")
+                .filter(name -> name.matches("[a-z0-9-]+") && !name.equals(signedFor));
+        if (response.statusCode() == OK
+            || attempt == ATTEMPTS
+            || (other.isEmpty() && response.statusCode() < FIRST_SERVER_ERROR)) {
+          return response;
+        }
+        region = other.orElse(signedFor);
+      } catch (IOException e) {
+        if (attempt == ATTEMPTS) {
+          throw unreachable(uri, e);
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw failure("reading the bucket was interrupted");
+      }
+    }
+  }
+
+  /** Returns the bucket's URL, which ends with a slash. It is the one that the agents use. */
+  static String bucketUrl(String endpoint, String bucket, String region) {
+    if (endpoint.isEmpty()) {
+      return "https://s3.%s.amazonaws.com%s/%s/"
+          .formatted(region, region.startsWith("cn-") ? ".cn" : "", bucket);
+    }
+    String url =
+        endpoint
+            .replace("{bucket}", bucket)
+            .replaceFirst("(?i)^(https://[^/]+):443\\b", "$1")
+            .replaceFirst("(?i)^(http://[^/]+):80\\b", "$1");
+    if (endpoint.contains("{bucket}")) {
+      return url + "/";
+    }
+    // These object stores refuse path-style requests.
+    if (url.matches("(?i).*\\.(aliyuncs|myqcloud)\\.com")) {
+      return url.replace("://" + bucket + ".", "://").replace("://", "://" + bucket + ".") + "/";
+    }
+    return url + "/" + bucket + "/";
+  }
+
+  private URI uri(String text) {
+    try {
+      var uri = new URI(text);
+      if (uri.getHost() != null && text.matches("(?i)https?://.*")) {
+        return uri;
+      }
+    } catch (URISyntaxException e) {
+      // The message below has the value.
+    }
+    throw new CliException(
+        ExitCodes.USAGE,
+        "the endpoint \"%s\" is not a URL such as https://s3.example.com".formatted(endpoint));
+  }
+
+  private static CliException unreachable(URI uri, IOException cause) {
+    String server = uri.getScheme() + "://" + uri.getRawAuthority();
+    return failure(
+        cause instanceof SSLException
+            ? "the TLS connection to %s failed (%s). If it has a private CA, put that into the store's Secret as ca.crt."
+                .formatted(server, cause.getMessage())
+            : ("the object store at %s can't be reached from this machine. If only the cluster can"
+                    + " reach it, forward a local port to it, and pass that URL with --endpoint.")
+                .formatted(server));
+  }
+
+  private CliException refusal(String key, HttpResponse<byte[]> response) {
+    String code =
+        parse(response.body())
+            .flatMap(xml -> texts(xml, "Code").stream().findFirst())
+            .filter(text -> text.matches("\\w+"))
+            .orElse("");
+    String advice =
+        switch (code) {
+          case "NoSuchBucket" -> "Check spec.bucket of the BackupStore.";
+          case "" -> "Check that the endpoint is that of an S3 object store.";
+          default ->
+              "Check the keys in the store's Secret, and that they may list and read this folder.";
+        };
+    return failure(
+        "the object store refused to read %s (%s). %s"
+            .formatted(
+                location(key), code.isEmpty() ? "HTTP " + response.statusCode() : code, advice));
+  }
+
+  private static CliException failure(String message) {
+    return new CliException(ExitCodes.FAILURE, message);
+  }
+
+  private static Optional<Document> parse(byte[] xml) {
+    try {
+      var factory = DocumentBuilderFactory.newDefaultInstance();
+      factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
+      factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+      DocumentBuilder builder = factory.newDocumentBuilder();
+      builder.setErrorHandler(new DefaultHandler());
+      return Optional.of(builder.parse(new ByteArrayInputStream(xml)));
+    } catch (SAXException | IOException e) {
+      return Optional.empty();
+    } catch (ParserConfigurationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static List<String> texts(Document xml, String element) {
+    NodeList nodes = xml.getElementsByTagName(element);
+    return IntStream.range(0, nodes.getLength())
+        .mapToObj(index -> nodes.item(index).getTextContent())
+        .toList();
+  }
+
+  private static SSLContext trusting(String pem) {
+    try {
+      KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+      trusted.load(null, null);
+      for (Certificate ca :
+          CertificateFactory.getInstance("X.509")
+              .generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8)))) {
+        trusted.setCertificateEntry("ca-" + trusted.size(), ca);
+      }
+      var managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      managers.init(trusted);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, managers.getTrustManagers(), null);
+      return context;
+    } catch (GeneralSecurityException | IOException e) {
+      throw failure("the ca.crt of the store's Secret is not a certificate in PEM format");
+    }
+  }
+
+  @Override
+  public void close() {
+    http.shutdownNow();
+  }
+}

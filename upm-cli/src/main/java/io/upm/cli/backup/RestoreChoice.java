@@ -1,0 +1,147 @@
+package io.upm.cli.backup;
+
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.ExitCodes;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The backup that a restore starts from, and how far it replays the logs. Has no side effects.
+ *
+ * @param until the restore action's parameter {@code until}; empty for the backup alone
+ */
+public record RestoreChoice(StoredBackup base, String until) {
+  /** Stands for everything that was archived. */
+  public static final String LATEST = "latest";
+
+  private static final Pattern TIME =
+      Pattern.compile(
+          "(\\d{4}-\\d\\d-\\d\\d)(?:[Tt]| +)(\\d\\d:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?) *(Z|z|UTC|GMT|[+-][\\d:]+|[A-Za-z]+/[\\w/+-]+)");
+
+  /**
+   * Chooses the backup.
+   *
+   * @param id the backup that the user named; empty for the newest one that fits
+   * @param until the target as the user wrote it; empty for the named backup alone, or for the
+   *     latest state if none is named
+   * @throws CliException if the target can't be restored
+   */
+  public static RestoreChoice of(StoredSet set, String id, String until, Instant now) {
+    List<StoredBackup> bases = bases(set, id.strip());
+    String target = until.strip();
+    if (target.isEmpty() && !id.isBlank()) {
+      return new RestoreChoice(bases.getLast(), "");
+    }
+    if (target.isEmpty() || target.equalsIgnoreCase(LATEST)) {
+      return latest(set, bases.getLast());
+    }
+    Optional<Instant> time = parseTime(target);
+    if (time.isPresent()) {
+      return atTime(set, bases, time.get(), now);
+    }
+    if (id.isBlank() || target.matches("\\d{4}-\\d\\d-.*")) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          ("--until: \"%s\" is not allowed: use a time with its zone, such as 2026-11-22T14:03:59Z or"
+                  + " \"2026-11-22 15:03:59 Europe/Berlin\", or latest. A log position also needs --backup.")
+              .formatted(target));
+    }
+    return new RestoreChoice(bases.getLast(), target);
+  }
+
+  private static List<StoredBackup> bases(StoredSet set, String id) {
+    List<StoredBackup> bases =
+        set.backups().stream()
+            .filter(StoredBackup::startsSet)
+            .filter(
+                backup -> id.isEmpty() || id.equals(backup.id()) || id.equals(backup.location()))
+            .toList();
+    if (bases.isEmpty()) {
+      throw new CliException(
+          ExitCodes.NOT_FOUND,
+          "%s has no full or incremental backup%s. To list its backups, run: upm backups %s"
+              .formatted(set.path(), id.isEmpty() ? "" : " \"" + id + "\"", set.path()));
+    }
+    return bases;
+  }
+
+  /** The end of log backups is fixed here, so that all units of the new set restore the same. */
+  private static RestoreChoice latest(StoredSet set, StoredBackup base) {
+    return new RestoreChoice(
+        base,
+        set.logArchive()
+            ? LATEST
+            : set.logsUntil().filter(base.time()::isBefore).map(Instant::toString).orElse(""));
+  }
+
+  private static RestoreChoice atTime(
+      StoredSet set, List<StoredBackup> bases, Instant time, Instant now) {
+    if (time.isAfter(now)) {
+      throw refusal(
+          time, "it is in the future. Omit --until to restore everything that was archived.");
+    }
+    StoredBackup base =
+        bases.reversed().stream()
+            .filter(backup -> !backup.time().isAfter(time))
+            .findFirst()
+            .orElseThrow(() ->
+                refusal(
+                    time,
+                    "backup %s is the earliest, and ended at %s."
+                        .formatted(bases.getFirst().id(), bases.getFirst().time())));
+    if (set.logArchive() || set.logsUntil().filter(end -> !end.isBefore(time)).isPresent()) {
+      return new RestoreChoice(base, time.toString());
+    }
+    throw refusal(
+        time,
+        set.logsUntil()
+            .filter(base.time()::isBefore)
+            .map("the archived logs end at %s. Use that time, or an earlier one."::formatted)
+            .orElse(
+                "no logs were archived after the backup of %s. To restore that, replace --until by: --backup %s"
+                    .formatted(base.time(), base.id())));
+  }
+
+  private static CliException refusal(Instant time, String reason) {
+    return new CliException(
+        ExitCodes.FAILURE, "--until: %s can't be restored: %s".formatted(time, reason));
+  }
+
+  private static Optional<Instant> parseTime(String text) {
+    Matcher parts = TIME.matcher(text);
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
+    try {
+      var local = LocalDateTime.parse(parts.group(1) + "T" + parts.group(2).replace(',', '.'));
+      ZoneId zone = ZoneId.of(parts.group(3).equals("z") ? "Z" : parts.group(3));
+      // Daylight saving skips some local times, and repeats others.
+      List<ZoneOffset> offsets = zone.getRules().getValidOffsets(local);
+      return offsets.size() == 1
+          ? Optional.of(local.toInstant(offsets.getFirst()))
+          : Optional.empty();
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Describes what is restored. */
+  public String description() {
+    String logs =
+        switch (until) {
+          case "" -> "without later changes";
+          case LATEST -> "and all archived logs";
+          default -> "and the archived logs up to " + until;
+        };
+    return "backup %s of %s, %s"
+        .formatted(base.id(), base.time().truncatedTo(ChronoUnit.SECONDS), logs);
+  }
+}

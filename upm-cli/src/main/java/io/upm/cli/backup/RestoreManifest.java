@@ -1,0 +1,89 @@
+package io.upm.cli.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.api.Names;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.ExitCodes;
+import io.upm.spi.action.BackupDescriptor;
+import java.util.List;
+
+/** Builds the manifest of a UnitSet that starts from a backup. Has no side effects. */
+public final class RestoreManifest {
+  /** The fields that data may depend on, or that a restore needs to reach the bucket. */
+  private static final List<String> INHERITED =
+      List.of(
+          "edition",
+          "image",
+          "imagePullSecrets",
+          "serviceAccountName",
+          "resources",
+          "parameters",
+          "storageSize",
+          "storageClassName",
+          "storages");
+
+  /** Indexes and logs make the restored data larger than a dump. */
+  private static final int VOLUME_PER_BACKUP_BYTE = 4;
+
+  private static final long MIN_VOLUME_GIB = 10;
+
+  private RestoreManifest() {}
+
+  /** Returns the part of an existing set's spec that a restored copy of it keeps. */
+  public static ObjectNode inheritedFrom(JsonNode spec) {
+    ObjectNode inherited = JsonNodeFactory.instance.objectNode();
+    INHERITED.stream().filter(spec::has).forEach(field -> inherited.set(field, spec.get(field)));
+    return inherited;
+  }
+
+  /**
+   * Returns the manifest.
+   *
+   * @param given the fields of the spec that the user chose; the backup determines the others
+   * @throws CliException if they are of another engine than the backup
+   */
+  public static ObjectNode build(
+      JsonNode metadata, JsonNode given, String store, StoredSet source, RestoreChoice choice) {
+    StoredBackup base = choice.base();
+    String type = given.path("type").asText(base.type());
+    if (!type.equals(base.type())) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "spec.type is \"%s\", but backup %s is of %s".formatted(type, base.id(), base.type()));
+    }
+    ObjectNode manifest =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("apiVersion", Names.API_VERSION)
+            .put("kind", "UnitSet");
+    manifest.set("metadata", metadata);
+    ObjectNode spec =
+        manifest.putObject("spec").put("type", type).put("version", base.version()).put("units", 1);
+    if (!given.has("storages")) {
+      spec.put("storageSize", volumeSize(source, base));
+    }
+    given.properties().forEach(field -> spec.set(field.getKey(), field.getValue()));
+    ObjectNode parameters =
+        spec.putObject("restoreFrom")
+            .put("store", store)
+            .putObject("parameters")
+            .put(BackupDescriptor.SOURCE, base.location());
+    if (!choice.until().isEmpty()) {
+      parameters.put("until", choice.until());
+    }
+    return manifest;
+  }
+
+  /** An incremental backup is small, so the size is that of the largest backup up to it. */
+  private static String volumeSize(StoredSet source, StoredBackup base) {
+    long bytes =
+        source.backups().stream()
+            .filter(one -> !one.time().isAfter(base.time()))
+            .mapToLong(StoredBackup::bytes)
+            .max()
+            .orElse(0);
+    return Math.max(MIN_VOLUME_GIB, Math.ceilDiv(VOLUME_PER_BACKUP_BYTE * bytes, 1L << 30)) + "Gi";
+  }
+}

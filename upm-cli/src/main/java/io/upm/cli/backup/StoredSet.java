@@ -1,0 +1,35 @@
+package io.upm.cli.backup;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The backups of one UnitSet in a bucket.
+ *
+ * @param backups oldest first
+ * @param logArchive whether there is an archive of logs that the agents wrote continuously
+ */
+public record StoredSet(
+    String namespace, String name, List<StoredBackup> backups, boolean logArchive) {
+  public StoredSet {
+    backups =
+        backups.stream()
+            .sorted(Comparator.comparing(StoredBackup::time).thenComparing(StoredBackup::id))
+            .toList();
+  }
+
+  /** Returns the time up to which log backups reach, if there are any. */
+  public Optional<Instant> logsUntil() {
+    return backups.reversed().stream()
+        .filter(backup -> backup.content() == StoredBackup.Content.LOGS)
+        .map(StoredBackup::time)
+        .findFirst();
+  }
+
+  /** Returns the name as {@code --from} takes it. */
+  public String path() {
+    return namespace + "/" + name;
+  }
+}

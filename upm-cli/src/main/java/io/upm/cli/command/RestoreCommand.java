@@ -1,0 +1,295 @@
+package io.upm.cli.command;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.FieldValidateable;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.BackupStore;
+import io.upm.api.Names;
+import io.upm.api.UnitSet;
+import io.upm.cli.backup.RestoreChoice;
+import io.upm.cli.backup.RestoreManifest;
+import io.upm.cli.backup.StoredSet;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.WaitOptions;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.reader.UnicodeReader;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code upm restore}. */
+@Command(
+    name = "restore",
+    description = {
+      "Creates a UnitSet from the backups in a BackupStore. It picks the newest backup before the"
+          + " target, and replays the archived logs from there. Existing data is never overwritten."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.HELP_OK,
+      "1:it failed, or was not finished within --timeout",
+      ExitCodes.HELP_USAGE,
+      "3:the store or the backup was not found",
+      ExitCodes.HELP_NO_CLUSTER
+    },
+    footerHeading = "%nExample:%n",
+    footer = {
+      "  upm restore demo-then --from demo --until 2026-11-22T14:03:59Z",
+      "  upm restore demo -f demo.yaml"
+    })
+public final class RestoreCommand implements Callable<Integer> {
+  private static final JsonMapper JSON = new JsonMapper();
+
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Mixin private final Connection connection = new Connection();
+  @Mixin private final StoreOptions stores = new StoreOptions();
+  @Mixin private final WaitOptions waiting = new WaitOptions();
+
+  @Parameters(paramLabel = "NAME", description = "Name of the new UnitSet.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String name;
+
+  @Option(
+      names = "--from",
+      paramLabel = "[NAMESPACE/]SET",
+      description = "Set that was backed up, as upm backups lists it. Default: NAME.")
+  private @Nullable String from;
+
+  @Option(
+      names = "--until",
+      paramLabel = "TARGET",
+      description =
+          "A time with its zone, latest (the default), or, with --backup, a log position of the engine.")
+  private String until = "";
+
+  @Option(
+      names = "--backup",
+      paramLabel = "BACKUP",
+      description =
+          "Backup to start from, as upm backups lists it. Without --until, no logs are replayed.")
+  private String backup = "";
+
+  @Option(
+      names = {"-f", "--filename"},
+      paramLabel = "FILE",
+      description =
+          "Manifest of the UnitSet. Default: a short one, with the backup's engine and version.")
+  private @Nullable Path file;
+
+  @Option(
+      names = "--units",
+      paramLabel = "NUMBER",
+      description = "Number of units. Default: that of the manifest, or 1.")
+  private @Nullable Integer units;
+
+  @Option(
+      names = "--storage-size",
+      paramLabel = "SIZE",
+      description =
+          "Size of each data volume. Default: that of the manifest or the original set, or else four times the backup and at least 10Gi.")
+  private @Nullable String storageSize;
+
+  @Option(
+      names = "--continue-backups",
+      description = "Turns on spec.backup of the new set, with the same store.")
+  private boolean continueBackups;
+
+  @Option(names = "--dry-run", description = "Prints the manifest instead of creating the set.")
+  private boolean dryRun;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (!name.matches("[a-z]([-a-z0-9]{0,48}[a-z0-9])?")) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          "NAME: \"%s\" is not allowed: use up to 50 lower-case letters, digits and dashes, starting with a letter. The set that was backed up goes into --from."
+              .formatted(name));
+    }
+    try (KubernetesClient client = connection.open()) {
+      String namespace = connection.namespace(client);
+      Optional<UnitSet> failed = dryRun ? Optional.empty() : requireNoData(client, namespace);
+      ObjectNode manifest = manifest(client, namespace);
+      PrintWriter out = spec.commandLine().getOut();
+      if (dryRun) {
+        out.print(Serialization.asYaml(manifest));
+        out.flush();
+        return ExitCodes.OK;
+      }
+      UnitSet set =
+          failed.isPresent() ? retry(client, failed.get(), manifest) : create(client, manifest);
+      out.printf("%s UnitSet %s%n", failed.isPresent() ? "updated" : "created", name);
+      out.flush();
+      if (waiting.waits()) {
+        out.println(
+            new RestoreWait(client, set, spec.commandLine().getErr()).await(waiting.timeout()));
+        out.printf("UnitSet %s is ready%n", name);
+      }
+      if (set.getSpec().backup() == null) {
+        out.printf(
+            "It is not backed up. To change that, run: kubectl patch unitset %s -n %s --type merge -p '{\"spec\":{\"backup\":{\"store\":%s}}}'%n",
+            name, namespace, manifest.at("/spec/restoreFrom/store"));
+      }
+      out.flush();
+      return ExitCodes.OK;
+    }
+  }
+
+  /**
+   * A unit with data would ignore the backup and start as it is, which looks like a restore.
+   *
+   * @return the set of that name if its restore has failed
+   */
+  private Optional<UnitSet> requireNoData(KubernetesClient client, String namespace) {
+    String otherName =
+        "upm restore %s-restored --from %s -n %s"
+            .formatted(name, from == null ? name : from, namespace);
+    Optional<UnitSet> existing = StoreOptions.liveSet(client, namespace, name);
+    if (existing.isPresent()) {
+      if (existing.get().isMarkedForDeletion()
+          || new RestoreWait(client, existing.get(), spec.commandLine().getErr())
+              .failedCall()
+              .isEmpty()) {
+        throw new CliException(
+            ExitCodes.FAILURE,
+            "UnitSet %s already exists, and a restore never overwrites data. Use another name: %s"
+                .formatted(name, otherName));
+      }
+      return existing;
+    }
+    if (!client
+        .persistentVolumeClaims()
+        .inNamespace(namespace)
+        .withLabel(Names.LABEL_SET, name)
+        .list()
+        .getItems()
+        .isEmpty()) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "the PVCs of a deleted UnitSet %s still exist, and a new set would start with their data. Delete them, or use another name: %s"
+              .formatted(name, otherName));
+    }
+    return Optional.empty();
+  }
+
+  private ObjectNode manifest(KubernetesClient client, String namespace) {
+    Optional<ObjectNode> given = Optional.ofNullable(file).map(RestoreCommand::readUnitSet);
+    String selector = from == null ? name : from.strip();
+    Optional<UnitSet> original = StoreOptions.liveSet(client, namespace, selector);
+    BackupStore store = stores.find(client, namespace, original);
+    PrintWriter err = spec.commandLine().getErr();
+    StoredSet source = source(stores.read(client, store, selector, err), store, selector);
+    RestoreChoice choice = RestoreChoice.of(source, backup, until, Instant.now());
+    err.printf("restoring %s from %s%n", source.path(), choice.description());
+    err.flush();
+
+    ObjectNode metadata =
+        given.map(set -> set.withObjectProperty("metadata")).orElseGet(JSON::createObjectNode);
+    metadata.retain("labels", "annotations").put("name", name).put("namespace", namespace);
+    ObjectNode fields =
+        given
+            .map(set -> set.withObjectProperty("spec"))
+            .or(() ->
+                original.map(set -> RestoreManifest.inheritedFrom(JSON.valueToTree(set.getSpec()))))
+            .orElseGet(JSON::createObjectNode);
+    applyOptions(fields, store.getMetadata().getName());
+    return RestoreManifest.build(metadata, fields, store.getMetadata().getName(), source, choice);
+  }
+
+  private void applyOptions(ObjectNode fields, String store) {
+    if (units != null) {
+      fields.put("units", units);
+    }
+    if (storageSize != null) {
+      fields.put("storageSize", storageSize).remove("storages");
+    }
+    if (continueBackups) {
+      fields.withObjectProperty("backup").put("store", store);
+    }
+  }
+
+  /**
+   * Several namespaces may have had a set of that name. The store's own is meant, if it had one.
+   */
+  private static StoredSet source(List<StoredSet> sets, BackupStore store, String selector) {
+    if (sets.isEmpty()) {
+      throw BackupsCommand.noBackups(store, selector);
+    }
+    String own = store.getMetadata().getNamespace() + "/" + selector;
+    return sets.stream()
+        .filter(set -> sets.size() == 1 || set.path().equals(own))
+        .findFirst()
+        .orElseThrow(() ->
+            new CliException(
+                ExitCodes.USAGE,
+                "the bucket has backups of several such sets. Choose one with --from: "
+                    + sets.stream().map(StoredSet::path).collect(Collectors.joining(", "))));
+  }
+
+  private static ObjectNode readUnitSet(Path file) {
+    String text;
+    try (InputStream stream = Files.newInputStream(file)) {
+      text = new UnicodeReader(stream).readAllAsString();
+    } catch (IOException e) {
+      throw new CliException(ExitCodes.USAGE, "--filename: %s can't be read".formatted(file));
+    }
+    List<GenericKubernetesResource> sets =
+        ManifestFile.read(file.toString(), text).stream()
+            .map(ManifestFile.Manifest::object)
+            .filter(object -> object.getKind().equals("UnitSet"))
+            .toList();
+    if (sets.size() != 1 || !(sets.getFirst().get("spec") instanceof Map<?, ?>)) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          "--filename: %s must have exactly one UnitSet, with a spec".formatted(file));
+    }
+    return JSON.valueToTree(sets.getFirst());
+  }
+
+  private static UnitSet create(KubernetesClient client, ObjectNode manifest) {
+    GenericKubernetesResource created =
+        client
+            .resource(JSON.convertValue(manifest, GenericKubernetesResource.class))
+            .fieldValidation(FieldValidateable.Validation.STRICT)
+            .create();
+    return client.getKubernetesSerialization().convertValue(created, UnitSet.class);
+  }
+
+  /** Only the source and the version change. A unit restores again when its failed call is gone. */
+  private UnitSet retry(KubernetesClient client, UnitSet failed, ObjectNode manifest) {
+    ArrayNode patch = JSON.createArrayNode();
+    for (String path : List.of("/spec/restoreFrom", "/spec/version")) {
+      patch.addObject().put("op", "add").put("path", path).set("value", manifest.at(path));
+    }
+    UnitSet set = client.resource(failed).patch(PatchContext.of(PatchType.JSON), patch.toString());
+    new RestoreWait(client, set, spec.commandLine().getErr())
+        .failedCall()
+        .ifPresent(call -> client.resource(call).delete());
+    return set;
+  }
+}

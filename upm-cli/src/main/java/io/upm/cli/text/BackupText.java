@@ -1,0 +1,62 @@
+package io.upm.cli.text;
+
+import io.upm.cli.backup.StoredBackup;
+import io.upm.cli.backup.StoredSet;
+import io.upm.cli.text.Table.Column;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Formats the backups in a bucket. */
+public final class BackupText {
+  private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB");
+
+  private BackupText() {}
+
+  /** Returns a table of the backups, and then a line for each set about what can be restored. */
+  public static List<String> lines(List<StoredSet> sets) {
+    var table =
+        new Table(
+            Column.of("SET"),
+            Column.of("BACKUP"),
+            Column.of("ENGINE"),
+            Column.of("CONTENT"),
+            Column.of("TIME"),
+            Column.of("STORED"));
+    for (StoredSet set : sets) {
+      set.backups().stream()
+          .filter(backup -> backup.content() != StoredBackup.Content.LOGS)
+          .forEach(backup ->
+              table.row(
+                  set.path(),
+                  backup.id(),
+                  backup.type() + " " + backup.version(),
+                  backup.content().name().toLowerCase(Locale.ROOT),
+                  backup.time().truncatedTo(ChronoUnit.SECONDS).toString(),
+                  size(backup.storedBytes())));
+    }
+    var lines = new ArrayList<>(table.lines(Integer.MAX_VALUE));
+    lines.add("");
+    sets.forEach(set -> lines.add(set.path() + ": " + logs(set)));
+    return lines;
+  }
+
+  private static String logs(StoredSet set) {
+    if (set.logArchive()) {
+      return "it has a log archive for point-in-time recovery.";
+    }
+    return set.logsUntil()
+        .map("its logs are archived up to %s for point-in-time recovery."::formatted)
+        .orElse("no logs are archived, so only these backups can be restored.");
+  }
+
+  /** Formats a number of bytes. */
+  public static String size(long bytes) {
+    int unit =
+        Math.min(UNITS.size() - 1, (63 - Long.numberOfLeadingZeros(Math.max(1, bytes))) / 10);
+    return unit == 0
+        ? bytes + " B"
+        : String.format(Locale.ROOT, "%.1f %s", bytes / Math.pow(1024, unit), UNITS.get(unit));
+  }
+}

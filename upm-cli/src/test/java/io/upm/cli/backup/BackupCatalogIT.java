@@ -1,0 +1,141 @@
+package io.upm.cli.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.BackupStoreSpec;
+import io.upm.cli.backup.StoredBackup.Content;
+import io.upm.cli.command.StatusCommand;
+import io.upm.testkit.engine.S3Server;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Reads a bucket of a real S3 server, which checks the signatures. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class BackupCatalogIT {
+  private static final String PREFIX = "a=b+c@d/";
+
+  private final StringWriter messages = new StringWriter();
+  private S3Server server;
+
+  @BeforeAll
+  void fillBucket(@TempDir Path directory) throws IOException {
+    server = new S3Server(directory);
+    put(
+        "shop/orders/20261122T020000Z-orders-0/manifest.json",
+        manifest("\"recoverableFrom\":\"2026-11-22T02:00:09.5Z\""));
+    put("shop/orders/20261122T030000Z-orders-0/manifest.json", manifest("\"base\":\"x\""));
+    put("shop/orders/20261122T040000Z-orders-0/data.tar", "still running");
+    put("shop/orders/20261122T050000Z-orders-0/manifest.json", "damaged");
+    put("shop/orders/databases/20261122T060000Z-orders-0/manifest.json", manifest(""));
+    put("shop/orders_wal/1/index/0/manifest.json", manifest(""));
+    put("shop/orders.snapshots/1/index", "");
+    for (int second = 0; second < 1001; second++) {
+      put(
+          "other/logs/20261122T%06dZ-logs-0/manifest.json".formatted(second),
+          manifest("\"base\":\"x\",\"recoverableUntil\":\"2026-11-23T00:00:00Z\""));
+    }
+  }
+
+  @AfterAll
+  void stop() {
+    if (server != null) {
+      server.close();
+    }
+  }
+
+  @Test
+  void listsTheCompleteBackupsOfASetInAnyNamespace() {
+    List<StoredSet> sets = read("backups", endpoint(), S3Server.KEYS, "orders");
+
+    assertThat(sets).extracting(StoredSet::path).containsExactly("shop/orders");
+    assertThat(sets.getFirst().logArchive()).isTrue();
+    assertThat(sets.getFirst().backups())
+        .extracting(StoredBackup::content)
+        .containsExactly(Content.FULL, Content.INCREMENTAL, Content.PARTIAL);
+    assertThat(sets.getFirst().backups().getFirst().time()).isEqualTo("2026-11-22T02:00:09.5Z");
+    assertThat(messages.toString()).contains("20261122T050000Z-orders-0/ is skipped");
+    assertThat(StatusCommand.json(sets))
+        .contains("\"time\" : \"2026-11-22T02:00:09.500Z\"", "\"content\" : \"full\"");
+    assertThat(Serialization.asYaml(sets)).contains("s3://backups/" + PREFIX + "shop/orders/");
+  }
+
+  @Test
+  void readsAllPagesOfAListing() {
+    StoredSet logs = read("backups", endpoint(), S3Server.KEYS, "other/").getFirst();
+
+    assertThat(logs.backups()).hasSize(1001);
+    assertThat(logs.logsUntil()).contains(Instant.parse("2026-11-23T00:00:00Z"));
+  }
+
+  @Test
+  void eachFailureNamesItsCause() throws IOException {
+    int unused;
+    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      unused = socket.getLocalPort();
+    }
+
+    assertThatThrownBy(() ->
+            read("backups", endpoint(), Map.of("accessKey", "backups", "secretKey", "wrong"), ""))
+        .hasMessageContainingAll("SignatureDoesNotMatch", "Check the keys");
+    assertThatThrownBy(() -> read("other", endpoint(), S3Server.KEYS, ""))
+        .hasMessageContaining("Check spec.bucket");
+    assertThatThrownBy(() -> read("backups", "http://127.0.0.1:" + unused, S3Server.KEYS, ""))
+        .hasMessageContaining("--endpoint");
+    assertThatThrownBy(() -> read("backups", "no url", S3Server.KEYS, ""))
+        .hasMessageContaining("is not a URL");
+    assertThatThrownBy(() -> read("backups", endpoint(), Map.of("ca.crt", "text"), ""))
+        .hasMessageContaining("not a certificate");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', https://s3.eu-west-1.amazonaws.com/b-1/",
+    "https://s3.example.com:443, https://s3.example.com/b-1/",
+    "http://s3.example.com:8080, http://s3.example.com:8080/b-1/",
+    "https://{bucket}.s3.example.com, https://b-1.s3.example.com/",
+    "https://oss-cn-beijing.aliyuncs.com, https://b-1.oss-cn-beijing.aliyuncs.com/"
+  })
+  void addressesTheBucketAsTheAgentsDo(String endpoint, String url) {
+    assertThat(BucketReader.bucketUrl(endpoint, "b-1", "eu-west-1")).isEqualTo(url);
+  }
+
+  private String endpoint() {
+    return "http://127.0.0.1:" + server.port();
+  }
+
+  private List<StoredSet> read(
+      String bucket, String endpoint, Map<String, String> keys, String selector) {
+    var store = new BackupStoreSpec(bucket, PREFIX, endpoint, null, null, null, null);
+    try (var reader = new BucketReader(store, endpoint, keys)) {
+      return new BackupCatalog(reader, store.keyPrefix(), new PrintWriter(messages)).read(selector);
+    }
+  }
+
+  private static String manifest(String position) {
+    return "{\"engine\":\"acme\",\"version\":\"1.2\",\"ended\":\"2026-11-22T07:00:00Z\",\"position\":{%s}}"
+        .formatted(position);
+  }
+
+  private void put(String key, String content) throws IOException {
+    Path file = server.file("s3://backups/" + PREFIX, key);
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, content);
+  }
+}

@@ -1,0 +1,125 @@
+package io.upm.cli.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.TestManifests;
+import io.upm.cli.backup.StoredBackup.Content;
+import io.upm.cli.support.CliException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RestoreChoiceTest {
+  private static final Instant NOW = Instant.parse("2026-11-22T20:00:00Z");
+  private static final List<StoredBackup> BACKUPS =
+      List.of(
+          backup("noon", Content.INCREMENTAL, "12:00"),
+          backup("night", Content.FULL, "02:00"),
+          backup("databases/one", Content.PARTIAL, "13:00"));
+  private static final Map<String, StoredSet> SETS =
+      Map.of(
+          "wal", new StoredSet("shop", "orders", BACKUPS, true),
+          "plain", new StoredSet("shop", "orders", BACKUPS, false),
+          "logs",
+              new StoredSet(
+                  "shop",
+                  "orders",
+                  Stream.concat(BACKUPS.stream(), Stream.of(backup("logs", Content.LOGS, "15:00")))
+                      .toList(),
+                  false));
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "wal | '' | '' | noon | latest",
+        "wal | '' | LATEST | noon | latest",
+        "wal | '' | 2026-11-22T11:59:59.5Z | night | 2026-11-22T11:59:59.500Z",
+        "wal | '' | 2026-11-22T12:00Z | noon | 2026-11-22T12:00:00Z",
+        "wal | '' | 2026-11-22 12:30:00 Europe/Berlin | night | 2026-11-22T11:30:00Z",
+        "wal | '' | 2026-11-22 14:30:00+01 | noon | 2026-11-22T13:30:00Z",
+        "wal | '' | 2026-11-22 14:30:00 UTC | noon | 2026-11-22T14:30:00Z",
+        "wal | night | '' | night | ''",
+        "wal | night | latest | night | latest",
+        "wal | s3://b/night/ | xid:750 | night | xid:750",
+        "logs | '' | '' | noon | 2026-11-22T15:00:00Z",
+        "logs | '' | 2026-11-22T14:00:00Z | noon | 2026-11-22T14:00:00Z",
+        "plain | '' | '' | noon | ''"
+      })
+  void picksTheNewestBackupBeforeTheTarget(
+      String set, String id, String until, String base, String parameter) {
+    RestoreChoice choice = RestoreChoice.of(Objects.requireNonNull(SETS.get(set)), id, until, NOW);
+
+    assertThat(choice.base().id()).isEqualTo(base);
+    assertThat(choice.until()).isEqualTo(parameter);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "wal | '' | 2026-11-22T01:00:00Z | backup night is the earliest",
+        "wal | '' | 2026-11-23T01:00:00Z | it is in the future",
+        "wal | '' | 2026-11-22 14:00:00 | use a time with its zone",
+        "wal | night | 2026-10-25 02:30 Europe/Berlin | use a time with its zone",
+        "wal | '' | xid:750 | also needs --backup",
+        "wal | databases/one | '' | has no full or incremental backup",
+        "logs | '' | 2026-11-22T16:00:00Z | the archived logs end at 2026-11-22T15:00:00Z",
+        "plain | '' | 2026-11-22T11:00:00Z | --backup night"
+      })
+  void neverRestoresAnotherPointThanTheRequestedOne(
+      String set, String id, String until, String message) {
+    assertThatThrownBy(
+            () -> RestoreChoice.of(Objects.requireNonNull(SETS.get(set)), id, until, NOW))
+        .isInstanceOf(CliException.class)
+        .hasMessageContaining(message);
+  }
+
+  @Test
+  void theManifestIsShortAndKeepsWhatTheUserWrote() {
+    var source = new StoredSet("shop", "orders", BACKUPS, true);
+    RestoreChoice choice = RestoreChoice.of(source, "", "", NOW);
+    Function<String, JsonNode> spec =
+        given ->
+            RestoreManifest.build(
+                    TestManifests.tree("{name: copy}"),
+                    TestManifests.tree(given),
+                    "s3",
+                    source,
+                    choice)
+                .path("spec");
+
+    assertThat(spec.apply("{}"))
+        .isEqualTo(
+            TestManifests.tree(
+                "{type: acme, version: '1.2', units: 1, storageSize: 20Gi, restoreFrom: {store: s3, parameters: {source: 's3://b/noon/', until: latest}}}"));
+    assertThat(spec.apply("{units: 3, storages: []}").toString())
+        .contains("\"units\":3")
+        .doesNotContain("storageSize");
+    assertThatThrownBy(() -> spec.apply("{type: other}"))
+        .hasMessageContaining("backup noon is of acme");
+  }
+
+  private static StoredBackup backup(String id, Content content, String time) {
+    long bytes = content == Content.FULL ? 5L << 30 : 1;
+    return new StoredBackup(
+        id,
+        "s3://b/" + id + "/",
+        content,
+        "acme",
+        "1.2",
+        "copy",
+        Instant.parse("2026-11-22T" + time + ":00Z"),
+        bytes,
+        1,
+        "");
+  }
+}

@@ -1,0 +1,71 @@
+package io.upm.runtime.backup;
+
+import io.upm.api.BackupStoreSpec;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
+import io.upm.runtime.engine.Engine;
+import io.upm.spi.Problem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * A UnitSet's {@code spec.backup}, with the BackupStore that it names. Has no side effects.
+ *
+ * <p>A missing store makes the set invalid, so that nothing changes. Its Pods would otherwise be
+ * replaced by ones that don't archive their logs.
+ *
+ * @param store empty if the set has no such field, or if there are problems
+ */
+public record ResolvedBackup(Optional<BackupStoreSpec> store, List<Problem> problems) {
+  /** That of a set without {@code spec.backup}. */
+  public static final ResolvedBackup NONE = new ResolvedBackup(Optional.empty(), List.of());
+
+  /**
+   * Resolves and validates the field.
+   *
+   * @param spec the set's effective spec
+   * @param stores finds a store by name
+   * @param secretKeys returns the keys of a Secret, if it exists
+   */
+  public static ResolvedBackup of(
+      UnitSetSpec spec,
+      Optional<Engine> engine,
+      Function<String, Optional<BackupStoreSpec>> stores,
+      Function<String, Optional<Set<String>>> secretKeys) {
+    Optional<SetBackupPlan> plan = engine.flatMap(one -> SetBackupPlan.of(spec, one));
+    if (plan.isEmpty()) {
+      return NONE;
+    }
+    var problems = new ArrayList<>(SetBackupRules.check(spec, plan.get().engine()));
+    String name = plan.get().backup().store();
+    Optional<BackupStoreSpec> store = stores.apply(name);
+    if (store.isEmpty()) {
+      problems.add(
+          new Problem(
+              SetBackupRules.STORE, name, "create a BackupStore of this name in this namespace"));
+    }
+    store
+        .flatMap(
+            one -> SetBackupRules.checkStore(plan.get(), one, one.secretName().flatMap(secretKeys)))
+        .ifPresent(problems::add);
+    return new ResolvedBackup(store.filter(_ -> problems.isEmpty()), List.copyOf(problems));
+  }
+
+  /** Whether a problem can go away without a change of the set. */
+  public static boolean isAboutStore(Problem problem) {
+    return problem.field().equals(SetBackupRules.STORE);
+  }
+
+  /** Returns the set with the variables and the Secret that its agents need to archive logs. */
+  public UnitSet applyTo(UnitSet set, Optional<Engine> engine) {
+    return store
+        .flatMap(one ->
+            engine
+                .flatMap(known -> SetBackupPlan.of(set.getSpec(), known))
+                .map(plan -> set.copyWith(plan.withLogArchiving(one))))
+        .orElse(set);
+  }
+}

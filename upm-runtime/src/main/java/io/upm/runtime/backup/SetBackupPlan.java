@@ -1,0 +1,245 @@
+package io.upm.runtime.backup;
+
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.upm.api.BackupSchedule;
+import io.upm.api.BackupScheduleSpec;
+import io.upm.api.BackupScheduleSpec.RetentionSpec;
+import io.upm.api.BackupScheduleStatus;
+import io.upm.api.BackupSpec;
+import io.upm.api.BackupStoreSpec;
+import io.upm.api.ExtraVolumeSpec;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.SetBackupSpec;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
+import io.upm.api.VerifySpec;
+import io.upm.runtime.engine.Engine;
+import io.upm.runtime.kube.CanonicalJson;
+import io.upm.spi.action.BackupProfile;
+import io.upm.spi.engine.EngineSeries;
+import io.upm.spi.engine.EngineVersion;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a UnitSet's {@code spec.backup} stands for: a schedule of full backups, and either a
+ * schedule of log backups or the settings with which the agents archive logs. The plugin's {@link
+ * BackupProfile} says which. Has no side effects.
+ *
+ * @param spec the set's effective spec
+ * @param backup its field {@code backup}
+ */
+record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
+  static final String VOLUME = "backup-store";
+  static final String MOUNT_PATH = "/BACKUP_STORE";
+
+  private static final String DEFAULT_KEEP_FOR = "14d";
+  private static final String DEFAULT_LOG_SCHEDULE = "*/5 * * * *";
+  private static final int RETRIES = 2;
+  private static final int TARGET_DIGITS = 16;
+
+  /** The mode 0440: only the engine's user and group can read the Secret. */
+  private static final int SECRET_MODE = 288;
+
+  /** Returns the plan, or empty if the set has no {@code spec.backup}. */
+  static Optional<SetBackupPlan> of(UnitSetSpec spec, Engine engine) {
+    return Optional.ofNullable(spec.backup())
+        .map(backup -> new SetBackupPlan(spec, backup, engine));
+  }
+
+  String mode() {
+    return spec.topology() == null ? "" : spec.topology().mode();
+  }
+
+  private Optional<BackupProfile> profile() {
+    return engine.backupProfile(mode());
+  }
+
+  /** Returns the action of the full backups; empty if neither the spec nor the plugin names one. */
+  String action() {
+    return backup.action() == null
+        ? profile().map(BackupProfile::action).orElse("")
+        : backup.action();
+  }
+
+  /** Returns the action of the log backups, if the set has them. */
+  Optional<String> logAction() {
+    return profile()
+        .filter(_ -> backup.archivesLogs())
+        .map(BackupProfile::logAction)
+        .filter(name -> !name.isEmpty());
+  }
+
+  /**
+   * Returns the variable for each of the store's parameters; none if the agents archive nothing.
+   */
+  Map<String, String> archiveVariables() {
+    return profile()
+        .filter(_ -> backup.archivesLogs())
+        .map(BackupProfile::archiveSettings)
+        .orElse(Map.of());
+  }
+
+  String keepFor() {
+    return Objects.requireNonNullElse(backup.keepFor(), DEFAULT_KEEP_FOR)
+        .replace(" ", "")
+        .toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the spec with the variables and the Secret that the agents need to archive logs. */
+  UnitSetSpec withLogArchiving(BackupStoreSpec store) {
+    Map<String, String> variables = archiveVariables();
+    if (variables.isEmpty()) {
+      return spec;
+    }
+    var values = new TreeMap<>(store.actionParameters());
+    var volumes = new ArrayList<>(spec.extraVolume());
+    store
+        .secretName()
+        .ifPresent(secret -> {
+          values.put(BackupProfile.SECRET_MOUNT, MOUNT_PATH);
+          volumes.add(secretVolume(secret));
+        });
+    var env = new ArrayList<>(spec.env());
+    values.forEach((parameter, value) -> {
+      String name = variables.get(parameter);
+      if (name != null) {
+        env.add(new EnvVar(name, value, null));
+      }
+    });
+    return spec.toBuilder().env(env).extraVolume(volumes).build();
+  }
+
+  private static ExtraVolumeSpec secretVolume(String secret) {
+    return new ExtraVolumeSpec(
+        new VolumeBuilder()
+            .withName(VOLUME)
+            .withNewSecret()
+            .withSecretName(secret)
+            .withDefaultMode(SECRET_MODE)
+            .endSecret()
+            .build(),
+        MOUNT_PATH);
+  }
+
+  /** The default's minute depends on the set's name, so that not all sets start at once. */
+  BackupScheduleSpec fullBackups(String set) {
+    String daily = "%d 2 * * *".formatted(Math.floorMod(set.hashCode(), 60));
+    VerifySpec verify =
+        Boolean.TRUE.equals(backup.verify()) ? new VerifySpec(List.of(), null, null) : null;
+    return schedule(set, Objects.requireNonNullElse(backup.schedule(), daily), action(), verify);
+  }
+
+  Optional<BackupScheduleSpec> logBackups(String set) {
+    String cron = Objects.requireNonNullElse(backup.logSchedule(), DEFAULT_LOG_SCHEDULE);
+    return logAction().map(action -> schedule(set, cron, action, null));
+  }
+
+  private BackupScheduleSpec schedule(
+      String set, String cron, String action, @Nullable VerifySpec verify) {
+    return new BackupScheduleSpec(
+        cron.strip(),
+        backup.timeZone(),
+        spec.hibernate() ? Boolean.TRUE : null,
+        null,
+        null,
+        new RetentionSpec(null, keepFor()),
+        null,
+        new BackupSpec(
+            set,
+            null,
+            spec.type(),
+            action,
+            backup.store(),
+            null,
+            null,
+            null,
+            RETRIES,
+            verify,
+            null));
+  }
+
+  /**
+   * Returns the value of {@link Names#ANNOTATION_BACKUP_TARGET}. It changes whenever the existing
+   * backups no longer lead to the set's current data: in a recreated set, in another bucket, after
+   * a major upgrade, and when log archiving starts.
+   */
+  private String target(UnitSet set, BackupStoreSpec store) {
+    String series =
+        EngineVersion.tryParse(spec.version())
+            .flatMap(engine.descriptor()::seriesOf)
+            .map(EngineSeries::name)
+            .orElse("");
+    return CanonicalJson.hash(
+            List.of(
+                set.getMetadata().getUid(),
+                store.destination(),
+                Objects.requireNonNullElse(store.endpoint(), ""),
+                series,
+                action(),
+                backup.archivesLogs()))
+        .substring(0, TARGET_DIGITS);
+  }
+
+  /**
+   * Returns the set's schedules. A new target takes effect only after the rollout, because its
+   * first backup must come from a server that already archives its logs. Log backups start once
+   * there is a full backup to continue from.
+   *
+   * @param live the existing schedules, by name
+   */
+  List<BackupSchedule> schedules(
+      UnitSet set, BackupStoreSpec store, Map<String, BackupSchedule> live, boolean rolledOut) {
+    String name = set.getMetadata().getName();
+    Optional<BackupSchedule> full = Optional.ofNullable(live.get(Names.backupSchedule(name)));
+    Optional<String> target =
+        rolledOut ? Optional.of(target(set, store)) : full.flatMap(FirstBackup::target);
+    var schedules =
+        new ArrayList<>(
+            List.of(object(set, Names.backupSchedule(name), fullBackups(name), target)));
+    if (live.containsKey(Names.logSchedule(name))
+        || full.filter(SetBackupPlan::hasSucceeded).isPresent()) {
+      logBackups(name)
+          .ifPresent(
+              logs -> schedules.add(object(set, Names.logSchedule(name), logs, Optional.empty())));
+    }
+    return schedules;
+  }
+
+  /** A schedule also reports the backups that it adopted from a deleted set, which don't count. */
+  private static boolean hasSucceeded(BackupSchedule schedule) {
+    return Optional.ofNullable(schedule.getStatus())
+        .map(BackupScheduleStatus::lastSuccessfulTime)
+        .map(Instant::parse)
+        .filter(
+            time -> !time.isBefore(Instant.parse(schedule.getMetadata().getCreationTimestamp())))
+        .isPresent();
+  }
+
+  /** The set owns its schedules, but neither of them owns the Backups. */
+  private static BackupSchedule object(
+      UnitSet set, String name, BackupScheduleSpec spec, Optional<String> target) {
+    var schedule = new BackupSchedule();
+    schedule.setMetadata(
+        new ObjectMetaBuilder()
+            .withName(name)
+            .withNamespace(set.getMetadata().getNamespace())
+            .withLabels(Map.of(Names.LABEL_SET, set.getMetadata().getName()))
+            .withAnnotations(
+                target.map(id -> Map.of(Names.ANNOTATION_BACKUP_TARGET, id)).orElse(Map.of()))
+            .withOwnerReferences(Owners.controller(set))
+            .build());
+    schedule.setSpec(spec);
+    return schedule;
+  }
+}
