@@ -74,6 +74,7 @@ public final class BackupCommand implements Callable<Integer> {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
+  @Mixin private final LocalPlugins plugins = new LocalPlugins();
 
   @Parameters(paramLabel = "SET", description = "Name of the UnitSet.")
   @SuppressWarnings("NullAway.Init") // required
@@ -108,17 +109,8 @@ public final class BackupCommand implements Callable<Integer> {
       description = "Restores the backup into a temporary set, and checks its data.")
   private boolean verify;
 
-  @Option(
-      names = "--plugins",
-      paramLabel = "DIRECTORY",
-      defaultValue = "${env:UPM_PLUGIN_DIRECTORY:-" + Planning.PLUGINS + "}",
-      description =
-          "Directory with the runtime's plugins, as for upm plan. It is read for the default action of a set without spec.backup.")
-  @SuppressWarnings("NullAway.Init") // it has a default
-  private Path plugins;
-
   @Override
-  public Integer call() throws InterruptedException, IOException {
+  public Integer call() throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
       UnitSet set =
@@ -143,8 +135,7 @@ public final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  private Backup newBackup(UnitSet set, String storeName, Optional<BackupSchedule> schedule)
-      throws IOException {
+  private Backup newBackup(UnitSet set, String storeName, Optional<BackupSchedule> schedule) {
     Optional<BackupSpec> scheduled = schedule.map(one -> one.getSpec().backup());
     String chosen =
         action != null
@@ -181,31 +172,24 @@ public final class BackupCommand implements Callable<Integer> {
     return backup;
   }
 
-  private String defaultAction(UnitSetSpec set) throws IOException {
-    Path work = Files.createTempDirectory("upm-backup");
-    try (var directory = new PluginDirectory(plugins, work, ImageOverrides.NONE)) {
-      Engine engine =
-          directory
-              .find(set.type())
-              .orElseThrow(() ->
-                  new CliException(
-                      ExitCodes.USAGE,
-                      "no plugin for \"%s\" was found in %s. Name the backup action with --action."
-                          .formatted(set.type(), plugins)));
-      if (engine.backups().isEmpty()) {
-        throw new CliException(ExitCodes.FAILURE, "%s has no backups".formatted(set.type()));
-      }
-      return engine
-          .backupProfile(set.topology() == null ? "" : set.topology().mode())
-          .map(BackupProfile::action)
-          .orElseThrow(() ->
-              new CliException(
-                  ExitCodes.USAGE,
-                  "%s has no backup of a whole set in this mode. With --action, these back up one unit: %s"
-                      .formatted(set.type(), String.join(", ", engine.backups().keySet()))));
-    } finally {
-      Planning.deleteRecursively(work);
+  private String defaultAction(UnitSetSpec set) {
+    String mode = set.topology() == null ? "" : set.topology().mode();
+    return plugins.ask(set.type(), engine -> defaultAction(engine, mode)).orElseThrow(() -> plugins.notFound(set.type()));
+  }
+
+  private static String defaultAction(Engine engine, String mode) {
+    String type = engine.descriptor().engine();
+    if (engine.backups().isEmpty()) {
+      throw new CliException(ExitCodes.FAILURE, "%s has no backups".formatted(type));
     }
+    return engine
+        .backupProfile(mode)
+        .map(BackupProfile::action)
+        .orElseThrow(() ->
+            new CliException(
+                ExitCodes.USAGE,
+                "%s has no backup of a whole set in this mode. With --action, these back up one unit: %s"
+                    .formatted(type, String.join(", ", engine.backups().keySet()))));
   }
 
   private void await(KubernetesClient client, Backup backup) throws InterruptedException {
