@@ -7,14 +7,14 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads sizes and CPU amounts as people type them, and returns Kubernetes quantities. */
-final class Quantities {
+public final class Quantities {
   private Quantities() {}
 
   /**
    * Reads a size. Only Kubernetes' own {@code 10G} is decimal; {@code 10GB} and {@code 10g} mean
    * {@code 10Gi}.
    */
-  static final class Size implements ITypeConverter<String> {
+  public static final class Size implements ITypeConverter<String> {
     private static final Pattern PATTERN =
         Pattern.compile("(?i)(\\d{1,9}(?:\\.\\d{1,3})?) *([MGTP])(i?B?)");
 

@@ -19,15 +19,10 @@ import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
 import io.upm.cli.text.BackupText;
 import io.upm.runtime.engine.Engine;
-import io.upm.runtime.engine.ImageOverrides;
-import io.upm.runtime.engine.PluginDirectory;
 import io.upm.spi.action.BackupProfile;
 import io.upm.view.DurationText;
 import io.upm.view.ViewException;
 import io.upm.view.operation.Poller;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -174,7 +169,9 @@ public final class BackupCommand implements Callable<Integer> {
 
   private String defaultAction(UnitSetSpec set) {
     String mode = set.topology() == null ? "" : set.topology().mode();
-    return plugins.ask(set.type(), engine -> defaultAction(engine, mode)).orElseThrow(() -> plugins.notFound(set.type()));
+    return plugins
+        .ask(set.type(), engine -> defaultAction(engine, mode))
+        .orElseThrow(() -> plugins.notFound(set.type()));
   }
 
   private static String defaultAction(Engine engine, String mode) {

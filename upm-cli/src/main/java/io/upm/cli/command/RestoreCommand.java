@@ -15,6 +15,7 @@ import io.upm.api.UnitSet;
 import io.upm.cli.backup.RestoreChoice;
 import io.upm.cli.backup.RestoreManifest;
 import io.upm.cli.backup.StoredSet;
+import io.upm.cli.change.Quantities;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -110,6 +111,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Option(
       names = "--storage-size",
+      converter = Quantities.Size.class,
       paramLabel = "SIZE",
       description =
           "Size of each data volume. Default: that of the manifest or the original set, or else four times the backup and at least 10Gi.")
