@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.Quantities;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.operation.SetEdit;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.upm.cli.change;
+package io.upm.cli.support;
 
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -32,7 +32,7 @@ public final class Quantities {
   }
 
   /** Reads a number of cores or millicores. */
-  static final class Cpu implements ITypeConverter<String> {
+  public static final class Cpu implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
       String amount = text.strip().toLowerCase(Locale.ROOT).replaceFirst(" +m$", "m");
