@@ -151,13 +151,18 @@ class ShortManifestIT extends WithControllers {
             "acme://alice:%s@shop-0.shop-headless-svc.%s.svc:7000/app"
                 .formatted(values("app-owner-password").get("password"), cluster.namespace()));
 
+    String passwordOfAlice = values("app-owner-password").get("password");
     cluster
         .client()
         .resource(cluster.get(Database.class, "app"))
         .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"owner\":\"bob\"}}");
     succeed("shelve");
     assertThat(succeed("invite").path("name").asText()).isEqualTo("bob");
-    await().atMost(SOON).until(() -> "bob".equals(values("app-owner-connection").get("username")));
+    await()
+        .atMost(SOON)
+        .ignoreExceptions()
+        .until(() -> "bob".equals(values("app-owner-connection").get("username")));
+    assertThat(values("app-owner-connection").get("password")).isNotEqualTo(passwordOfAlice);
     assertThat(cluster.all(GrpcCall.class))
         .noneMatch(call -> call.getSpec().action().equals("dismiss"));
   }

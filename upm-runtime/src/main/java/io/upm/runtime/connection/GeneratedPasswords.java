@@ -83,7 +83,7 @@ public final class GeneratedPasswords {
     List<String> keys = List.of(Names.KEY_PASSWORD);
     Secret live =
         secrets
-            .find(user, name)
+            .findOwned(user, name)
             .orElseGet(() ->
                 secrets.create(
                     GeneratedSecrets.build(user, name, CONTENT, missing(keys, Set.of()))));

@@ -47,12 +47,40 @@ public final class GeneratedSecrets {
   }
 
   /**
-   * Like {@link #find}, for a Secret that UPM must be able to change.
+   * Like {@link #find}, for a Secret with a single owner. One that a deleted owner of the same name
+   * left behind is deleted, because adopting it would race with the garbage collector, and could
+   * give one user the password of another.
+   */
+  Optional<Secret> findOwned(HasMetadata owner, String name) {
+    Optional<Secret> live = find(owner, name);
+    if (live.filter(secret -> isLeftBehind(secret, owner)).isEmpty()) {
+      return live;
+    }
+    client
+        .resource(live.get())
+        .lockResourceVersion(live.get().getMetadata().getResourceVersion())
+        .delete();
+    return Optional.empty();
+  }
+
+  private static boolean isLeftBehind(Secret secret, HasMetadata owner) {
+    List<OwnerReference> owners = secret.getMetadata().getOwnerReferences();
+    return isGenerated(secret)
+        && !owners.isEmpty()
+        && owners.stream()
+            .allMatch(one ->
+                one.getKind().equals(owner.getKind())
+                    && one.getName().equals(owner.getMetadata().getName())
+                    && !one.getUid().equals(owner.getMetadata().getUid()));
+  }
+
+  /**
+   * Like {@link #findOwned}, for a Secret that UPM must be able to change.
    *
    * @throws ForeignObjectException if UPM didn't generate it
    */
-  Optional<Secret> findGenerated(HasMetadata neighbour, String name) {
-    Optional<Secret> live = find(neighbour, name);
+  Optional<Secret> findGenerated(HasMetadata owner, String name) {
+    Optional<Secret> live = findOwned(owner, name);
     if (live.isPresent() && !isGenerated(live.get())) {
       throw new ForeignObjectException(live.get());
     }

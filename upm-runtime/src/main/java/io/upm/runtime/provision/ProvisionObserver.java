@@ -25,6 +25,7 @@ import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.unit.UnitIndex;
 import io.upm.spi.Problem;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -169,8 +170,10 @@ final class ProvisionObserver {
   private Optional<String> secretVersion(Declaration declared, PasswordReference where) {
     String namespace = declared.meta().getNamespace();
     Predicate<Keys> hasKey = keys -> keys.names().contains(where.key());
+    // The cache may hold the Secret of a deleted object with the same name.
+    Duration maxAge = declared.status() == null ? Duration.ZERO : SecretKeys.LONG_TTL;
     return secrets
-        .of(namespace, where.name(), SecretKeys.LONG_TTL)
+        .of(namespace, where.name(), maxAge)
         .flatMap(keys ->
             hasKey.test(keys)
                 ? Optional.of(keys)

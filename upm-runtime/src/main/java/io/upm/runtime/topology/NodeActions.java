@@ -65,9 +65,10 @@ final class NodeActions {
       var note =
           new Note(
               false,
-              // A number at the end only makes the purpose unique, and would give each Event its
+              // Numbers at the end only make the purpose unique, and would give each Event its
               // own reason.
-              TopologyConditions.camelCase(requested.purpose().replaceFirst("-\\d+$", "")),
+              TopologyConditions.camelCase(
+                  requested.purpose().replaceFirst("-[a-f]*\\d[-\\da-f]*$", "")),
               "%s: %s: GrpcCall %s"
                   .formatted(requested.node(), requested.reason(), call.getMetadata().getName()));
       dependencies.events().publish(context.object().raw(), List.of(note), now());
