@@ -2,7 +2,6 @@ package io.upm.acceptance.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kafka.clients.KafkaClients;
 import io.upm.testkit.scenario.Applicability;
@@ -67,20 +66,10 @@ class KafkaScenariosIT extends NodeScenarios {
     return Applicability.of(new Replication(KafkaSet.KIND, 1, Leadership.ELECTED_BY_ENGINE));
   }
 
-  /**
-   * The topics of a single broker have one replica, and hold up the restart until they get more.
-   */
+  /** The topics of a single broker have one replica, and would block a restart if they kept it. */
   @Override
   public void completeScaleOut(ScenarioSet set) {
     set.upm("restart", set.name(), "--wait=false").requireSuccess();
-    await("status says why the restart waits")
-        .atMost(Cluster.PATIENCE)
-        .pollInterval(Duration.ofSeconds(1))
-        .until(() -> set.status().contains("spec.rebalance.leastReplicas"));
-    Advised.shell(
-        "kubectl patch kafkacluster %s -n %s --type merge -p '{\"spec\":{\"rebalance\":{\"leastReplicas\":3}}}'"
-            .formatted(set.name(), set.namespace()),
-        "");
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import javax.net.ssl.SSLContext;
@@ -45,10 +46,24 @@ public final class TestCertificate {
    * @param days how long it is valid
    */
   public static TestCertificate make(Path folder, int days) throws Exception {
+    return generate(folder, List.of("-validity", String.valueOf(days)));
+  }
+
+  /**
+   * Creates a certificate with subject alternative names.
+   *
+   * @param names such as {@code dns:example.com} or {@code ip:192.0.2.1}
+   */
+  public static TestCertificate makeFor(Path folder, List<String> names) throws Exception {
+    return generate(folder, List.of("-validity", "90", "-ext", "san=" + String.join(",", names)));
+  }
+
+  private static TestCertificate generate(Path folder, List<String> options) throws Exception {
     Path file = Files.createTempFile(folder, "keys", ".p12");
     Files.delete(file);
-    int code =
-        new ProcessBuilder(
+    var command =
+        new ArrayList<>(
+            List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
                 "-genkeypair",
                 "-keyalg",
@@ -57,8 +72,6 @@ public final class TestCertificate {
                 ALIAS,
                 "-dname",
                 "CN=engine",
-                "-validity",
-                String.valueOf(days),
                 "-ext",
                 "bc:c",
                 "-storetype",
@@ -66,10 +79,9 @@ public final class TestCertificate {
                 "-storepass",
                 new String(PASSWORD),
                 "-keystore",
-                file.toString())
-            .inheritIO()
-            .start()
-            .waitFor();
+                file.toString()));
+    command.addAll(options);
+    int code = new ProcessBuilder(command).inheritIO().start().waitFor();
     if (code != 0) {
       throw new IOException("keytool exited with code " + code);
     }

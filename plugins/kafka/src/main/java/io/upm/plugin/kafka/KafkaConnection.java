@@ -1,28 +1,42 @@
 package io.upm.plugin.kafka;
 
+import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.Port;
-import java.util.Map;
+import java.util.HashMap;
 
 /** Describes how clients connect to Kafka. */
 final class KafkaConnection {
+  private static final String MECHANISM = "SCRAM-SHA-512";
+
   private KafkaConnection() {}
 
+  /**
+   * Spring Cloud Bindings reads {@code bootstrap-servers}. Quarkus also reads {@code
+   * securityProtocol}, {@code saslMechanism} and {@code user}. The names with dots are those of
+   * Kafka's own clients.
+   */
   static ConnectionProfile profile(ConnectionRequest request) {
     boolean tls = request.hasCertificate();
+    boolean sasl = KafkaSettings.requiresSasl(request.parameters());
     Port port = tls ? KafkaEngine.TLS : KafkaEngine.CLIENT;
+    String protocol = (sasl ? "SASL_" : "") + (tls ? "SSL" : "PLAINTEXT");
+    var entries = new HashMap<String, String>();
+    entries.put(ConnectionProfile.URI, request.address(port));
+    entries.put("bootstrap-servers", request.address(port));
+    entries.put("bootstrap.servers", request.address(port));
+    entries.put("securityProtocol", protocol);
+    entries.put("security.protocol", protocol);
+    if (sasl) {
+      entries.put("saslMechanism", MECHANISM);
+      entries.put("sasl.mechanism", MECHANISM);
+      entries.put("user", request.user());
+    }
+    if (!request.database().isEmpty()) {
+      entries.put(ConnectionProfile.DATABASE, request.database());
+    }
     return new ConnectionProfile(
-        "kafka",
-        request.port(port),
-        Map.of(
-            "bootstrap-servers",
-            request.address(port),
-            "security.protocol",
-            tls ? "SASL_SSL" : "SASL_PLAINTEXT",
-            "sasl.mechanism",
-            "SCRAM-SHA-512"),
-        /* requiresLogin= */ true,
-        request.isEnabled("require_tls"));
+        "kafka", request.port(port), entries, sasl, request.isEnabled(KafkaSettings.REQUIRE_TLS));
   }
 }

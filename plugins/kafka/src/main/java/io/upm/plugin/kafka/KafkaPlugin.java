@@ -4,6 +4,7 @@ import io.upm.plugin.kafka.action.PlaceNode;
 import io.upm.plugin.kafka.action.RestoreVoter;
 import io.upm.plugin.kafka.cluster.KafkaCluster;
 import io.upm.plugin.kafka.config.KafkaSettings;
+import io.upm.plugin.kafka.config.UnlistedSettings;
 import io.upm.plugin.kafka.engine.KafkaLifecycle;
 import io.upm.plugin.kafka.provision.ApplyKafkaUser;
 import io.upm.plugin.kafka.provision.ApplyTopic;
@@ -44,7 +45,7 @@ public final class KafkaPlugin implements EnginePlugin {
 
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
-    return KafkaSettings.insteadOf(name);
+    return UnlistedSettings.whyReserved(name);
   }
 
   @Override
@@ -65,7 +66,9 @@ public final class KafkaPlugin implements EnginePlugin {
 
   @Override
   public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
-    return Optional.of(KafkaConnection.profile(request));
+    return request.mode().equals(KafkaEngine.CONTROLLERS)
+        ? Optional.empty()
+        : Optional.of(KafkaConnection.profile(request));
   }
 
   @Override
@@ -73,7 +76,13 @@ public final class KafkaPlugin implements EnginePlugin {
     return Optional.of(
         new Ownership(
             Map.of(),
-            Map.of(database, List.of("ALL"), "group:" + user + "*", List.of("READ")),
+            Map.of(
+                database,
+                List.of("ALL"),
+                "group:" + user + "*",
+                List.of("READ"),
+                "transactionalId:" + user + "*",
+                List.of("WRITE")),
             Map.of()));
   }
 

@@ -4,6 +4,8 @@ import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.NodeLogin;
+import io.upm.plugin.kafka.client.NodeProtocol;
+import io.upm.plugin.kafka.client.Transport;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.spi.Password;
@@ -50,9 +52,11 @@ public record NodeLogins(Accounts current) implements LiveAccounts {
         Stream.concat(
                 instance.peers().stream()
                     .map(Peer::host)
-                    .filter(host -> rejects(host, KafkaEngine.nodePort(instance.mode()), password)),
+                    .filter(host ->
+                        rejects(instance, host, KafkaEngine.nodePort(instance.mode()), password)),
                 KafkaEngine.controllers(instance).stream()
-                    .filter(host -> rejects(host, KafkaEngine.CONTROLLER.number(), password)))
+                    .filter(
+                        host -> rejects(instance, host, KafkaEngine.CONTROLLER.number(), password)))
             .findFirst();
     if (rejecting.isPresent()) {
       return rejecting.map("%s accepts the new password too"::formatted);
@@ -68,8 +72,9 @@ public record NodeLogins(Accounts current) implements LiveAccounts {
   }
 
   /** An unreachable node doesn't count. It gets the Secret's password when it is back. */
-  private static boolean rejects(String host, int port, Password password) {
-    try (KafkaConnection _ = KafkaConnection.open(host, port, password, LOGIN_TIMEOUT)) {
+  private static boolean rejects(Instance instance, String host, int port, Password password) {
+    Transport transport = NodeProtocol.current(instance).transport(instance);
+    try (KafkaConnection _ = KafkaConnection.open(host, port, transport, password, LOGIN_TIMEOUT)) {
       return false;
     } catch (PluginException e) {
       return KafkaConnection.isWrongPassword(e);

@@ -15,6 +15,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLHandshakeException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
@@ -42,7 +43,8 @@ public final class KafkaConnection implements AutoCloseable {
   private static final int MAX_RESPONSE_BYTES = 16 << 20;
   private static final Pattern ERROR_MESSAGE = Pattern.compile("errorMessage='(.+?)'[,)]");
 
-  private final Socket socket = new Socket();
+  private final Socket tcp = new Socket();
+  private Socket socket = tcp;
 
   /** The connect timeout is short, because DNS may still return a Pod's old address. */
   private static final int CONNECT_MS = 2500;
@@ -57,17 +59,21 @@ public final class KafkaConnection implements AutoCloseable {
   }
 
   /** Connects, and logs in as a node. */
-  public static KafkaConnection open(String host, int port, Password password, Duration timeout) {
-    return open(host, port, NodeLogin.of(password), timeout);
+  public static KafkaConnection open(
+      String host, int port, Transport transport, Password password, Duration timeout) {
+    return open(host, port, transport, NodeLogin.of(password), timeout);
   }
 
   /** Connects, and logs in with any name and password. */
-  public static KafkaConnection open(String host, int port, NodeLogin login, Duration timeout) {
+  public static KafkaConnection open(
+      String host, int port, Transport transport, NodeLogin login, Duration timeout) {
     var wire = new KafkaConnection(host, timeout);
     try {
-      wire.socket.setTcpNoDelay(true);
-      wire.socket.connect(
+      wire.tcp.setTcpNoDelay(true);
+      wire.tcp.connect(
           new InetSocketAddress(host, port), Math.min(wire.remainingMillis(), CONNECT_MS));
+      wire.tcp.setSoTimeout(wire.remainingMillis());
+      wire.socket = transport.over(wire.tcp, host);
       wire.logIn(login);
       return wire;
     } catch (IOException | GeneralSecurityException | PluginException e) {
@@ -171,12 +177,15 @@ public final class KafkaConnection implements AutoCloseable {
   }
 
   private PluginException connectionFailure(Exception cause) {
-    return PluginException.retryable(
-        "the request to %s failed: %s".formatted(host, cause.getClass().getSimpleName()), cause);
+    String reason =
+        cause instanceof SSLHandshakeException
+            ? "TLS: " + cause.getMessage()
+            : cause.getClass().getSimpleName();
+    return PluginException.retryable("the request to %s failed: %s".formatted(host, reason), cause);
   }
 
   @Override
   public void close() {
-    FileWork.run("a connection can't be closed", socket::close);
+    FileWork.run("a connection can't be closed", tcp::close);
   }
 }

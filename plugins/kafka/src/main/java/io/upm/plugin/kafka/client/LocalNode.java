@@ -67,7 +67,12 @@ public record LocalNode(Instance instance, Accounts accounts) {
 
   /** Connects to any node of the cluster. */
   public KafkaConnection connect(String host, int port, Duration timeout) {
-    return KafkaConnection.open(host, port, password(KafkaEngine.NODE), timeout);
+    return KafkaConnection.open(
+        host,
+        port,
+        NodeProtocol.current(instance).transport(instance),
+        password(KafkaEngine.NODE),
+        timeout);
   }
 
   /** Returns an account's password. Fails if the Secret has none. */

@@ -3,7 +3,10 @@ package io.upm.plugin.kafka.cluster;
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.KafkaNodeState;
+import io.upm.plugin.kafka.client.NodeProtocol;
 import io.upm.plugin.kafka.client.QuorumState;
+import io.upm.plugin.kafka.client.TlsTransport;
+import io.upm.plugin.kafka.client.Transport;
 import io.upm.plugin.kit.client.FirstPassword;
 import io.upm.plugin.kit.topology.AesKeyRef;
 import io.upm.plugin.kit.topology.ClientServices;
@@ -29,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Forms a Kafka cluster from Units, and changes it online. Kafka performs leader elections itself.
@@ -164,10 +168,25 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
                     KafkaConnection.open(
                         node.endpoint().host(),
                         KafkaEngine.nodePort(spec.roles()),
+                        transport(nodes, node),
                         password,
                         left))) {
       return request.apply(wire);
     }
+  }
+
+  /**
+   * Agents report whether their node uses TLS, and its key. A node whose agent is unreachable is
+   * assumed to be like the others.
+   */
+  private static Transport transport(Nodes nodes, Node node) {
+    Set<String> keys =
+        nodes.all().stream()
+            .flatMap(one -> one.fact(NodeProtocol.KEY_FACT).stream())
+            .collect(Collectors.toSet());
+    boolean tls =
+        node.health().isPresent() ? node.fact(NodeProtocol.KEY_FACT).isPresent() : !keys.isEmpty();
+    return tls ? TlsTransport.trusting(keys) : Transport.PLAINTEXT;
   }
 
   @Override

@@ -52,7 +52,14 @@ record KafkaDecide(KafkaSituation situation) {
                   .flatMap(decisions -> decisions)
                   .toList();
           return due.stream().min(Comparator.comparing(KafkaDecide::rank));
-        });
+        })
+        .or(() ->
+            situation
+                .nextRestartForDefaults()
+                .map(member ->
+                    admission.assignPlacement(
+                        member,
+                        "it restarts to use the replication factors of the larger cluster")));
   }
 
   /**

@@ -98,9 +98,13 @@ record KafkaReport(KafkaSituation situation) {
    */
   private String restartBlocker(KafkaMember member) {
     List<KafkaMember> members = situation.spec().members();
+    Optional<KafkaMember> nextRestart = situation.nextRestartForDefaults();
     Predicate<KafkaMember> goesFirst =
         situation.isReady(member)
-            ? other -> !other.equals(member) && situation.needsRestartForPlacement(other)
+            ? other ->
+                !other.equals(member)
+                    && (situation.needsRestartForPlacement(other)
+                        || nextRestart.equals(Optional.of(other)))
             : other ->
                 members.indexOf(other) < members.indexOf(member)
                     && !situation.isReady(other)

@@ -6,15 +6,18 @@ import io.upm.plugin.kafka.client.QuorumState;
 import io.upm.plugin.kafka.engine.KafkaLifecycle;
 import io.upm.plugin.kafka.engine.KafkaVolumeState;
 import io.upm.plugin.kafka.engine.NodePlacement;
+import io.upm.plugin.kafka.engine.OutdatedReplicas;
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Reading;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToIntBiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -187,6 +190,38 @@ record KafkaSituation(KafkaClusterSpec spec, KafkaObservation observation, Memor
                     .filter(place -> !place.equals(volume.placement()))
                     .isPresent())
         .isPresent();
+  }
+
+  private Optional<OutdatedReplicas> outdatedReplicas(KafkaMember member) {
+    return fact(member, OutdatedReplicas.FACT).map(OutdatedReplicas::parse);
+  }
+
+  /**
+   * The replicas that a partition needs, by its topic and its number of replicas. Topics that got a
+   * default which was capped at the number of units get the default of the grown set.
+   */
+  ToIntBiFunction<String, Integer> minReplicas() {
+    List<OutdatedReplicas> outdated =
+        spec.members().stream().flatMap(member -> outdatedReplicas(member).stream()).toList();
+    Set<String> exempt = new HashSet<>(spec.unguardedTopics());
+    outdated.forEach(one -> exempt.addAll(one.declared()));
+    return (topic, replicas) ->
+        outdated.stream()
+            .filter(one -> replicas <= one.running() && !exempt.contains(topic))
+            .mapToInt(OutdatedReplicas::desired)
+            .reduce(spec.rebalance().leastReplicas(), Math::max);
+  }
+
+  /** The next node to restart for its outdated default replication factor, if that is safe now. */
+  Optional<KafkaMember> nextRestartForDefaults() {
+    if (!spec.leaving().isEmpty() || !spec.members().stream().allMatch(this::isReady)) {
+      return Optional.empty();
+    }
+    return spec.members().stream()
+        .filter(
+            member -> outdatedReplicas(member).isPresent() && desiredPlacement(member).isPresent())
+        .filter(member -> restartBlocker(member).isEmpty())
+        .findFirst();
   }
 
   /** Why the node can't be restarted now. Empty if it can, or if waiting would not help. */

@@ -50,8 +50,7 @@ record PartitionReassignment(KafkaSituation situation, BrokersState state) {
     boolean balanced =
         situation.memory().fact(BALANCED).equals(Optional.of(brokerIds(spec, _ -> true)));
     List<ReassignmentPlan.Move> plan =
-        new ReassignmentPlan(state.partitions(), racks)
-            .moves(spec.rebalance().leastReplicas(), !balanced);
+        new ReassignmentPlan(state.partitions(), racks).moves(situation.minReplicas(), !balanced);
     List<PartitionState> moving =
         state.partitions().stream().filter(PartitionState::moves).toList();
     if (!moving.isEmpty()) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
+import java.util.function.ToIntBiFunction;
 
 /**
  * Plans partition reassignments. The plan is recomputed from each observation, and any prefix of it
@@ -45,16 +46,20 @@ final class ReassignmentPlan {
     partitions.forEach(partition -> count(partition.topic(), partition.targetReplicas(), 1));
   }
 
-  /** Returns the reassignments of the first stage that has any. Call it only once per instance. */
-  List<Move> moves(int minReplicas, boolean balance) {
+  /**
+   * Returns the reassignments of the first stage that has any. Call it only once per instance.
+   *
+   * @param minReplicas the replicas that a partition needs, by its topic and its number of replicas
+   */
+  List<Move> moves(ToIntBiFunction<String, Integer> minReplicas, boolean balance) {
     List<Move> moves =
         stage((topic, to) ->
             replaceAndAddReplicas(
                 topic,
                 to,
-                topic.startsWith("__")
-                    ? Math.max(INTERNAL_REPLICATION_FACTOR, minReplicas)
-                    : minReplicas));
+                Math.max(
+                    topic.startsWith("__") ? INTERNAL_REPLICATION_FACTOR : 1,
+                    minReplicas.applyAsInt(topic, to.size()))));
     if (moves.isEmpty() && balance) {
       moves = stage(this::balanceReplicas);
     }

@@ -6,22 +6,22 @@ import io.upm.plugin.kit.ParameterTable;
 import io.upm.plugin.kit.config.ConfigCheck;
 import io.upm.plugin.kit.config.ConfigTemplates;
 import io.upm.plugin.kit.config.NormalValues;
+import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
-import io.upm.spi.config.ParameterType;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Instance;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
-import java.util.stream.Stream;
 
 /**
  * Renders Kafka's parameters and the JVM options. Addresses and directories are added when the
@@ -31,6 +31,8 @@ public final class KafkaSettings implements ConfigRenderer {
   public static final ParameterCatalog PARAMETERS =
       ParameterCatalog.of(ParameterTable.read(KafkaSettings.class));
   public static final String JVM = "jvm.args";
+  public static final String REQUIRE_TLS = "require_tls";
+  public static final String DEFAULT_FACTOR = "default_replication_factor";
 
   private static final String MAIN = "parameters.properties";
 
@@ -38,44 +40,44 @@ public final class KafkaSettings implements ConfigRenderer {
   private static final String REQUESTED = "requested.properties";
 
   private static final String FACTOR = "_replication_factor";
-  private static final String MANAGED_BY_UPM =
-      "(advertised_)?listeners|listener_security_protocol_map|log_dirs?|(node|broker)_id|broker_rack"
-          + "|process_roles|super_users|ssl_keystore_(type|location)|metadata_log_dir"
-          + "|inter_broker_listener_name|controller_listener_names|authorizer_class_name"
-          + "|controller_quorum_bootstrap_servers";
   private static final long MAX_HEAP_MIB = 6144;
+
+  /** These are rendered only if they are set, so that older specs keep their configuration. */
+  private static final List<String> RENDERED_IF_SET = List.of(REQUIRE_TLS, SuperuserLimits.OUTSIDE);
+
+  /** The parameters that aren't settings of Kafka. */
+  private static final List<String> UPM_PARAMETERS =
+      List.of(
+          "require_sasl",
+          "log_level",
+          REQUIRE_TLS,
+          SuperuserLimits.OUTSIDE,
+          SuperuserLimits.NETWORKS);
+
+  private static final List<List<String>> SYNONYMS =
+      List.of(
+          List.of("log_retention_hours", "log_retention_minutes", "log_retention_ms"),
+          List.of("log_roll_ms", "log_roll_hours"));
+  private static final long MINUTE_MS = 60_000;
+  private static final long HOUR_MS = 60 * MINUTE_MS;
 
   private final ConfigTemplates templates = new ConfigTemplates(KafkaSettings.class);
 
-  /** Advises what to write instead of a name from {@code server.properties}. */
-  public static Optional<String> insteadOf(String name) {
-    String parameterName =
-        name.replace('.', '_').replaceFirst("^log_retention_(ms|minutes)$", "log_retention_hours");
-    return PARAMETERS
-        .find(parameterName)
-        .map(parameter -> "write " + parameter.name())
-        .or(() ->
-            Optional.of("leave it out, as UPM sets it")
-                .filter(_ -> parameterName.matches(MANAGED_BY_UPM)))
-        .or(() ->
-            whyUnsupported(parameterName).map("leave it out, as it is not supported: "::concat));
+  public static boolean requiresTls(Path configuration) {
+    return isOn(PropertiesFile.read(configuration.resolve(MAIN)).getOrDefault(REQUIRE_TLS, ""));
   }
 
-  private static Optional<String> whyUnsupported(String name) {
-    String setting = name.replaceFirst("^listener_name_.*?_(?=ssl_|sasl_)", "");
-    if (setting.matches("ssl_(client_auth|truststore_.*|principal_mapping_rules)")) {
-      return Optional.of(
-          "brokers don't request client certificates, and clients log in with SCRAM");
-    }
-    return Optional.ofNullable(
-        switch (setting.split("_", 2)[0]) {
-          case "ssl" ->
-              "TLS uses Kafka's default protocols and ciphers, and the UnitSet's certificate";
-          case "sasl" -> "clients log in only with SCRAM-SHA-512 or SCRAM-SHA-256";
-          case "listener", "advertised" -> "the listeners are fixed";
-          case "zookeeper" -> "Kafka runs in KRaft mode, without ZooKeeper";
-          default -> null;
-        });
+  public static boolean requiresSasl(Map<String, String> parameters) {
+    return !"false".equals(parameters.get("require_sasl"));
+  }
+
+  static boolean isOn(String value) {
+    return value.strip().matches("(?i)on|true|yes|1");
+  }
+
+  /** The replication factors of a rendered configuration before they were capped. */
+  public static Map<String, String> requestedFactors(Path configuration) {
+    return PropertiesFile.read(configuration.resolve(REQUESTED));
   }
 
   /**
@@ -86,7 +88,7 @@ public final class KafkaSettings implements ConfigRenderer {
    */
   public static Map<String, String> replicationFactors(Path configuration, IntSupplier brokers) {
     Map<String, String> factors = factors(read(configuration));
-    Map<String, String> requested = PropertiesFile.read(configuration.resolve(REQUESTED));
+    Map<String, String> requested = requestedFactors(configuration);
     if (!requested.isEmpty() && !requested.equals(factors)) {
       int count = brokers.getAsInt();
       factors.replaceAll((name, capped) ->
@@ -104,22 +106,35 @@ public final class KafkaSettings implements ConfigRenderer {
     return factors;
   }
 
-  /** All parameters of a rendered configuration. */
+  /**
+   * All listed parameters of a rendered configuration. Of synonyms, it has only the one in
+   * milliseconds, which alone can be changed dynamically.
+   */
   public static Map<String, String> read(Path configuration) {
     Map<String, String> values = defaults();
     values.putAll(PropertiesFile.read(configuration.resolve(MAIN)));
+    Optional<String> hours = takeAsMillis(values, "log_retention_hours", HOUR_MS);
+    takeAsMillis(values, "log_retention_minutes", MINUTE_MS)
+        .or(() -> hours)
+        .ifPresent(millis -> values.putIfAbsent("log_retention_ms", millis));
+    takeAsMillis(values, "log_roll_hours", HOUR_MS)
+        .ifPresent(millis -> values.put("log_roll_ms", millis));
     return values;
   }
 
-  /** Converts the parameters to Kafka settings, without UPM's own parameters. */
+  private static Optional<String> takeAsMillis(Map<String, String> values, String name, long unit) {
+    return Optional.ofNullable(values.remove(name))
+        .map(count -> String.valueOf(Math.max(-1, Long.parseLong(count) * unit)));
+  }
+
+  /** Converts listed parameters to Kafka settings, without UPM's own parameters. */
   public static Map<String, String> forServer(Map<String, String> parameters) {
     var settings = new TreeMap<String, String>();
-    parameters.forEach((name, value) -> settings.put(name.replace('_', '.'), value));
-    settings.keySet().removeAll(List.of("require.sasl", "log.level"));
-    // Only log.retention.ms can be changed dynamically.
-    Optional.ofNullable(settings.remove("log.retention.hours"))
-        .map(hours -> Math.max(-1, Long.parseLong(hours) * 3_600_000))
-        .ifPresent(millis -> settings.put("log.retention.ms", millis.toString()));
+    parameters.forEach((name, value) -> {
+      if (!UPM_PARAMETERS.contains(name)) {
+        settings.put(name.replace('_', '.'), value);
+      }
+    });
     return settings;
   }
 
@@ -136,7 +151,9 @@ public final class KafkaSettings implements ConfigRenderer {
     Instance instance = input.instance();
     String admin = instance.user(KafkaEngine.ADMIN);
     return new ConfigCheck(input, KafkaEngine.DESCRIPTOR.minimum())
-        .parameters(PARAMETERS, _ -> List.of())
+        .parameters(PARAMETERS, UnlistedSettings::check)
+        .then(() -> checkSynonyms(listed(input)))
+        .then(() -> checkAccess(input))
         .require(
             admin.matches(ScramUsers.NAME), "spec.env.ADM_USER", admin, ScramUsers.NAME_REQUIREMENT)
         .require(
@@ -147,12 +164,65 @@ public final class KafkaSettings implements ConfigRenderer {
         .problems();
   }
 
+  private static List<Problem> checkSynonyms(Map<String, String> parameters) {
+    return SYNONYMS.stream()
+        .map(names -> names.stream().filter(parameters::containsKey).toList())
+        .filter(given -> given.size() > 1)
+        .map(given ->
+            new Problem(
+                "spec.parameters",
+                given.getLast(),
+                "only one of %s".formatted(String.join(" and ", given))))
+        .toList();
+  }
+
+  private static List<Problem> checkAccess(ConfigInput input) {
+    Map<String, String> parameters = listed(input);
+    SuperuserLimits limits = SuperuserLimits.of(parameters);
+    String tls = parameters.getOrDefault(REQUIRE_TLS, "");
+    String everyone =
+        UnlistedSettings.of(input.parameters()).getOrDefault("allow.everyone.if.no.acl.found", "");
+    String unlimited = "%s, or don't limit the superuser: otherwise any client has its privileges";
+    return new ConfigCheck(input, KafkaEngine.DESCRIPTOR.minimum())
+        .require(
+            !isOn(tls) || input.instance().layout().volumes().containsKey("certificate"),
+            "spec.parameters." + REQUIRE_TLS,
+            tls,
+            "false, because the UnitSet has no certificate; or give it one first")
+        .require(
+            limits.hasValidNetworks(),
+            "spec.parameters." + SuperuserLimits.NETWORKS,
+            limits.networks(),
+            "addresses or networks such as 10.0.0.0/8, separated by commas")
+        .require(
+            !limits.any() || requiresSasl(parameters),
+            "spec.parameters.require_sasl",
+            "false",
+            unlimited.formatted("true"))
+        .require(
+            !limits.any() || !isOn(everyone),
+            "spec.parameters.allow.everyone.if.no.acl.found",
+            everyone,
+            unlimited.formatted("false"))
+        .problems();
+  }
+
+  /** The user's parameters that the catalog lists, in Kafka's notation. */
+  private static Map<String, String> listed(ConfigInput input) {
+    var listed = new TreeMap<String, String>();
+    NormalValues.normalize(PARAMETERS, input.parameters())
+        .forEach((name, value) ->
+            OpenParameters.findListed(PARAMETERS, name)
+                .ifPresent(parameter -> listed.put(name, forKafka(parameter, value))));
+    return listed;
+  }
+
   @Override
   public List<ConfigFile> render(ConfigInput input) {
     Instance instance = input.instance();
     Map<String, String> parameters = defaults();
-    NormalValues.normalize(PARAMETERS, input.parameters())
-        .forEach((name, value) -> parameters.put(name, withoutUnit(name, value)));
+    parameters.keySet().removeAll(RENDERED_IF_SET);
+    parameters.putAll(listed(input));
     Map<String, String> requested = factors(parameters);
     int brokers =
         KafkaEngine.isBroker(instance) ? Math.max(1, instance.peers().size()) : Short.MAX_VALUE;
@@ -172,24 +242,32 @@ public final class KafkaSettings implements ConfigRenderer {
             instance.layout().config().toString(),
             "run",
             instance.layout().run().toString());
-    return Stream.of(MAIN, JVM, "logging.properties", REQUESTED)
-        .map(name -> new ConfigFile(name, templates.render(name + ".peb", values), false))
-        .toList();
+    var files = new ArrayList<ConfigFile>();
+    for (String name : List.of(MAIN, JVM, "logging.properties", REQUESTED)) {
+      files.add(new ConfigFile(name, templates.render(name + ".peb", values), false));
+    }
+    Map<String, String> unlisted = UnlistedSettings.of(input.parameters());
+    if (!unlisted.isEmpty()) {
+      files.add(new ConfigFile(UnlistedSettings.FILE, PropertiesFile.text(unlisted), false));
+    }
+    return List.copyOf(files);
   }
 
-  /** Converts a size to bytes, because Kafka accepts no units. */
-  private static String withoutUnit(String name, String value) {
-    return PARAMETERS
-        .find(name)
-        .filter(parameter -> parameter.type() == ParameterType.SIZE)
-        .flatMap(_ -> Parameter.bytes(value))
-        .map(bytes -> bytes.toBigInteger().toString())
-        .orElse(value);
+  /** Kafka accepts no units, and only one spelling of a boolean. */
+  private static String forKafka(Parameter parameter, String value) {
+    return switch (parameter.type()) {
+      case SIZE ->
+          Parameter.bytes(value).map(bytes -> bytes.toBigInteger().toString()).orElse(value);
+      case BOOLEAN -> String.valueOf(isOn(value));
+      case STRING -> value.strip().replaceAll("\\s+", " ");
+      default -> value;
+    };
   }
 
   private static Map<String, String> defaults() {
     var values = new TreeMap<String, String>();
     PARAMETERS.all().forEach(parameter -> values.put(parameter.name(), parameter.defaultValue()));
+    values.values().removeIf(String::isEmpty);
     return values;
   }
 }

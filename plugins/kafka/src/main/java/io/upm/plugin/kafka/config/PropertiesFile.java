@@ -6,13 +6,14 @@ import io.upm.plugin.kit.OwnerOnly;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeMap;
 
-/** Reads and writes properties files whose names and values need no escaping. */
+/** Reads and writes properties files whose names need no escaping. */
 public final class PropertiesFile {
   private PropertiesFile() {}
 
@@ -29,9 +30,29 @@ public final class PropertiesFile {
     return values;
   }
 
+  /** Formats values that may contain any character. Kafka reads its file as ISO 8859-1. */
+  public static String text(Map<String, String> values) {
+    var text = new StringBuilder();
+    new TreeMap<>(values)
+        .forEach((name, value) -> {
+          text.append(name).append('=');
+          value
+              .chars()
+              .forEach(one -> {
+                if (one < ' ' || one > '~' || one == '\\') {
+                  text.append("\\u").append(HexFormat.of().toHexDigits((char) one));
+                } else {
+                  text.append((char) one);
+                }
+              });
+          text.append('\n');
+        });
+    return text.toString();
+  }
+
   /** Writes the file atomically and durably. */
   public static void write(Path file, Map<String, String> values) {
-    List<String> lines = new TreeMap<>(values).entrySet().stream().map(Object::toString).toList();
+    List<String> lines = text(values).lines().toList();
     FileWork.run(
         "a volume can't be written to",
         () -> {

@@ -6,7 +6,11 @@ import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.NodeLogin;
 import io.upm.plugin.kafka.client.PartitionState;
+import io.upm.plugin.kafka.client.TlsTransport;
+import io.upm.plugin.kafka.client.Transport;
+import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.spi.PluginException;
+import io.upm.spi.engine.Port;
 import io.upm.spi.instance.Instance;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,6 +27,10 @@ record BrokerAudit(LocalNode node) {
 
   /** Returns warnings, keyed by their subject. */
   Map<String, String> run() {
+    Optional<String> cutOff = new NodeEncryption(node.instance()).differsFromControllers();
+    if (cutOff.isPresent()) {
+      return Map.of("controllers", cutOff.get());
+    }
     int id = KafkaEngine.id(node.instance());
     var findings = new HashMap<String, String>();
     try (KafkaConnection wire = node.connect()) {
@@ -45,11 +53,13 @@ record BrokerAudit(LocalNode node) {
   private Optional<String> refusedAdministrator() {
     Instance instance = node.instance();
     String user = instance.user(KafkaEngine.ADMIN);
-    int port =
-        instance.ports().getOrDefault(KafkaEngine.CLIENT.name(), KafkaEngine.CLIENT.number());
+    boolean tls = KafkaSettings.requiresTls(instance.layout().config());
+    Port listener = tls ? KafkaEngine.TLS : KafkaEngine.CLIENT;
+    int port = instance.ports().getOrDefault(listener.name(), listener.number());
+    Transport transport = tls ? TlsTransport.of(instance) : Transport.PLAINTEXT;
     var login = new NodeLogin(user, node.password(KafkaEngine.ADMIN));
     try (KafkaConnection _ =
-        KafkaConnection.open(instance.identity().host(), port, login, LOGIN_TIMEOUT)) {
+        KafkaConnection.open(instance.identity().host(), port, transport, login, LOGIN_TIMEOUT)) {
       return Optional.empty();
     } catch (PluginException e) {
       // Without require_sasl, the listener refuses the handshake instead.

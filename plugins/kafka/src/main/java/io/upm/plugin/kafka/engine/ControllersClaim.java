@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLHandshakeException;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
@@ -121,7 +122,11 @@ record ControllersClaim(LocalNode node) {
         }
         reasons.add("there is no active controller");
       } catch (PluginException e) {
-        reasons.add(String.valueOf(e.getMessage()));
+        reasons.add(
+            e.getCause() instanceof SSLHandshakeException
+                ? e.getMessage()
+                    + ". Give both UnitSets the same certificateSecret, or certificates from one CA"
+                : String.valueOf(e.getMessage()));
       }
     }
     throw notYet(set, reasons.getFirst());

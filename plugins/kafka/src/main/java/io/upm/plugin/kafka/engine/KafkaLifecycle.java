@@ -5,6 +5,7 @@ import io.upm.plugin.kafka.account.NodeLogins;
 import io.upm.plugin.kafka.client.DynamicConfigs;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
+import io.upm.plugin.kafka.client.NodeProtocol;
 import io.upm.plugin.kafka.metric.KafkaMetrics;
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.CertificateRenewal;
@@ -21,6 +22,7 @@ import io.upm.spi.instance.LiveParameters;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.instance.StopRequest;
 import io.upm.spi.metric.EngineMetrics;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -59,10 +61,16 @@ public final class KafkaLifecycle implements EngineLifecycle {
   private final AgentContext context;
   private final CertificateRenewal renewal;
 
+  /** The listeners between nodes read the key store themselves, also before the node is ready. */
+  private final CertificateRenewal nodeRenewal;
+
   public KafkaLifecycle(AgentContext context) {
     this.context = context;
     this.audit = new PeriodicAdvice(context.clock());
     this.renewal = new CertificateRenewal(context.clock(), Duration.ofSeconds(20), this::renew);
+    this.nodeRenewal =
+        new CertificateRenewal(
+            context.clock(), Duration.ofSeconds(20), KafkaLifecycle::writeKeyStore);
   }
 
   @Override
@@ -78,6 +86,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
     var volumes = new NodeVolumes(instance);
     if (volumes.state().isEmpty()) {
       if (instance.mode().equals(KafkaEngine.BROKERS)) {
+        starter(instance).prepareTransport();
         volumes.initialize(new ControllersClaim(node(instance)).claim());
       } else {
         volumes.initialize();
@@ -91,6 +100,11 @@ public final class KafkaLifecycle implements EngineLifecycle {
           NodePlacement.NONE.text(),
           starter(instance));
     }
+  }
+
+  @Override
+  public Optional<ProcessSpec> checkConfig(Instance instance, Path candidate) {
+    return starter(instance).check(candidate);
   }
 
   @Override
@@ -155,7 +169,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
 
   @Override
   public Health probe(Instance instance) {
-    Health health = probeWithoutAudit(instance);
+    Health health = new NodeEncryption(instance).addTo(probeWithoutAudit(instance));
     return KafkaEngine.isBroker(instance)
         ? audit.addTo(health, () -> new BrokerAudit(node(instance)).run())
         : health;
@@ -193,6 +207,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
       if (!logsToRecover.isEmpty()) {
         facts.put(RECOVERING, "true");
       }
+      OutdatedReplicas.of(instance).ifPresent(one -> facts.put(OutdatedReplicas.FACT, one.text()));
       stalledLog(instance, beans).ifPresent(log -> facts.put(MetadataLog.FACT, log.text()));
       var health =
           new Health(true, reason.isEmpty(), beans.getOrDefault(RAFT, ""), reason, facts, Map.of());
@@ -202,12 +217,17 @@ public final class KafkaLifecycle implements EngineLifecycle {
     }
   }
 
-  /** Loads a renewed certificate, which only a ready broker can, and reports an unusable one. */
+  /**
+   * Loads a renewed certificate and reports an unusable one. Client listeners need a ready broker.
+   */
   private Health checkCertificate(Instance instance, Health health) {
-    if (!KafkaEngine.isBroker(instance)) {
+    boolean encryptsNodes = NodeProtocol.current(instance) == NodeProtocol.TLS;
+    if (encryptsNodes) {
+      nodeRenewal.refresh(instance);
+    } else if (!KafkaEngine.isBroker(instance)) {
       return health;
     }
-    if (!health.ready()) {
+    if (!health.ready() || !KafkaEngine.isBroker(instance)) {
       return LastGoodCertificate.advise(instance, health);
     }
     return renewal
@@ -245,10 +265,16 @@ public final class KafkaLifecycle implements EngineLifecycle {
         : "it is starting, stopping, or waiting for the controller";
   }
 
+  /** Both renewals write the same files, and probes may overlap. */
+  private static synchronized Optional<String> writeKeyStore(
+      Instance instance, CertificateFiles files) {
+    return PemStore.write(instance, files);
+  }
+
   /** Setting the same keystore path again makes a listener reload the file. */
   private Optional<String> renew(Instance instance, CertificateFiles files) {
     String keys = instance.layout().run().resolve(PemStore.KEYS).toString();
-    return PemStore.write(instance, files)
+    return writeKeyStore(instance, files)
         .or(() -> {
           try (KafkaConnection wire = connect(instance)) {
             DynamicConfigs.alterBroker(

@@ -2,14 +2,13 @@ package io.upm.plugin.kafka.engine;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.account.NodeLogins;
+import io.upm.plugin.kafka.client.NodeProtocol;
 import io.upm.plugin.kafka.config.KafkaSettings;
-import io.upm.plugin.kit.CertificateFiles;
+import io.upm.plugin.kafka.config.UnlistedSettings;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PemStore;
-import io.upm.plugin.kit.config.ConfigTemplates;
 import io.upm.spi.PluginException;
-import io.upm.spi.engine.Port;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Layout;
@@ -23,25 +22,30 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.KafkaException;
 
 /** Writes a server's start files to the run directory, and builds its command. */
 public record NodeStart(Instance instance, Accounts accounts, ProcessRunner processes) {
   private static final String EMBEDDED = "io/upm/plugin/kafka/embedded/";
   private static final List<String> CLASSES =
-      List.of("KafkaLauncher", "KafkaLauncher$Work", "NodeLoginHandler", "NodePrincipals");
+      List.of(
+          "KafkaLauncher",
+          "KafkaLauncher$Work",
+          "NodeLoginHandler",
+          "NodePrincipals",
+          "ClientPrincipals",
+          "NodeTlsEngines",
+          "NodeTlsEngines$Peers",
+          "SettingsCheck");
   private static final Pattern COLLECTOR =
       Pattern.compile("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC");
-  private static final long STAGGER_MS = 150;
+
   private static final String UNWRITABLE = "the run directory can't be written to";
 
   ProcessSpec server(NodePlacement placement) {
@@ -101,7 +105,7 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
 
   private ProcessSpec java(String... arguments) {
     Layout layout = instance.layout();
-    String libraries = instance.settings().getOrDefault("KAFKA_HOME", "/opt/kafka") + "/libs/*";
+
     var command =
         new ArrayList<>(
             List.of(
@@ -109,117 +113,88 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
                 "@" + layout.config().resolve(KafkaSettings.JVM),
                 "-Dupm.run=" + layout.run(),
                 "-cp",
-                libraries + ":" + layout.run().resolve("classes")));
+                classPath(layout.run())));
     command.addAll(List.of(arguments));
     return new ProcessSpec(command, Map.of(), layout.run());
   }
 
-  private Path prepare(String roles, NodePlacement placement, Collection<Path> logs) {
+  /**
+   * Returns the command that checks a configuration with Kafka's own code. It costs a JVM start, so
+   * there is none if UPM's catalog has checked every parameter.
+   */
+  Optional<ProcessSpec> check(Path candidate) {
+    Set<String> names = UnlistedSettings.read(candidate).keySet();
+    if (names.isEmpty()) {
+      return Optional.empty();
+    }
     Path run = instance.layout().run();
-    Optional<CertificateFiles> certificate = LastGoodCertificate.of(instance);
-    certificate
+    if (Files.notExists(run.resolve(PemStore.KEYS))) {
+      installCertificate();
+    }
+    String text =
+        new ServerProperties(instance, candidate, KafkaEngine.roles(instance), NodePlacement.NONE)
+            .text(onlyMetadata(), NodeProtocol.PLAINTEXT);
+    // A running server may still load classes from its own folder.
+    Path folder = run.resolve("check");
+    Path properties = write(folder, text);
+    var command =
+        new ArrayList<>(
+            List.of(
+                "java",
+                "-Xmx64m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:-UsePerfData",
+                "-Dupm.run=" + run,
+                "-cp",
+                classPath(folder),
+                "io.upm.plugin.kafka.embedded.SettingsCheck",
+                properties.toString()));
+    command.addAll(names);
+    return Optional.of(new ProcessSpec(command, Map.of(), run));
+  }
+
+  private String classPath(Path folder) {
+    return instance.settings().getOrDefault("KAFKA_HOME", "/opt/kafka")
+        + "/libs/*:"
+        + folder.resolve("classes");
+  }
+
+  /** Writes the certificate to the run directory, and settles the protocol between nodes. */
+  NodeProtocol prepareTransport() {
+    installCertificate();
+    return new NodeEncryption(instance).settle();
+  }
+
+  private void installCertificate() {
+    LastGoodCertificate.of(instance)
         .flatMap(files -> PemStore.write(instance, files))
         .ifPresent(reason -> {
           throw PluginException.retryable(reason, null);
         });
-    NodeLogins.write(instance, List.of(accounts));
-    Map<String, String> parameters = parameters();
-    var values = new HashMap<String, Object>();
-    values.put("settings", KafkaSettings.forServer(parameters));
-    values.put("id", String.valueOf(KafkaEngine.id(instance)));
-    values.put("roles", roles);
-    values.put("metadata", new NodeVolumes(instance).metadata().toString());
-    values.put("logs", logs.stream().map(Path::toString).collect(Collectors.joining(",")));
-    values.put(
-        "cleaner", String.valueOf(Math.min(128, KafkaSettings.heapMiB(instance) / 16) << 20));
-    values.put("rack", placement.rack());
-    values.put("listeners", listeners(roles, placement, certificate.isPresent()));
-    values.put(
-        "controllers",
-        KafkaEngine.controllers(instance).stream()
-            .map(host -> host + ":" + KafkaEngine.CONTROLLER.number())
-            .collect(Collectors.joining(",")));
-    values.put("sasl", "false".equals(parameters.get("require_sasl")) ? "" : "SASL_");
-    values.put("admin", instance.user(KafkaEngine.ADMIN));
-    values.put("keys", certificate.map(_ -> run.resolve(PemStore.KEYS).toString()).orElse(""));
-    String text = new ConfigTemplates(NodeStart.class).render("server.properties.peb", values);
-    return FileWork.get(
-        UNWRITABLE,
-        () -> {
-          Files.deleteIfExists(run.resolve(BrokerReadiness.DONE));
-          copyClasses(Files.createDirectories(run.resolve("classes").resolve(EMBEDDED)));
-          return Files.writeString(run.resolve("server.properties"), text);
-        });
   }
 
-  private Map<String, String> parameters() {
-    Path configuration = instance.layout().config();
-    Map<String, String> parameters = KafkaSettings.read(configuration);
-    parameters.putAll(KafkaSettings.replicationFactors(configuration, this::knownVoters));
-    // Stagger the timeout, because voters that time out at the same moment split the vote.
-    parameters.computeIfPresent(
-        "controller_quorum_fetch_timeout_ms",
-        (_, millis) ->
-            String.valueOf(
-                Long.parseLong(millis) + STAGGER_MS * (instance.identity().ordinal() % 5)));
-    return parameters;
+  private Path prepare(String roles, NodePlacement placement, Collection<Path> logs) {
+    Path run = instance.layout().run();
+    NodeProtocol protocol = prepareTransport();
+    NodeLogins.write(instance, List.of(accounts));
+    var properties = new ServerProperties(instance, instance.layout().config(), roles, placement);
+    OutdatedReplicas.recordStart(
+        instance,
+        Objects.requireNonNull(properties.parameters().get(KafkaSettings.DEFAULT_FACTOR)));
+    FileWork.run(UNWRITABLE, () -> Files.deleteIfExists(run.resolve(BrokerReadiness.DONE)));
+    return write(run, properties.text(logs, protocol));
   }
 
   /**
-   * Combined nodes remain voters while a scale-in waits, so there are at least that many brokers.
+   * Writes the properties and UPM's classes to a folder, and returns the path of the properties.
    */
-  private int knownVoters() {
-    try {
-      return instance.mode().equals(KafkaEngine.COMBINED)
-          ? MetadataLog.read(new NodeVolumes(instance).metadata()).voters().size()
-          : 0;
-    } catch (IOException | KafkaException e) {
-      // Kafka repairs a damaged log when it starts, or reports the problem.
-      return 0;
-    }
-  }
-
-  /** A client gets the advertised addresses of the listener that it connected to. */
-  private Map<String, Map<String, String>> listeners(
-      String roles, NodePlacement placement, boolean tls) {
-    var listeners = new LinkedHashMap<String, Map<String, String>>();
-    String host = instance.identity().host();
-    if (!roles.equals(KafkaEngine.BROKERS)) {
-      listeners.put(
-          "CONTROLLER",
-          listener(KafkaEngine.CONTROLLER.number(), host, KafkaEngine.CONTROLLER.number()));
-    }
-    if (!roles.equals(KafkaEngine.CONTROLLERS)) {
-      listeners.put(
-          "REPLICATION",
-          listener(KafkaEngine.REPLICATION.number(), host, KafkaEngine.REPLICATION.number()));
-      listeners.put(
-          "CLIENT", listener(number(KafkaEngine.CLIENT), host, number(KafkaEngine.CLIENT)));
-      listeners.put("TLS", listener(number(KafkaEngine.TLS), host, number(KafkaEngine.TLS)));
-      listeners.put(
-          "OUTSIDE", listener(number(KafkaEngine.OUTSIDE), placement.outside(), placement.port()));
-      listeners.put(
-          "OUTSIDETLS",
-          listener(number(KafkaEngine.OUTSIDE_TLS), placement.outside(), placement.tlsPort()));
-    }
-    listeners
-        .keySet()
-        .removeIf(name ->
-            (name.endsWith("TLS") && !tls)
-                || (name.startsWith("OUTSIDE") && placement.outside().isEmpty()));
-    return listeners;
-  }
-
-  private static Map<String, String> listener(int port, String host, int announced) {
-    return Map.of(
-        "port",
-        String.valueOf(port),
-        "announced",
-        (host.contains(":") ? "[" + host + "]" : host) + ":" + announced);
-  }
-
-  private int number(Port port) {
-    return instance.ports().getOrDefault(port.name(), port.number());
+  private static Path write(Path folder, String properties) {
+    return FileWork.get(
+        UNWRITABLE,
+        () -> {
+          copyClasses(Files.createDirectories(folder.resolve("classes").resolve(EMBEDDED)));
+          return Files.writeString(folder.resolve("server.properties"), properties);
+        });
   }
 
   private static void copyClasses(Path folder) throws IOException {

@@ -7,6 +7,8 @@ import io.upm.plugin.kafka.client.KafkaNodeState;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.config.KafkaSettings;
+import io.upm.plugin.kafka.config.UnlistedSettings;
+import io.upm.plugin.kafka.engine.OutdatedReplicas;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import io.upm.spi.action.ActionContext;
@@ -36,10 +38,10 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicCon
  * unchanged.
  */
 public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
-  static final String NAME = "(_?[A-Za-z0-9.-][A-Za-z0-9._-]{0,247})";
+  static final String NAME =
+      "(?!__(consumer_offsets|transaction_state|share_group_state|cluster_metadata|remote_log_metadata|upm_.*)$)[A-Za-z0-9._-]{1,249}";
   static final String NAME_REQUIREMENT =
-      "up to 248 letters, digits, dots, dashes and underscores, not starting with"
-          + " two underscores";
+      "up to 249 letters, digits, dots, dashes and underscores, but not the name of an internal topic";
 
   private static final int DEFAULT = -1;
 
@@ -80,7 +82,9 @@ public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
             settings.put(name.strip().toLowerCase(Locale.ROOT).replace('_', '.'), value.strip()));
     int partitions = takeNumber(settings, "partitions");
     int replicas = takeNumber(settings, "replicas");
+    settings.replaceAll(UnlistedSettings::kafkaValue);
     try (KafkaConnection wire = LocalNode.of(context).connect()) {
+      OutdatedReplicas.recordDeclared(context.instance(), parameters.name(), replicas != DEFAULT);
       List<PartitionState> existing = PartitionState.readTopic(wire, parameters.name());
       if (existing.isEmpty()) {
         // Kafka would use the defaults that the active controller was started with.
@@ -116,7 +120,7 @@ public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
   private static short defaultReplicas(KafkaConnection wire, Path configuration) {
     return Short.parseShort(
         KafkaSettings.replicationFactors(configuration, () -> countBrokers(wire))
-            .get("default_replication_factor"));
+            .get(KafkaSettings.DEFAULT_FACTOR));
   }
 
   /** Counts the live brokers, and those that are down but have a replica. */

@@ -3,6 +3,7 @@ package io.upm.plugin.kafka.provision;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
+import io.upm.plugin.kafka.engine.OutdatedReplicas;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
@@ -45,6 +46,7 @@ public final class DropTopic implements AgentAction<DropTopic.Parameters> {
           request.setTopics(List.of(new DeleteTopicState().setName(topic.name()))),
           Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
+    OutdatedReplicas.recordDeclared(context.instance(), topic.name(), /* setsReplicas= */ false);
     return new ActionResult("topic %s was deleted".formatted(topic.name()), Map.of());
   }
 }

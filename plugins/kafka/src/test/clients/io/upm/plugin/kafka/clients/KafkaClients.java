@@ -3,6 +3,7 @@ package io.upm.plugin.kafka.clients;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.testkit.DataSafety;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +27,13 @@ public record KafkaClients(
     var all = new HashMap<>(more);
     all.put(name, value);
     return new KafkaClients(addresses, user, password, all);
+  }
+
+  /** Connects with TLS, and verifies the brokers against the CAs in a PEM file. */
+  public KafkaClients withTls(Path authorities) {
+    return with("security.protocol", "SASL_SSL")
+        .with("ssl.truststore.type", "PEM")
+        .with("ssl.truststore.location", authorities.toString());
   }
 
   public Admin admin() {

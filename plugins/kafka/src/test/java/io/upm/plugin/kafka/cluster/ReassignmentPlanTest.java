@@ -66,7 +66,7 @@ class ReassignmentPlanTest {
             partition("by-hand", 1, List.of(0)),
             partition("__consumer_offsets", 0, List.of(0)));
 
-    assertThat(new ReassignmentPlan(partitions, racks(4, 1)).moves(1, false))
+    assertThat(new ReassignmentPlan(partitions, racks(4, 1)).moves((_, _) -> 1, false))
         .extracting(ReassignmentPlan.Move::to)
         .containsExactly(List.of(0, 1, 2));
   }
@@ -79,7 +79,8 @@ class ReassignmentPlanTest {
 
   private static List<ReassignmentPlan.Move> plan(
       List<PartitionState> partitions, int brokers, int racks) {
-    return new ReassignmentPlan(List.copyOf(partitions), racks(brokers, racks)).moves(1, true);
+    return new ReassignmentPlan(List.copyOf(partitions), racks(brokers, racks))
+        .moves((_, _) -> 1, true);
   }
 
   private static SortedMap<Integer, String> racks(int brokers, int racks) {

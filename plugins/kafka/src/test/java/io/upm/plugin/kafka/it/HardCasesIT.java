@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LogPosition;
+import io.upm.plugin.kafka.client.Transport;
 import io.upm.plugin.kafka.clients.KafkaClients;
 import io.upm.plugin.kafka.cluster.KafkaClusterSpec.Rebalancing;
 import io.upm.plugin.kafka.engine.KafkaLifecycle;
@@ -89,6 +90,7 @@ class HardCasesIT {
         KafkaConnection.open(
             unit.box.address(),
             KafkaEngine.REPLICATION.number(),
+            Transport.PLAINTEXT,
             Password.of(KafkaUnit.NODE_PASSWORD),
             Duration.ofSeconds(30))) {
       return LogPosition.read(wire, ONE.topic(), ONE.partition());

@@ -29,6 +29,8 @@ import io.upm.spi.topology.Endpoint;
 import io.upm.testkit.engine.BenchContext;
 import io.upm.testkit.engine.EngineBox;
 import io.upm.testkit.engine.LocalImages;
+import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -79,6 +81,10 @@ final class KafkaUnit implements AutoCloseable {
   private final int ordinal;
   private final String mode;
   private final Supplier<List<Peer>> peers;
+
+  /** The size that its configuration is rendered for, if that is below the number of its peers. */
+  int desiredUnits = Integer.MAX_VALUE;
+
   private String image;
   private boolean started;
 
@@ -180,6 +186,14 @@ final class KafkaUnit implements AutoCloseable {
     return lifecycle.probe(instance);
   }
 
+  boolean isListening(Port port) {
+    try (Socket _ = new Socket(box.address(), port.number())) {
+      return true;
+    } catch (IOException refused) {
+      return false;
+    }
+  }
+
   void awaitReady() {
     await()
         .atMost(Duration.ofMinutes(3))
@@ -189,7 +203,7 @@ final class KafkaUnit implements AutoCloseable {
   }
 
   Path configure(Path directory) {
-    return configure(instance(), directory);
+    return configure(instance(peers.get().stream().limit(desiredUnits).toList()), directory);
   }
 
   /** As when {@code spec.units} is 1 and the other units haven't left yet. */

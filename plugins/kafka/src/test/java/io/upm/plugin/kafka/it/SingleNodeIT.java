@@ -8,6 +8,7 @@ import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.action.PlaceNode;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.NodeLogin;
+import io.upm.plugin.kafka.client.Transport;
 import io.upm.plugin.kafka.clients.KafkaClients;
 import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kafka.engine.KafkaVolumeState;
@@ -351,7 +352,11 @@ class SingleNodeIT {
   private boolean takes(String password) {
     try (KafkaConnection _ =
         KafkaConnection.open(
-            unit.box.address(), 9091, Password.of(password), Duration.ofMinutes(1))) {
+            unit.box.address(),
+            9091,
+            Transport.PLAINTEXT,
+            Password.of(password),
+            Duration.ofMinutes(1))) {
       return true;
     } catch (PluginException e) {
       assertThat(e).matches(KafkaConnection::isWrongPassword);
