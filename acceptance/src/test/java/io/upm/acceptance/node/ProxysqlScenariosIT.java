@@ -192,6 +192,7 @@ class ProxysqlScenariosIT extends ProxyScenarios {
         .containsAll(
             ProxysqlConfig.catalog(EngineVersion.parse("2.7.1")).all().stream()
                 .map(one -> one.name())
+                .filter(name -> !name.equals("require_tls"))
                 .toList());
   }
 
@@ -222,6 +223,26 @@ class ProxysqlScenariosIT extends ProxyScenarios {
     } finally {
       set.administer("SET GLOBAL require_secure_transport = OFF");
     }
+  }
+
+  @Test
+  void requireTlsAppliesToCopiedAndOwnUsersUntilItIsRemoved() {
+    admin(
+        "INSERT INTO mysql_users (username, password) VALUES ('local', 'secret')",
+        "LOAD MYSQL USERS TO RUNTIME");
+    String localUser = "SELECT max(use_ssl) FROM runtime_mysql_users WHERE username = 'local'";
+    set.setProxyField("parameters", Map.of("require_tls", true));
+    try {
+      cluster.await(
+          "TLS is required",
+          () -> ask(() -> first(USER, PASSWORD, ""), "SELECT 1").contains("SSL is required"));
+      assertThat(answers(() -> first(USER, PASSWORD, "&sslMode=REQUIRED"))).isTrue();
+      assertThat(admin(localUser)).isEqualTo("1");
+    } finally {
+      set.setProxyField("parameters", Map.of());
+    }
+    cluster.await("TLS is optional", () -> answers(() -> first(USER, PASSWORD, "")));
+    assertThat(admin(localUser)).isEqualTo("0");
   }
 
   @Test

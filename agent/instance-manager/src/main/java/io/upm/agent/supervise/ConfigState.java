@@ -88,6 +88,8 @@ final class ConfigState {
       throws IOException {
     lastAttempt = target.key();
     retryAtNanos = Long.MAX_VALUE;
+    // A plugin may learn only while it applies a parameter that it needs a restart.
+    cachedComparison = null;
     if (run.isPresent() && responding) {
       verified.record(run.get().start().configDigest());
     }

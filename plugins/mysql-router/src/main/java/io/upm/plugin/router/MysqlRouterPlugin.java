@@ -3,14 +3,20 @@ package io.upm.plugin.router;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineSeries;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Mode;
+import io.upm.spi.engine.Port;
+import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.Volume;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
+import java.util.Map;
+import java.util.Optional;
 
 /** The plugin for MySQL Router 8.0, 8.4 and 9. The router never logs in, so it has no accounts. */
 public final class MysqlRouterPlugin implements EnginePlugin {
@@ -46,6 +52,33 @@ public final class MysqlRouterPlugin implements EnginePlugin {
   @Override
   public ParameterCatalog parameters(EngineVersion version) {
     return RouterConfig.PARAMETERS;
+  }
+
+  /** The router passes TLS through to MySQL, so it needs no certificate. */
+  @Override
+  public Optional<SetDefaults> unitSetDefaults() {
+    return Optional.of(new SetDefaults("8.4.5", "", "", MINIMUM, /* tls= */ false));
+  }
+
+  @Override
+  public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
+    Port port = RouterRoute.READ_WRITE.port();
+    String uri =
+        "mysql://%s/%s"
+            .formatted(request.address(port), ConnectionRequest.encode(request.database()));
+    return Optional.of(
+        new ConnectionProfile(
+            "mysql",
+            request.port(port),
+            Map.of(
+                ConnectionProfile.DATABASE,
+                request.database(),
+                ConnectionProfile.URI,
+                uri,
+                ConnectionProfile.JDBC_URL,
+                "jdbc:" + uri + "?sslMode=REQUIRED"),
+            /* requiresLogin= */ true,
+            /* requiresTls= */ false));
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
 import io.upm.plugin.mysql.backup.pitr.BackupArchive;
 import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
+import io.upm.plugin.mysql.bootstrap.InitSql;
 import io.upm.plugin.mysql.config.MysqlConfig;
 import io.upm.plugin.mysql.config.MysqlParameters;
 import io.upm.plugin.mysql.config.UnsupportedOptions;
@@ -64,7 +65,7 @@ public final class MysqlPlugin implements EnginePlugin {
 
   @Override
   public ParameterCatalog parameters(EngineVersion version) {
-    return MysqlParameters.of(version);
+    return MysqlParameters.open(version);
   }
 
   @Override
@@ -99,14 +100,8 @@ public final class MysqlPlugin implements EnginePlugin {
   }
 
   @Override
-  public Optional<Ownership> ownership(
-      String database,
-      String user) { // Django's test runner creates and drops the database test_<name>.
-    return Optional.of(
-        new Ownership(
-            Map.of(),
-            Map.of(database, List.of("ALL"), "test_" + database, List.of("ALL")),
-            Map.of()));
+  public Optional<Ownership> ownership(String database, String user) {
+    return Optional.of(MysqlConnection.ownership(database));
   }
 
   @Override
@@ -121,7 +116,7 @@ public final class MysqlPlugin implements EnginePlugin {
 
   @Override
   public EngineLifecycle lifecycle(AgentContext context) {
-    return new MysqlLifecycle(context, news, start);
+    return new MysqlLifecycle(context, news, start, new InitSql(context));
   }
 
   @Override

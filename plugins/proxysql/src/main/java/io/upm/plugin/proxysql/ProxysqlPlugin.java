@@ -9,19 +9,27 @@ import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Limits;
+import io.upm.spi.engine.Port;
 import io.upm.spi.engine.ProxyDescriptor;
+import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** ProxySQL 2 and 3.0. */
 public final class ProxysqlPlugin implements EnginePlugin {
+  private static final String DEFAULT_VERSION = "3.0.2";
+
   @Override
   public EngineDescriptor descriptor() {
     return ProxysqlEngine.DESCRIPTOR;
@@ -30,7 +38,8 @@ public final class ProxysqlPlugin implements EnginePlugin {
   @Override
   public Optional<ProxyDescriptor> proxy() {
     return Optional.of(
-        new ProxyDescriptor("mysql", "3.0.2", ProxysqlEngine.PROXY_MODE, /* persistent= */ true));
+        new ProxyDescriptor(
+            "mysql", DEFAULT_VERSION, ProxysqlEngine.PROXY_MODE, /* persistent= */ true));
   }
 
   @Override
@@ -46,6 +55,33 @@ public final class ProxysqlPlugin implements EnginePlugin {
   @Override
   public Optional<ClientShell> shell(ShellRequest request) {
     return Optional.of(ProxysqlShell.of(request));
+  }
+
+  @Override
+  public Optional<SetDefaults> unitSetDefaults() {
+    return Optional.of(
+        new SetDefaults(DEFAULT_VERSION, "", "", new Limits(512L << 20, 100), /* tls= */ true));
+  }
+
+  @Override
+  public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
+    Port port = ProxysqlEngine.CLIENT_PORT;
+    String uri =
+        "mysql://%s/%s"
+            .formatted(request.address(port), ConnectionRequest.encode(request.database()));
+    return Optional.of(
+        new ConnectionProfile(
+            "mysql",
+            request.port(port),
+            Map.of(
+                ConnectionProfile.DATABASE,
+                request.database(),
+                ConnectionProfile.URI,
+                uri,
+                ConnectionProfile.JDBC_URL,
+                "jdbc:" + uri + "?sslMode=REQUIRED"),
+            /* requiresLogin= */ true,
+            request.isEnabled("require_tls")));
   }
 
   @Override

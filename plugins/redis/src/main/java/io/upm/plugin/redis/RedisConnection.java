@@ -3,24 +3,38 @@ package io.upm.plugin.redis;
 import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.Port;
+import java.util.HashMap;
 import java.util.Map;
 
-/** Describes how clients connect to Redis. */
+/** Describes how clients connect to Redis and to its Sentinels. */
 final class RedisConnection {
   private RedisConnection() {}
 
   static ConnectionProfile profile(ConnectionRequest request) {
-    boolean tls = request.hasCertificate();
+    boolean required = request.isEnabled("require_tls");
+    boolean cluster = RedisEngine.isCluster(request.mode());
+    // Redis Cluster 7.0 redirects a TLS client to the plain port, unless that port is closed.
+    boolean tls = required || (request.hasCertificate() && !cluster);
     Port port = tls ? RedisEngine.TLS : RedisEngine.REDIS;
+    var entries = new HashMap<String, String>();
+    entries.put(ConnectionProfile.URI, (tls ? "rediss://" : "redis://") + request.address(port));
+    entries.put("ssl", Boolean.toString(tls));
+    if (cluster) {
+      entries.put("cluster.nodes", request.address(port));
+    }
+    return new ConnectionProfile(
+        "redis", request.port(port), entries, /* requiresLogin= */ true, required);
+  }
+
+  /** Sentinels of their own UnitSet don't offer TLS. */
+  static ConnectionProfile sentinelProfile(ConnectionRequest request) {
+    String address = request.address(RedisEngine.SENTINEL);
     return new ConnectionProfile(
         "redis",
-        request.port(port),
+        request.port(RedisEngine.SENTINEL),
         Map.of(
-            ConnectionProfile.URI,
-            (tls ? "rediss://" : "redis://") + request.address(port),
-            "ssl",
-            Boolean.toString(tls)),
+            ConnectionProfile.URI, "redis://" + address, "sentinel.nodes", address, "ssl", "false"),
         /* requiresLogin= */ true,
-        request.isEnabled("require_tls"));
+        /* requiresTls= */ false);
   }
 }

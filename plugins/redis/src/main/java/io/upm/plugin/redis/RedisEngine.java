@@ -102,6 +102,9 @@ public final class RedisEngine {
   /** The minimum resources for a server, its agent and a few thousand keys. */
   public static final Limits MINIMUM = new Limits(256L << 20, 100);
 
+  /** The version of a new UnitSet that names none. */
+  static final String DEFAULT_VERSION = "7.0.15";
+
   /** User and group of the official image. */
   private static final int USER_ID = 999;
 

@@ -48,7 +48,7 @@ public final class RedisPlugin implements EnginePlugin {
 
   @Override
   public ParameterCatalog parameters(EngineVersion version) {
-    return RedisParameters.of(version);
+    return RedisParameters.open(version);
   }
 
   @Override
@@ -85,7 +85,7 @@ public final class RedisPlugin implements EnginePlugin {
   public Optional<SetDefaults> unitSetDefaults() {
     return Optional.of(
         new SetDefaults(
-            "7.0.15",
+            RedisEngine.DEFAULT_VERSION,
             RedisEngine.REPLICATION_MODE,
             RedisEngine.REPLICATION_MODE,
             new Limits(512L << 20, 100),

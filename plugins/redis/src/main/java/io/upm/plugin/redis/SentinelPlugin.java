@@ -7,8 +7,11 @@ import io.upm.plugin.redis.sentinel.SentinelParameters;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import java.util.Locale;
@@ -33,6 +36,9 @@ public final class SentinelPlugin implements EnginePlugin {
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
     return switch (name.strip().toLowerCase(Locale.ROOT).replace('_', '-')) {
+      case "require-tls" ->
+          Optional.of(
+              "leave it out: only the Sentinels of a Redis UnitSet in the mode sentinel can use TLS");
       case "quorum" -> Optional.of("leave it out: the quorum is a majority of spec.sentinel");
       case "master-reboot-down-after-period" ->
           Optional.of("leave it out: a restarted source is replaced at once");
@@ -43,6 +49,18 @@ public final class SentinelPlugin implements EnginePlugin {
   @Override
   public boolean sharesUser(Set<String> purposes) {
     return RedisEngine.sharesUser(purposes);
+  }
+
+  @Override
+  public Optional<SetDefaults> unitSetDefaults() {
+    return Optional.of(
+        new SetDefaults(
+            RedisEngine.DEFAULT_VERSION, "", "", RedisEngine.MINIMUM, /* tls= */ false));
+  }
+
+  @Override
+  public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
+    return Optional.of(RedisConnection.sentinelProfile(request));
   }
 
   @Override

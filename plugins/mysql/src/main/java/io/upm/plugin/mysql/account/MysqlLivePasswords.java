@@ -7,6 +7,7 @@ import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.SemiSyncCheck;
+import io.upm.plugin.mysql.client.SuperuserAccounts;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
@@ -33,18 +34,23 @@ public final class MysqlLivePasswords implements LiveAccounts {
   /** The accounts that this plugin creates. The same names with other hosts belong to the user. */
   private static final String ACCOUNTS =
       """
-      SELECT user, host,
+      SELECT user, host, %1$s AS marked,
         COALESCE(JSON_CONTAINS_PATH(user_attributes, 'one', '$.additional_password'), 0) AS second
-      FROM mysql.user WHERE host IN ('localhost', '%')\
-      """;
+      FROM mysql.user WHERE host IN ('localhost', '%%') OR %1$s\
+      """
+          .formatted(SuperuserAccounts.IS_MARKED);
 
   private static final String RETAINING_OLD = "?@? IDENTIFIED BY ? RETAIN CURRENT PASSWORD";
   private static final String REPLACING = "?@? IDENTIFIED BY ?";
 
   private final Accounts current;
 
-  /** An account as stored on the server. */
-  private record ServerAccount(String user, String host, boolean hasSecondary) {}
+  /**
+   * An account as stored on the server.
+   *
+   * @param key the key of its password in the Secret
+   */
+  private record ServerAccount(String user, String host, String key, boolean hasSecondary) {}
 
   public MysqlLivePasswords(Accounts current) {
     this.current = current;
@@ -56,7 +62,10 @@ public final class MysqlLivePasswords implements LiveAccounts {
     try (MysqlSession session =
         Administrator.session(instance, TIMEOUT, current, desired, previous)) {
       Set<String> accepted = usersWithAcceptedPassword(instance, changes);
-      List<ServerAccount> accounts = accounts(session);
+      if (!SuperuserAccounts.tryLock(session)) {
+        return Optional.of("superuser_networks is being applied");
+      }
+      List<ServerAccount> accounts = accounts(instance, session);
       if (session.isWritable()) {
         return alterUsers(session, accounts, changes, accepted);
       }
@@ -81,9 +90,9 @@ public final class MysqlLivePasswords implements LiveAccounts {
   public Optional<String> settle(Instance instance, Accounts previous) {
     try (MysqlSession session = Administrator.session(instance, TIMEOUT, current)) {
       List<ServerAccount> withTwoPasswords =
-          accounts(session).stream()
-              .filter(account ->
-                  account.hasSecondary() && previous.password(account.user()).isPresent())
+          accounts(instance, session).stream()
+              .filter(
+                  account -> account.hasSecondary() && previous.password(account.key()).isPresent())
               .toList();
       if (!session.isWritable()) {
         String user = instance.user(MysqlEngine.REPLICATION);
@@ -136,7 +145,7 @@ public final class MysqlLivePasswords implements LiveAccounts {
     for (PasswordChange change : changes) {
       Need need = PasswordChanges.need(change, accepted.contains(change.user()));
       for (ServerAccount account : accounts) {
-        if (need != Need.NOTHING && account.user().equals(change.user())) {
+        if (need != Need.NOTHING && account.key().equals(change.user())) {
           parts.add(need == Need.CHANGE ? RETAINING_OLD : REPLACING);
           values.addAll(List.of(account.user(), account.host(), change.desired().reveal()));
         }
@@ -171,13 +180,17 @@ public final class MysqlLivePasswords implements LiveAccounts {
     return blocker;
   }
 
-  private static List<ServerAccount> accounts(MysqlSession session) throws SQLException {
+  private static List<ServerAccount> accounts(Instance instance, MysqlSession session)
+      throws SQLException {
     var accounts = new ArrayList<ServerAccount>();
     for (Map<String, String> row : session.rows(ACCOUNTS)) {
       accounts.add(
           new ServerAccount(
               row.getOrDefault("user", ""),
               row.getOrDefault("host", ""),
+              "1".equals(row.get("marked"))
+                  ? instance.user(MysqlEngine.ADMIN)
+                  : row.getOrDefault("user", ""),
               row.getOrDefault("second", "0").equals("1")));
     }
     return accounts;

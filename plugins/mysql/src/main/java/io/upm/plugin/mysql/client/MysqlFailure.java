@@ -9,6 +9,7 @@ import java.util.Set;
 public final class MysqlFailure {
   private static final int TOO_MANY_CONNECTIONS = 1040;
   private static final int ACCESS_DENIED = 1045;
+  private static final int ACCOUNT_LOCKED = 3118;
   private static final int SERVER_SHUTDOWN = 1053;
 
   /** The error in {@code offline_mode}, in which only administrators can log in. */
@@ -40,6 +41,10 @@ public final class MysqlFailure {
   /** Whether a password violates the server's policy, because it is weak or was used recently. */
   public static boolean isPasswordNotAllowed(SQLException failure) {
     return PASSWORD_NOT_ALLOWED.contains(failure.getErrorCode());
+  }
+
+  static boolean isAccountLocked(SQLException failure) {
+    return failure.getErrorCode() == ACCOUNT_LOCKED;
   }
 
   /** Whether the server has reached its connection limit. */

@@ -137,4 +137,13 @@ public record MysqlServerState(
         otherChannels,
         semiSync);
   }
+
+  /** Whether it has no transactions, apart from the purged one that stands for {@code init_sql}. */
+  public boolean isNewlyInitialized() {
+    GtidSet received = received();
+    return received.isEmpty()
+        || (received.count() == 1
+            && received.equals(gtids.purged())
+            && received.contains(identity.uuid(), 1));
+  }
 }

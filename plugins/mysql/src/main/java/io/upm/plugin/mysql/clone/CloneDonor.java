@@ -6,6 +6,7 @@ import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.client.SuperuserAccounts;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.engine.EngineVersion;
@@ -66,12 +67,15 @@ public record CloneDonor(
    * @throws PluginException of kind USER if it can't be cloned, or TRANSIENT if it is unreachable
    */
   public long bytes() {
-    try (MysqlSession session = MysqlSession.open(administrator, LocalMysql.TIMEOUT)) {
+    try (MysqlSession session =
+        SuperuserAccounts.openForReading(administrator, LocalMysql.TIMEOUT)) {
       session
           .row("SELECT @@GLOBAL.version AS version")
           .flatMap(row -> EngineVersion.tryParse(row.getOrDefault("version", "")))
           .ifPresent(version -> CloneRules.checkVersion(unit, version, recipient));
-      if (session.rows(HAS_BACKUP_ADMIN, login.user()).isEmpty()) {
+      // The reader doesn't see the privileges of other accounts.
+      if (session.rows(HAS_BACKUP_ADMIN, login.user()).isEmpty()
+          && !SuperuserAccounts.isReader(session)) {
         throw PluginException.user(
             ("user \"%s\" may not clone unit %s: GRANT BACKUP_ADMIN ON *.* TO '%s'@'%%',"
                         + " on the")

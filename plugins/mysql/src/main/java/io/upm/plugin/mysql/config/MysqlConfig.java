@@ -8,21 +8,19 @@ import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ConfigRenderer;
+import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineSeries;
 import io.upm.spi.instance.Instance;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Renders {@code my.cnf}. */
 public final class MysqlConfig implements ConfigRenderer {
-  /**
-   * These variables exist only once their plugin is loaded, which validating the file doesn't do.
-   */
-  private static final String SEMI_SYNC_VARIABLES = "rpl_semi_sync_";
-
   /** There is one template for each release series. */
   private final ConfigTemplates templates = new ConfigTemplates(MysqlConfig.class);
 
@@ -31,7 +29,15 @@ public final class MysqlConfig implements ConfigRenderer {
     Instance instance = input.instance();
     int units = instance.identity().ordinal() + 1;
     return new ConfigCheck(input, MysqlEngine.MINIMUM)
-        .parameters(MysqlParameters.of(instance.version()), DefaultTimeZone::check)
+        .parameters(
+            MysqlParameters.open(instance.version()),
+            values ->
+                Stream.of(
+                        DefaultTimeZone.check(values),
+                        UpmParameters.check(input),
+                        UnlistedOptions.check(values))
+                    .flatMap(List::stream)
+                    .toList())
         .then(() -> sizing(input).problems())
         .require(units <= ServerId.MAX_UNITS, "spec.units", units, "at most " + ServerId.MAX_UNITS)
         .socket(MysqlDataLayout.of(instance).socketX())
@@ -58,9 +64,25 @@ public final class MysqlConfig implements ConfigRenderer {
     values.put("group_name", GroupIdentity.name(instance.identity()));
     values.put("group_address", OptionValue.of(GroupIdentity.address(instance)));
     values.put("sized", options(sizing(input).values()));
-    values.put("set", options(new TreeMap<>(input.parameters())));
+    values.put("set", options(userOptions(input)));
     String text = templates.render("my-" + series + ".cnf.peb", values);
-    return List.of(new ConfigFile(MysqlDataLayout.OPTIONS, text, false));
+    var files = new ArrayList<>(List.of(new ConfigFile(MysqlDataLayout.OPTIONS, text, false)));
+    files.addAll(UpmParameters.render(input.parameters()));
+    return files;
+  }
+
+  private static Map<String, String> userOptions(ConfigInput input) {
+    ParameterCatalog listed = MysqlParameters.of(input.instance().version());
+    var options = new TreeMap<String, String>();
+    UpmParameters.toServerOptions(input.parameters())
+        .forEach((name, value) -> {
+          if (listed.find(name).isPresent()) {
+            options.put(name, value);
+          } else {
+            options.put(UnlistedOptions.variableName(name), UnlistedOptions.value(value));
+          }
+        });
+    return options;
   }
 
   private static MysqlSizing sizing(ConfigInput input) {
@@ -89,7 +111,8 @@ public final class MysqlConfig implements ConfigRenderer {
     return options;
   }
 
+  /** Validating the file loads no plugins, so their variables would be unknown. */
   private static String optionName(String parameter) {
-    return parameter.startsWith(SEMI_SYNC_VARIABLES) ? "loose_" + parameter : parameter;
+    return UnlistedOptions.isOfPlugin(parameter) ? "loose_" + parameter : parameter;
   }
 }

@@ -1,14 +1,15 @@
 package io.upm.plugin.mysql.config;
 
+import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineVersion;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
-/** Gives advice for common my.cnf options that users can't set here under that name. */
+/** Names the options that users can't set, or not under that name, and gives advice for each. */
 public final class UnsupportedOptions {
   private static final Set<String> MANAGED =
       Set.of(
@@ -45,9 +46,42 @@ public final class UnsupportedOptions {
           "tmpdir",
           "user");
 
-  /** UPM sets the options of these server plugins, except for those in the catalog. */
-  private static final Set<String> MANAGED_PREFIXES =
-      Set.of("group_replication_", "rpl_semi_sync_replica_", "rpl_semi_sync_source_");
+  /** Groups of options that UPM sets, or whose defaults it relies on. */
+  private static final Pattern MANAGED_GROUPS =
+      Pattern.compile(
+          String.join(
+              "|",
+              "(admin|early_plugin|plugin|relay_log|report|rpl_semi_sync|ssl|mysqlx_ssl)(_.*)?",
+              "gtid_(?!executed_compression_period).*|server_(uuid|id_bits)|tls_(?!version).*",
+              "group_replication(?!_flow_control_|_transaction_size_limit|_compression_threshold"
+                  + "|_communication_max_message_size|_poll_spin_loops).*",
+              "clone|innodb|grant_tables|networking|name_resolve|replica_start|log_bin_index",
+              "init_(file|replica)|offline_mode|terminology_use_previous|log_error_services"));
+
+  /** Options that name a file or directory. Only UPM's own are backed up and cloned. */
+  private static final Pattern PATHS =
+      Pattern.compile(
+          "(?!ft_stopword_file$)(.*_(dir|directory|directories|file|filename|path|tmpdir)|basedir|chroot)");
+
+  /** Options with which servers would diverge, or their data couldn't be restored elsewhere. */
+  private static final Pattern UNSAFE =
+      Pattern.compile(
+          String.join(
+              "|",
+              "replicate_.*|binlog_(do_db|ignore_db|error_action|encryption)|keyring_.*",
+              "replica_(skip_errors|exec_mode)|sql_replica_skip_counter|sql_log_bin",
+              "innodb_(force_.*|read_only|dedicated_server|(redo|undo)_log_encrypt)"));
+
+  /** Options with which mysqld does something else than serve. */
+  private static final Pattern COMMANDS =
+      Pattern.compile(
+          "daemonize|help|initialize(_insecure)?|print_defaults|no_.*|upgrade|validate_config|version");
+
+  /** The server accepts these in front of any option. */
+  private static final Pattern MODIFIER = Pattern.compile("^(loose|skip|disable|enable|maximum)_");
+
+  private static final Set<String> VARIABLES_WITH_MODIFIER =
+      Set.of("skip_external_locking", "skip_show_database");
 
   private static final Set<String> AUTHENTICATION =
       Set.of("authentication_policy", "default_authentication_plugin");
@@ -55,9 +89,14 @@ public final class UnsupportedOptions {
   /** Renamed options, apart from those in which only "slave" or "master" was replaced. */
   private static final Map<String, String> RENAMED =
       Map.of(
-          "expire_logs_days", "binlog_expire_logs_seconds",
-          "innodb_log_file_size", "innodb_redo_log_capacity",
-          "tx_isolation", "transaction_isolation");
+          "expire_logs_days",
+          "binlog_expire_logs_seconds",
+          "innodb_log_file_size",
+          "innodb_redo_log_capacity",
+          "time_zone",
+          "default_time_zone",
+          "tx_isolation",
+          "transaction_isolation");
 
   /** Hints for replacements whose unit differs. */
   private static final Map<String, String> UNIT_HINTS =
@@ -67,9 +106,9 @@ public final class UnsupportedOptions {
 
   private UnsupportedOptions() {}
 
-  /** Returns what to do instead, or empty for an unknown name. */
+  /** Returns what to do instead, or empty for a name that users may set. */
   public static Optional<String> advice(String name, EngineVersion version) {
-    String option = name.strip().toLowerCase(Locale.ROOT).replace('-', '_');
+    String option = OpenParameters.comparableName(name);
     ParameterCatalog catalog = MysqlParameters.of(version);
     if (catalog.find(option).isPresent()) {
       return Optional.empty();
@@ -84,11 +123,32 @@ public final class UnsupportedOptions {
         .find(currentName)
         .map(Parameter::name)
         .map(found -> "write " + found + UNIT_HINTS.getOrDefault(found, ""))
-        .or(() ->
-            MANAGED.contains(currentName)
-                    || MANAGED_PREFIXES.stream().anyMatch(currentName::startsWith)
-                ? Optional.of("leave it out, because UPM sets it")
-                : Optional.empty());
+        .or(() -> reservedAdvice(currentName))
+        .or(() -> modifierAdvice(currentName, version))
+        .or(() -> MysqlParameters.hintForOtherVersion(option, version));
+  }
+
+  private static Optional<String> reservedAdvice(String option) {
+    if (MANAGED.contains(option)
+        || MANAGED_GROUPS.matcher(option).matches()
+        || PATHS.matcher(option).matches()) {
+      return Optional.of("leave it out, because UPM sets it");
+    }
+    if (UNSAFE.matcher(option).matches()) {
+      return Optional.of("leave it out, because failover, cloning or backups would be unsafe");
+    }
+    return COMMANDS.matcher(option).matches()
+        ? Optional.of("leave it out, because UPM starts and upgrades the server")
+        : Optional.empty();
+  }
+
+  /** A modifier would get past the checks of the option behind it. */
+  private static Optional<String> modifierAdvice(String option, EngineVersion version) {
+    String modified = MODIFIER.matcher(option).replaceFirst("");
+    return modified.equals(option) || VARIABLES_WITH_MODIFIER.contains(option)
+        ? Optional.empty()
+        : advice(modified, version)
+            .or(() -> Optional.of("write %s, with a value".formatted(modified)));
   }
 
   /** {@code mysql_native_password} is disabled by default in 8.4, and removed in 9. */

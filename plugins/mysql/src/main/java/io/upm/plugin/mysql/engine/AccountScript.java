@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.engine;
 
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.ReplicationPassword;
+import io.upm.plugin.mysql.client.SuperuserAccounts;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.Account;
@@ -76,7 +77,18 @@ public final class AccountScript {
           "ALTER USER %s IDENTIFIED BY ", user, password(MysqlEngine.ADMIN).orElseThrow());
       execute(GRANT_ALL, user);
     }
+    updateSuperuserAccounts(password(MysqlEngine.ADMIN).orElseThrow());
     return addOtherAccounts();
+  }
+
+  /**
+   * The agent logs in to one of the accounts of {@code superuser_networks}, if the data has them.
+   */
+  private void updateSuperuserAccounts(Password password) {
+    lines.add("SET SESSION group_concat_max_len = 1048576;");
+    prepare(
+        ("COALESCE((SELECT CONCAT('ALTER USER ', GROUP_CONCAT(QUOTE(CONVERT(user USING utf8mb4)), '@', QUOTE(host), ' IDENTIFIED BY ', QUOTE(%s)), ' PASSWORD EXPIRE NEVER') FROM mysql.user WHERE %s), 'DO 0')")
+            .formatted(hexLiteral(password.reveal()), SuperuserAccounts.IS_MARKED));
   }
 
   private void begin() {

@@ -23,6 +23,7 @@ import java.util.List;
  *   <li>Initialize a staging directory, and create the accounts from standard input in the same
  *       run. There is no network and no binary log, so every new unit has an empty GTID set and can
  *       replicate from any other.
+ *   <li>Run the user's {@code init_sql}, if this unit begins a new set.
  *   <li>Flush, and rename the directory into place.
  * </ol>
  *
@@ -35,9 +36,11 @@ final class Initialization {
   static final String DICTIONARY = "mysql.ibd";
 
   private final AgentContext context;
+  private final NewDataStep initSql;
 
-  Initialization(AgentContext context) {
+  Initialization(AgentContext context, NewDataStep initSql) {
     this.context = context;
+    this.initSql = initSql;
   }
 
   static boolean isDone(MysqlDataLayout layout) {
@@ -58,6 +61,7 @@ final class Initialization {
       Path newData = staging.path().resolve("data");
       new DataDirectoryInitializer(context.processes(), layout)
           .initialize(newData, staging.path(), accounts);
+      initSql.run(instance, newData, staging.path());
       DirectoryId.generate(newData);
       Directories.flushAll(newData);
       Files.move(newData, layout.server(), StandardCopyOption.ATOMIC_MOVE);

@@ -1,10 +1,12 @@
 package io.upm.plugin.mysql.engine;
 
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.config.UnlistedSettings;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.account.LoginWatch;
 import io.upm.plugin.mysql.account.MysqlLivePasswords;
+import io.upm.plugin.mysql.account.SuperuserWatch;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -47,11 +49,14 @@ public final class MysqlLifecycle implements EngineLifecycle {
   private final ServerCertificate certificate;
   private final HeldStart start;
   private final LoginWatch logins;
+  private final SuperuserWatch superuser;
 
-  public MysqlLifecycle(AgentContext context, EventRefresh news, HeldStart start) {
+  public MysqlLifecycle(
+      AgentContext context, EventRefresh news, HeldStart start, NewDataStep initSql) {
     this.start = start;
+    this.superuser = new SuperuserWatch(context.accounts(), context.clock());
     this.accounts = context.accounts();
-    this.initialization = new Initialization(context);
+    this.initialization = new Initialization(context, initSql);
     this.probe = new MysqlProbe(context, news);
     this.variables = new LiveVariables(context.accounts());
     this.passwords = new MysqlLivePasswords(context.accounts());
@@ -101,6 +106,8 @@ public final class MysqlLifecycle implements EngineLifecycle {
     FileWork.run("the binary log can't be truncated", () -> BinlogTruncation.finish(layout));
     FileWork.run("the last shutdown can't be checked", () -> checkLastRun(instance, layout));
     certificate.forget();
+    superuser.forget();
+    UnlistedSettings.forget(instance);
     return new ProcessSpec(command(instance), Map.of(), instance.layout().data());
   }
 
@@ -155,7 +162,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
     if (!health.alive()) {
       return health;
     }
-    Health refreshed = certificate.refresh(instance, health);
+    Health refreshed = superuser.reconcile(instance, certificate.refresh(instance, health));
     return logins
         .advice(instance)
         .map(advice -> refreshed.withFact(Health.ADVICE + "administrator", advice))
@@ -207,6 +214,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
 
   @Override
   public void close() {
+    superuser.close();
     probe.close();
     metrics.close();
   }

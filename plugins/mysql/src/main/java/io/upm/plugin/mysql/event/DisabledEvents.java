@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.event;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.client.SuperuserAccounts;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.instance.Peer;
 import java.sql.SQLException;
@@ -63,7 +64,7 @@ public record DisabledEvents(String names) {
    * @return empty if replication has disabled some there, so that it can't be determined
    */
   private static Optional<List<String>> disabled(MysqlLogin login, boolean onlyIfWritable) {
-    try (MysqlSession session = MysqlSession.open(login, TIMEOUT)) {
+    try (MysqlSession session = SuperuserAccounts.openForReading(login, TIMEOUT)) {
       boolean asked =
           !onlyIfWritable
               || session

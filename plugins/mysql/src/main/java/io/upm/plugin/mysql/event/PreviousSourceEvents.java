@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.event;
 
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.client.SuperuserAccounts;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,7 +26,7 @@ public record PreviousSourceEvents(MysqlLogin administrator, String uuid) {
    *     replaced, or has replicated event changes from a later source
    */
   public Optional<Set<String>> disabled() {
-    try (MysqlSession session = MysqlSession.open(administrator, TIMEOUT)) {
+    try (MysqlSession session = SuperuserAccounts.openForReading(administrator, TIMEOUT)) {
       boolean same =
           session.row("SELECT @@GLOBAL.server_uuid AS uuid").orElseThrow().containsValue(uuid);
       return same ? EventWatch.disabled(session).map(Set::copyOf) : Optional.empty();

@@ -23,6 +23,7 @@ final class LiveConfigUpdate {
   private final ParameterCatalog catalog;
   private final OptionFile currentFile;
   private final AppliedValues applied;
+  private final UnlistedVariables unlisted;
   private final MysqlSession session;
 
   /**
@@ -33,7 +34,9 @@ final class LiveConfigUpdate {
       ParameterCatalog catalog,
       OptionFile currentFile,
       AppliedValues applied,
+      UnlistedVariables unlisted,
       MysqlSession session) {
+    this.unlisted = unlisted;
     this.catalog = catalog;
     this.currentFile = currentFile;
     this.applied = applied;
@@ -63,6 +66,8 @@ final class LiveConfigUpdate {
         pending.add(new VariableChange(parameter, now, value));
         before.put(change.name(), change.before());
         after.put(change.name(), change.after());
+      } else if (parameter == null) {
+        unlisted.toVariableChange(change, current).ifPresent(pending::add);
       }
     }
     try {

@@ -1,11 +1,13 @@
 package io.upm.plugin.mysql.live;
 
 import io.upm.plugin.kit.config.SettingChanges;
+import io.upm.plugin.kit.config.UnlistedSettings;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.config.MysqlParameters;
 import io.upm.plugin.mysql.config.OptionValue;
+import io.upm.plugin.mysql.config.UnlistedOptions;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
@@ -37,8 +39,17 @@ public final class LiveVariables implements LiveParameters {
 
   @Override
   public List<ParameterChange> changes(Instance instance, Path before, Path after) {
+    UnlistedSettings unlisted = UnlistedSettings.of(instance);
     return changes(
-        MysqlParameters.of(instance.version()), OptionFile.in(before), OptionFile.in(after));
+            MysqlParameters.of(instance.version()), OptionFile.in(before), OptionFile.in(after))
+        .stream()
+        .map(change ->
+            UnlistedOptions.isUnlisted(change.name(), instance.version())
+                    && !unlisted.needsRestart(change.name())
+                ? new ParameterChange(
+                    change.name(), change.before(), change.after(), Impact.DYNAMIC)
+                : change)
+        .toList();
   }
 
   /**
@@ -68,6 +79,7 @@ public final class LiveVariables implements LiveParameters {
               MysqlParameters.of(instance.version()),
               OptionFile.in(instance.layout().config()),
               AppliedValues.of(instance),
+              new UnlistedVariables(UnlistedSettings.of(instance), session),
               session)
           .apply(changes);
     } catch (SQLException e) {

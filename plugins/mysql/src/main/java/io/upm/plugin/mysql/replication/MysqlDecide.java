@@ -189,7 +189,7 @@ final class MysqlDecide {
         situation.unknown().isEmpty()
             && situation.others(source).stream().allMatch(other -> other.isFullyExecutedOn(source));
     boolean lostAll =
-        source.state().received().isEmpty()
+        source.state().isNewlyInitialized()
             && situation.memory().facts().containsKey(MysqlSituation.HAS_DATA);
     if (recordedUuid.isEmpty() || holdsEverything && !lostAll) {
       return Optional.of(MysqlFirstSource.adopt(situation, source));
@@ -231,7 +231,7 @@ final class MysqlDecide {
     String promote =
         ("restore its data; or promote %1$s instead: upm promote --to %1$s" + " --accept-data-loss")
             .formatted(survivor.name());
-    return source.state().received().isEmpty()
+    return source.state().isNewlyInitialized()
         ? promote
         : MessageText.truncate(
             "%s; or rebuild %s, which discards %s"
@@ -386,6 +386,11 @@ final class MysqlDecide {
                   source,
                   true,
                   "commits on %s can now wait for replicas".formatted(source.name()))));
+    }
+    // A replica that must be cloned first can't acknowledge anything until then.
+    Optional<Decision> reclone = MysqlRebuild.next(situation, source);
+    if (reclone.isPresent()) {
+      return reclone;
     }
     return Optional.of(
         situation.waitFor(

@@ -143,11 +143,11 @@ class MysqlConfigTest {
   }
 
   @Test
-  void refusesWhatTheCatalogueDoesNotHave() {
-    assertThat(problems(anInstance(), Map.of("server_id", "7")))
+  void refusesATypoOfAListedName() {
+    assertThat(problems(anInstance(), Map.of("max_conections", "70")))
         .singleElement()
         .asString()
-        .contains("\"server_id\" is not allowed");
+        .contains("write max_connections");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.mysql.MysqlInstances;
+import io.upm.plugin.mysql.bootstrap.InitSql;
 import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
@@ -28,7 +29,8 @@ class InitializationTest {
   void prepare(@TempDir Path root) throws IOException {
     instance = MysqlInstances.anInstance().root(root).build();
     data = Files.createDirectories(instance.layout().data());
-    lifecycle = new MysqlLifecycle(context, new EventRefresh(), new HeldStart());
+    lifecycle =
+        new MysqlLifecycle(context, new EventRefresh(), new HeldStart(), new InitSql(context));
   }
 
   private List<String> content() throws IOException {

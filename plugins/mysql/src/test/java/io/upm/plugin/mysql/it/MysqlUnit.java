@@ -11,11 +11,14 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.Password;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
+import io.upm.spi.config.Impact;
+import io.upm.spi.config.ParameterChange;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.LiveParameters;
 import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.topology.Endpoint;
@@ -170,20 +173,49 @@ public final class MysqlUnit implements AutoCloseable {
   }
 
   void configure() {
-    var input = new ConfigInput(instance, parameters);
+    check(render(parameters, instance.layout().config()));
+  }
+
+  Path render(Map<String, String> values, Path directory) {
+    var input = new ConfigInput(instance, values);
     var renderer = new MysqlPlugin().config();
     assertThat(renderer.check(input)).isEmpty();
     try {
-      Files.createDirectories(instance.layout().config());
+      Files.createDirectories(directory);
+      Files.deleteIfExists(directory.resolve("upm.conf"));
       for (ConfigFile file : renderer.render(input)) {
-        Files.writeString(instance.layout().config().resolve(file.path()), file.content());
+        Files.writeString(directory.resolve(file.path()), file.content());
       }
+      return directory;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    ProcessSpec check = lifecycle.checkConfig(instance, instance.layout().config()).orElseThrow();
+  }
+
+  private void check(Path directory) {
+    ProcessSpec check = lifecycle.checkConfig(instance, directory).orElseThrow();
     ProcessRunner.Result result = processes.run(check, new byte[0], PATIENCE);
-    assertThat(result.succeeded()).as(result.output()).isTrue();
+    assertThat(result.succeeded()).as(result::output).isTrue();
+  }
+
+  /**
+   * Changes the parameters of the running server as its agent does.
+   *
+   * @return the changes, with their impact as it is known afterwards
+   */
+  List<ParameterChange> reconfigure(Map<String, String> values) {
+    Path active = instance.layout().config();
+    Path candidate = render(values, instance.layout().data().resolve("candidate"));
+    check(candidate);
+    LiveParameters live = lifecycle.live().orElseThrow();
+    live.apply(
+        instance,
+        live.changes(instance, active, candidate).stream()
+            .filter(change -> change.impact() == Impact.DYNAMIC)
+            .toList());
+    List<ParameterChange> changes = live.changes(instance, active, candidate);
+    render(values, active);
+    return changes;
   }
 
   public void start() {

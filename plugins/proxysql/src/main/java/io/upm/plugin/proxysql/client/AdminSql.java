@@ -22,6 +22,12 @@ public final class AdminSql {
   public static final String LOAD_SERVERS = "LOAD MYSQL SERVERS TO RUNTIME";
   public static final String LOAD_RULES = "LOAD MYSQL QUERY RULES TO RUNTIME";
 
+  /** The table on disk that exists while {@code require_tls} is on. */
+  public static final String TLS_TABLE = "upm_require_tls";
+
+  public static final String FIND_TLS_TABLE =
+      "SELECT 1 FROM disk.sqlite_master WHERE name = '" + TLS_TABLE + "'";
+
   private AdminSql() {}
 
   /**

@@ -2,6 +2,7 @@ package io.upm.plugin.proxysql.engine;
 
 import io.upm.plugin.kit.CertificateRenewal;
 import io.upm.plugin.kit.LastGoodCertificate;
+import io.upm.plugin.kit.config.UnlistedSettings;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
@@ -52,6 +53,7 @@ public final class ProxysqlLifecycle implements EngineLifecycle, LiveAccounts {
     var files = new ProxysqlFiles(instance);
     files.create();
     files.installCertificate();
+    UnlistedSettings.forget(instance);
     Path configuration = files.writeStartConfiguration(context.accounts());
     // --reload prefers the file's variables, and keeps the saved servers, users and rules.
     return new ProcessSpec(

@@ -1,11 +1,11 @@
 package io.upm.plugin.proxysql.engine;
 
 import io.upm.plugin.kit.config.SettingChanges;
+import io.upm.plugin.kit.config.UnlistedSettings;
 import io.upm.plugin.proxysql.client.AdminSql;
 import io.upm.plugin.proxysql.client.WireSession;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
-import io.upm.spi.config.Impact;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.config.ParameterChange;
 import io.upm.spi.instance.Instance;
@@ -24,31 +24,39 @@ import java.util.stream.Collectors;
 /** Changes the variables of a running ProxySQL. */
 record ProxysqlVariables(LocalAdmin local) implements LiveParameters {
 
-  /** Removing a variable whose default isn't in the catalogue takes a restart. */
+  /** Removing a variable that ProxySQL started with takes a restart, unless it is listed. */
   @Override
   public List<ParameterChange> changes(Instance instance, Path before, Path after) {
     ParameterCatalog catalog = ProxysqlConfig.catalog(instance.version());
+    UnlistedSettings unlisted = UnlistedSettings.of(instance);
     return SettingChanges.between(
         catalog,
         ProxysqlConfig.read(before),
         ProxysqlConfig.read(after),
         (parameter, _, value) ->
             Optional.of(
-                value.isEmpty() && !catalog.all().contains(parameter)
-                    ? Impact.RESTART
-                    : parameter.impact()));
+                catalog.lists(parameter.name())
+                    ? parameter.impact()
+                    : unlisted.impact(parameter.name(), value)));
   }
 
+  /** The next probe applies {@code require_tls}. */
   @Override
   public void apply(Instance instance, List<ParameterChange> changes) {
     ParameterCatalog catalog = ProxysqlConfig.catalog(instance.version());
+    UnlistedSettings unlisted = UnlistedSettings.of(instance);
+    Map<String, String> current = local.use(instance, ProxysqlVariables::read);
     var values = new TreeMap<String, String>();
-    changes.forEach(change ->
-        values.put(
-            change.name(),
-            change.after().isEmpty()
-                ? catalog.find(change.name()).orElseThrow().defaultValue()
-                : change.after()));
+    for (ParameterChange change : changes) {
+      String name = change.name();
+      if (!catalog.lists(name) && change.before().isEmpty() && current.containsKey(name)) {
+        unlisted.recordDefault(name, current.getOrDefault(name, ""));
+      }
+      String defaultValue =
+          unlisted.defaultValue(name).orElse(catalog.find(name).orElseThrow().defaultValue());
+      values.put(name, change.after().isEmpty() ? defaultValue : change.after());
+    }
+    values.remove(RequiredTls.PARAMETER);
     setAllOrNone(instance, values);
   }
 
@@ -116,17 +124,18 @@ record ProxysqlVariables(LocalAdmin local) implements LiveParameters {
   public List<String> drift(Instance instance, Path configuration) {
     Map<String, String> actual = local.use(instance, ProxysqlVariables::read);
     var drift = new ArrayList<String>();
-    ProxysqlConfig.read(configuration)
-        .forEach((name, value) -> {
-          if (!actual.containsKey(name)) {
-            drift.add("This ProxySQL has no variable %s. Remove the parameter.".formatted(name));
-          } else if (!value.equalsIgnoreCase(actual.get(name))
-              && !name.equals(ProxysqlProbe.MONITOR_ENABLED)) {
-            drift.add(
-                "%s is \"%s\" in ProxySQL, and \"%s\" in the configuration. Set it with the action set-variable, or change the parameter."
-                    .formatted(name, actual.get(name), value));
-          }
-        });
+    Map<String, String> configured = ProxysqlConfig.read(configuration);
+    configured.remove(RequiredTls.PARAMETER);
+    configured.forEach((name, value) -> {
+      if (!actual.containsKey(name)) {
+        drift.add("This ProxySQL has no variable %s. Remove the parameter.".formatted(name));
+      } else if (!value.equalsIgnoreCase(actual.get(name))
+          && !name.equals(ProxysqlProbe.MONITOR_ENABLED)) {
+        drift.add(
+            "%s is \"%s\" in ProxySQL, and \"%s\" in the configuration. Set it with the action set-variable, or change the parameter."
+                .formatted(name, actual.get(name), value));
+      }
+    });
     return drift;
   }
 }

@@ -28,6 +28,7 @@ SELECT user, host, plugin, HEX(authentication_string) AS hash,
 FROM mysql.user
 WHERE user <> '' AND authentication_string <> '' AND account_locked = 'N' AND password_expired = 'N'
   AND ssl_type IN ('', 'ANY') AND plugin IN ('caching_sha2_password', 'mysql_native_password')
+  AND NOT (User_attributes ->> '$.metadata.upm' <=> 'superuser_networks')
 ORDER BY user, host = '%' DESC, host LIMIT 18446744073709551615
 """;
 

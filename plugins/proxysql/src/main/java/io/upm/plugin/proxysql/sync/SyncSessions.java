@@ -17,6 +17,9 @@ import java.util.Optional;
  */
 record SyncSessions(Nodes nodes, Duration timeout) {
 
+  private static final int ACCOUNT_LOCKED = 3118;
+  private static final String MYSQL_READER = "upm.reader";
+
   /** Statements on a session. */
   interface Work<T> {
     T on(WireSession session) throws SQLException, InterruptedException;
@@ -71,13 +74,28 @@ record SyncSessions(Nodes nodes, Duration timeout) {
     }
   }
 
+  /**
+   * MySQL's {@code superuser_networks} locks the administrator, and adds a reader with its
+   * password.
+   */
   private WireSession login(Node node, WireSession.Peer peer, Credential credential)
+      throws SQLException {
+    try {
+      return login(node, peer, credential.user(), credential);
+    } catch (SQLException e) {
+      if (e.getErrorCode() != ACCOUNT_LOCKED) {
+        throw e;
+      }
+      return login(node, peer, MYSQL_READER, credential);
+    }
+  }
+
+  private WireSession login(Node node, WireSession.Peer peer, String user, Credential credential)
       throws SQLException {
     return new FirstPassword<>(SQLException.class, WireSession::isAccessDenied)
         .open(
             credential,
             timeout,
-            (password, left) ->
-                WireSession.open(peer, node.endpoint(), credential.user(), password, left));
+            (password, left) -> WireSession.open(peer, node.endpoint(), user, password, left));
   }
 }

@@ -99,7 +99,7 @@ record UserPlan(ProxysqlSyncSpec spec, List<MysqlAccount> accounts, UserTable ta
           "UPDATE mysql_users SET password = %s, use_ssl = %s, default_hostgroup = %s, comment = %s, attributes = json_patch(coalesce(nullif(attributes, ''), '{}'), json_object('additional_password', %s)) WHERE username = %s"
               .formatted(
                   AdminSql.hexText(password.reveal()),
-                  account.requiresTls() ? 1 : 0,
+                  account.requiresTls() || table.requiresTls() ? 1 : 0,
                   hostgroup(account),
                   AdminSql.text(comment(account, password)),
                   old,
@@ -174,7 +174,7 @@ record UserPlan(ProxysqlSyncSpec spec, List<MysqlAccount> accounts, UserTable ta
             account.name(),
             account.hash().reveal(),
             account.oldHash().reveal(),
-            account.requiresTls(),
+            table.requiresTls() ? "always" : account.requiresTls(),
             stored.reveal());
   }
 

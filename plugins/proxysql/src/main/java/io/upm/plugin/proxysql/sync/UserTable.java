@@ -1,5 +1,6 @@
 package io.upm.plugin.proxysql.sync;
 
+import io.upm.plugin.proxysql.client.AdminSql;
 import io.upm.plugin.proxysql.client.WireSession;
 import io.upm.spi.Password;
 import java.nio.charset.StandardCharsets;
@@ -22,13 +23,15 @@ import java.util.stream.Stream;
  *     mysql_users} too
  * @param saved whether UPM's rows are on disk, which is the last part of each change
  * @param serverVersion the MySQL version that the proxy announces
+ * @param requiresTls whether the proxy has {@code require_tls}
  */
 record UserTable(
     Map<String, User> users,
     Map<String, String> rules,
     Set<String> administrators,
     boolean saved,
-    String serverVersion) {
+    String serverVersion,
+    boolean requiresTls) {
 
   /** The password, or its hash, is in hexadecimal. */
   record User(Password password, int hostgroup, String comment, boolean hasOldPassword) {}
@@ -62,7 +65,8 @@ record UserTable(
         administrators,
         admin.run(comments.formatted("main")).equals(admin.run(comments.formatted("disk"))),
         admin.value(
-            "SELECT variable_value FROM GLOBAL_VARIABLES WHERE variable_name = 'mysql-server_version'"));
+            "SELECT variable_value FROM GLOBAL_VARIABLES WHERE variable_name = 'mysql-server_version'"),
+        !admin.run(AdminSql.FIND_TLS_TABLE).isEmpty());
   }
 
   /** Returns a digest of what a row was made from, for its comment. */

@@ -30,7 +30,8 @@ class UserPlanTest {
     return new UserPlan(
             ServerPlanTest.SPEC,
             List.of(account),
-            new UserTable(rows, Map.of(), Set.of("admin"), /* saved= */ true, ""))
+            new UserTable(
+                rows, Map.of(), Set.of("admin"), /* saved= */ true, "", /* requiresTls= */ false))
         .statements(Map.of(name, List.of(Password.of(declared)))).stream()
             .filter(sql -> sql.contains("mysql_users"))
             .toList();

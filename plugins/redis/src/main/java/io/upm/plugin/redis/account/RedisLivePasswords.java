@@ -139,9 +139,7 @@ public final class RedisLivePasswords implements LiveAccounts {
       String host = peer.getOrDefault("ip", "");
       int port = Integer.parseInt(peer.getOrDefault("port", "0"));
       try {
-        RedisSession.open(
-                new RedisLogin(host, port, login.user(), login.password()), LOGIN_CHECK_TIMEOUT)
-            .close();
+        RedisSession.open(login.at(host, port), LOGIN_CHECK_TIMEOUT).close();
       } catch (RedisFailure e) {
         if (e.kind() == RedisFailure.Kind.LOGIN) {
           return Optional.of("%s port %d".formatted(host, port));

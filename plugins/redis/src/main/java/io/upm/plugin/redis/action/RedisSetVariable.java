@@ -131,7 +131,11 @@ public final class RedisSetVariable implements AgentAction<VariableParameters> {
     Parameter parameter =
         catalog
             .find(name)
-            .orElseThrow(() -> Place.wrong("variables", name, "a parameter of this version"));
+            .orElseThrow(() ->
+                Place.wrong(
+                    "variables",
+                    name,
+                    "a listed setting of this version; set any other in spec.parameters"));
     parameter
         .check(value)
         .ifPresent(problem -> {

@@ -1,6 +1,7 @@
 package io.upm.plugin.redis.client;
 
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.config.RequiredTls;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
@@ -13,11 +14,22 @@ import io.upm.spi.instance.Instance;
  * @param port its client port
  * @param user the user name
  * @param password the user's password
+ * @param tls how to reach it if it accepts only TLS
  */
-public record RedisLogin(String host, int port, String user, Password password) {
+public record RedisLogin(String host, int port, String user, Password password, TlsAccess tls) {
+  /** Creates a login without TLS. */
+  public RedisLogin(String host, int port, String user, Password password) {
+    this(host, port, user, password, TlsAccess.NONE);
+  }
+
   /** A login to the server in the same Pod. */
   public static RedisLogin local(Instance instance, String user, Password password) {
-    return new RedisLogin("127.0.0.1", RedisEngine.port(instance), user, password);
+    return new RedisLogin(
+        "127.0.0.1",
+        RedisEngine.port(instance),
+        user,
+        password,
+        new TlsAccess(RedisEngine.tlsPort(instance), RequiredTls.isActive(instance)));
   }
 
   /**
@@ -32,7 +44,24 @@ public record RedisLogin(String host, int port, String user, Password password) 
 
   /** Returns the same login for another port of the host. */
   public RedisLogin withPort(int other) {
-    return new RedisLogin(host, other, user, password);
+    return at(host, other);
+  }
+
+  /**
+   * Returns the same login for another process of the set, which has the same TLS settings.
+   *
+   * @param otherPort a server's plain port or TLS port, or a Sentinel's port
+   */
+  public RedisLogin at(String otherHost, int otherPort) {
+    if (otherPort == port || otherPort == tls.port()) {
+      return new RedisLogin(otherHost, port, user, password, tls);
+    }
+    return new RedisLogin(
+        otherHost,
+        otherPort,
+        user,
+        password,
+        tls.required() ? TlsAccess.requiredAt(otherPort) : TlsAccess.NONE);
   }
 
   /**

@@ -12,12 +12,11 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.ClientSetInfoConfig;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.DefaultJedisSocketFactory;
-import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.SafeEncoder;
 
@@ -43,7 +42,7 @@ public final class RedisSession implements AutoCloseable {
    * @param timeout the timeout for connecting and for each reply
    */
   public static RedisSession open(RedisLogin login, Duration timeout) throws RedisFailure {
-    var session = connect(login.host(), login.port(), timeout);
+    var session = connect(login, timeout);
     try {
       session.authenticate(login);
       return session;
@@ -53,21 +52,25 @@ public final class RedisSession implements AutoCloseable {
     }
   }
 
-  private static RedisSession connect(String host, int port, Duration timeout) throws RedisFailure {
-    int millis = Math.toIntExact(timeout.toMillis());
+  private static RedisSession connect(RedisLogin login, Duration timeout) throws RedisFailure {
     var config =
         DefaultJedisClientConfig.builder()
-            .connectionTimeoutMillis(millis)
-            .socketTimeoutMillis(millis)
+            .socketTimeoutMillis(Math.toIntExact(timeout.toMillis()))
             .clientSetInfoConfig(ClientSetInfoConfig.DISABLED)
             .build();
     try {
-      Socket socket =
-          new DefaultJedisSocketFactory(new HostAndPort(host, port), config).createSocket();
+      Socket socket = new RedisSockets(login, timeout).open();
       return new RedisSession(new Connection(() -> socket, config), socket);
     } catch (JedisException e) {
       throw RedisFailure.of(e);
+    } catch (IOException e) {
+      throw RedisFailure.of(new JedisException(e));
     }
+  }
+
+  /** How to reach the same port again: with TLS if this session is encrypted. */
+  public TlsAccess tlsAccess() {
+    return socket instanceof SSLSocket ? TlsAccess.requiredAt(socket.getPort()) : TlsAccess.NONE;
   }
 
   private void authenticate(RedisLogin login) throws RedisFailure {

@@ -66,7 +66,7 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
 
   @Override
   protected RedisSession connect(Node node) throws RedisFailure {
-    return RedisLogins.session(node.endpoint(), credential, TIMEOUT);
+    return RedisLogins.session(node, credential, TIMEOUT);
   }
 
   @Override
@@ -200,8 +200,10 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
             step.argument(ClusterSteps.TO),
             host,
             Integer.parseInt(step.argument(ClusterSteps.PORT)));
+    Node node =
+        nodes.find(endpoint.name()).orElseThrow(() -> changed("the target is not in the spec"));
     try (RedisSession session =
-        RedisLogins.session(endpoint, credential, ClusterObserve.REPLY_TIMEOUT)) {
+        RedisLogins.sessionAt(node, endpoint, credential, ClusterObserve.REPLY_TIMEOUT)) {
       return session.call("CLUSTER", "MYID").equals(other.id());
     } catch (RedisFailure e) {
       // The servers may use a private network that UPM can't reach.
@@ -234,7 +236,7 @@ final class ClusterAct extends GuardedStep<RedisSession, ClusterMemberState> {
 
   private boolean forget(Node node, String id) throws RedisFailure {
     try (RedisSession session =
-        RedisLogins.session(node.endpoint(), credential, ClusterObserve.REPLY_TIMEOUT)) {
+        RedisLogins.session(node, credential, ClusterObserve.REPLY_TIMEOUT)) {
       ClusterMemberState state = ClusterObserve.state(session);
       boolean knows = state.peer(id).isPresent();
       if (knows) {

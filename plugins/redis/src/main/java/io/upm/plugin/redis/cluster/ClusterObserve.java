@@ -35,7 +35,7 @@ final class ClusterObserve {
   }
 
   static ClusterMemberState read(Node node, Credential credential) throws RedisFailure {
-    try (RedisSession session = RedisLogins.session(node.endpoint(), credential, REPLY_TIMEOUT)) {
+    try (RedisSession session = RedisLogins.session(node, credential, REPLY_TIMEOUT)) {
       return state(session);
     }
   }

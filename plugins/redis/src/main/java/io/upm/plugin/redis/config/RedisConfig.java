@@ -8,11 +8,11 @@ import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ConfigRenderer;
-import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.instance.Instance;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -43,10 +43,16 @@ public final class RedisConfig implements ConfigRenderer {
     String modules = instance.settings().getOrDefault(RedisEngine.MODULES, "");
     return new ConfigCheck(input, RedisEngine.MINIMUM)
         .parameters(
-            RedisParameters.of(instance.version()),
+            RedisParameters.open(instance.version()),
             values -> StringParameterRules.check(instance.version(), values))
         .then(() -> new RedisSizing(instance, input.parameters()).problems())
         .socket(RedisDataLayout.of(instance).socket())
+        .require(
+            !RequiredTls.isRequested(input.parameters())
+                || instance.layout().volumes().containsKey("certificate"),
+            "spec.parameters." + RequiredTls.PARAMETER,
+            input.parameters().getOrDefault(RequiredTls.PARAMETER, ""),
+            "off, because the UnitSet has no certificate; set spec.tls.enabled to true first")
         .require(
             Set.of("", RedisEngine.MODULES_OF_IMAGE, RedisEngine.NO_MODULES).contains(modules),
             "spec.env." + RedisEngine.MODULES,
@@ -62,7 +68,13 @@ public final class RedisConfig implements ConfigRenderer {
     var values = new HashMap<String, Object>();
     values.put("unit", instance.identity().unit());
     values.put("host", ConfWord.of(instance.identity().host()));
-    values.put("port", RedisEngine.port(instance));
+    boolean tlsOnly = RequiredTls.isRequested(input.parameters());
+    boolean peersUseTls = tlsOnly && RequiredTls.appliesToPeers(instance.mode());
+    values.put("require_tls", input.parameters().getOrDefault(RequiredTls.PARAMETER, "").strip());
+    values.put("peers_use_tls", peersUseTls);
+    values.put("plain_port", tlsOnly ? 0 : RedisEngine.port(instance));
+    values.put(
+        "announced_port", peersUseTls ? RedisEngine.tlsPort(instance) : RedisEngine.port(instance));
     values.put("files", files(RedisDataLayout.of(instance)));
     values.put("replicates", RedisEngine.replicates(instance.mode()));
     values.put("cluster", RedisEngine.isCluster(instance.mode()));
@@ -91,11 +103,16 @@ public final class RedisConfig implements ConfigRenderer {
     }
     settings.putAll(new RedisSizing(input.instance(), input.parameters()).values());
     settings.putAll(input.parameters());
-    settings.replaceAll((name, value) -> {
-      Parameter parameter = catalog.find(name).orElseThrow();
-      return ConfWord.line(RedisValue.of(parameter, value));
-    });
-    return settings;
+    settings.remove(RequiredTls.PARAMETER);
+    var lines = new TreeMap<String, String>();
+    settings.forEach((name, value) ->
+        lines.put(
+            name.toLowerCase(Locale.ROOT),
+            catalog
+                .find(name)
+                .map(parameter -> ConfWord.line(RedisValue.of(parameter, value)))
+                .orElseGet(() -> ConfWord.of(RedisValue.ofUnlisted(value)))));
+    return lines;
   }
 
   private static Map<String, String> files(RedisDataLayout layout) {

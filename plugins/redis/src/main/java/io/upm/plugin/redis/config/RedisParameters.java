@@ -1,10 +1,12 @@
 package io.upm.plugin.redis.config;
 
 import io.upm.plugin.kit.ParameterTable;
+import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineVersion;
 import java.util.List;
+import java.util.Optional;
 
 /** The parameters that users may set. */
 public final class RedisParameters {
@@ -12,8 +14,27 @@ public final class RedisParameters {
 
   private RedisParameters() {}
 
+  /** Returns the listed settings of Redis itself. */
   public static ParameterCatalog of(EngineVersion version) {
     return ParameterCatalog.of(
+        OpenParameters.listed(open(version)).stream()
+            .filter(parameter -> !parameter.name().equals(RequiredTls.PARAMETER))
+            .toList());
+  }
+
+  /** Returns everything that users may set, including UPM's own parameter and the wildcard. */
+  public static ParameterCatalog open(EngineVersion version) {
+    return ParameterCatalog.of(
         ALL.stream().filter(parameter -> parameter.served().by(version)).toList());
+  }
+
+  /** Whether a name in the rendered file is a user's setting that only Redis can check. */
+  public static boolean isUnlisted(String name, EngineVersion version) {
+    return OpenParameters.findListed(open(version), name).isEmpty()
+        && ReservedSettings.alternativeTo(name, version).isEmpty();
+  }
+
+  static Optional<String> hintForOtherVersion(String name, EngineVersion version) {
+    return OpenParameters.hintForOtherVersion(ALL, name, version);
   }
 }

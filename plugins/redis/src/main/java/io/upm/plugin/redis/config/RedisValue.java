@@ -29,6 +29,15 @@ public final class RedisValue {
     };
   }
 
+  /** A manifest's boolean arrives as true or false, but Redis knows only yes and no. */
+  static String ofUnlisted(String text) {
+    String value = text.strip();
+    if (value.matches("(?i)true|on")) {
+      return "yes";
+    }
+    return value.matches("(?i)false|off") ? "no" : value;
+  }
+
   /** Separates arguments by single spaces. In {@code redis.conf}, {@code ""} means no arguments. */
   static String normalizeSpaces(String text) {
     String words = text.strip().replaceAll("\\s+", " ");

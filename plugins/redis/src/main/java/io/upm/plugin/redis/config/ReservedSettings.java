@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Advises on {@code redis.conf} settings that users can't set in {@code spec.parameters} under that
@@ -14,7 +15,20 @@ import java.util.Set;
 public final class ReservedSettings {
   private static final Set<String> MANAGED_BY_UPM =
       Set.of(
+          "acl-pubsub-default",
           "aclfile",
+          "appendfilename",
+          "bind-source-addr",
+          "cluster-replica-no-failover",
+          "enable-debug-command",
+          "enable-module-command",
+          "enable-protected-configs",
+          "rename-command",
+          "replica-announced",
+          "replica-priority",
+          "sentinel",
+          "shutdown-on-sigint",
+          "shutdown-on-sigterm",
           "always-show-logo",
           "appenddirname",
           "bind",
@@ -42,6 +56,11 @@ public final class ReservedSettings {
           "unixsocket",
           "unixsocketperm");
 
+  /** UPM configures TLS and announced addresses, apart from these options of the protocol. */
+  private static final Pattern MANAGED_GROUPS =
+      Pattern.compile(
+          "cluster-announce-.*|tls-(?!protocols$|ciphers$|prefer-server-ciphers$|session-).*");
+
   private static final Set<String> CREDENTIALS =
       Set.of("masterauth", "masteruser", "requirepass", "user");
 
@@ -53,18 +72,21 @@ public final class ReservedSettings {
 
   /** Returns what to do instead, or empty for an unknown name. */
   public static Optional<String> alternativeTo(String name, EngineVersion version) {
-    String setting = name.strip().toLowerCase(Locale.ROOT).replace('_', '-');
+    String setting = name.strip().toLowerCase(Locale.ROOT).replace('_', '-').replace('.', '-');
     if (CREDENTIALS.contains(setting)) {
       return Optional.of("leave it out: passwords are in the Secret that spec.secret names");
     }
     String currentName =
         RENAMED.getOrDefault(
             setting, setting.replace("slave", "replica").replace("ziplist", "listpack"));
-    if (MANAGED_BY_UPM.contains(currentName)) {
+    if (setting.equals("loadmodule")) {
+      return Optional.of("leave it out, and set spec.env.REDIS_MODULES to \"image\"");
+    }
+    if (MANAGED_BY_UPM.contains(currentName) || MANAGED_GROUPS.matcher(currentName).matches()) {
       return Optional.of("leave it out, as UPM sets it");
     }
     return currentName.equals(setting)
-        ? Optional.empty()
+        ? RedisParameters.hintForOtherVersion(name, version)
         : RedisParameters.of(version).find(currentName).map(Parameter::name).map("write "::concat);
   }
 }

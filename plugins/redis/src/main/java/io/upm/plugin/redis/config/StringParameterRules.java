@@ -4,6 +4,7 @@ import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -31,6 +32,10 @@ final class StringParameterRules {
           List.of(
               "%1$s( %1$s)*".formatted(BUFFER_LIMIT),
               "normal, replica or pubsub, each with bytes, bytes and seconds, such as replica 256mb 64mb 60"),
+          "tls-protocols",
+          List.of(
+              "(?i)(TLSv1\\.2 )?TLSv1\\.3|TLSv1\\.3 TLSv1\\.2",
+              "TLSv1.3, or TLSv1.2 TLSv1.3, because UPM connects with TLS 1.3"),
           MAXMEMORY_CLIENTS,
           List.of(
               "(?i)(\\d{1,2}|100)%|\\d{1,18}|[1-8]\\d{18}|9223372036854775807"
@@ -50,7 +55,9 @@ final class StringParameterRules {
     var problems = new ArrayList<Problem>();
     for (var value : new TreeMap<>(values).entrySet()) {
       List<String> rule =
-          value.getKey().equals(EVENTS) ? events(version) : RULES.get(value.getKey());
+          value.getKey().equals(EVENTS)
+              ? events(version)
+              : RULES.get(value.getKey().toLowerCase(Locale.ROOT));
       if (rule != null && !RedisValue.normalizeSpaces(value.getValue()).matches(rule.getFirst())) {
         problems.add(
             new Problem("spec.parameters." + value.getKey(), value.getValue(), rule.getLast()));

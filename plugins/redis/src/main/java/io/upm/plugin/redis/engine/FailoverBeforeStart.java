@@ -172,9 +172,7 @@ public final class FailoverBeforeStart {
   }
 
   private RedisSession session(Replica replica) throws RedisFailure {
-    return RedisSession.open(
-        new RedisLogin(replica.host(), replica.port(), localLogin.user(), localLogin.password()),
-        REPLY_TIMEOUT);
+    return RedisSession.open(localLogin.at(replica.host(), replica.port()), REPLY_TIMEOUT);
   }
 
   /**

@@ -3,7 +3,6 @@ package io.upm.plugin.redis.engine;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.redis.RedisDataLayout;
-import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.RedisReleaseSeries;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisInfo;
@@ -214,10 +213,7 @@ final class NewerFormatFiles {
       return;
     }
     RedisLogin own = RedisLogin.administrator(instance, accounts);
-    int port = (int) info.number("master_port");
-    // A source with a TLS port also listens on its plain port.
-    int plain = port == RedisEngine.tlsPort(instance) ? own.port() : port;
-    var source = new RedisLogin(info.get("master_host"), plain, own.user(), own.password());
+    RedisLogin source = own.at(info.get("master_host"), (int) info.number("master_port"));
     try (RedisSession session = RedisSession.open(source, REPLY_TIMEOUT)) {
       String runId = session.info().get("run_id");
       if (Files.readAllLines(unreadable.resolve(DONORS_FILE)).contains(runId)) {

@@ -50,9 +50,7 @@ record RedisDonor(String unit, EngineVersion version, boolean source, String run
     var donors = new ArrayList<RedisDonor>();
     for (Peer peer : instance.peers()) {
       if (!peer.unit().equals(instance.identity().unit())) {
-        var login =
-            new RedisLogin(
-                peer.host(), localLogin.port(), localLogin.user(), localLogin.password());
+        RedisLogin login = localLogin.at(peer.host(), localLogin.port());
         try (RedisSession session = RedisSession.open(login, REPLY_TIMEOUT)) {
           if (!cluster || isInShard(session, shard)) {
             from(peer.unit(), session.info()).ifPresent(donors::add);

@@ -39,6 +39,12 @@ public final class RedisHealthFacts {
   /** Is {@code no} on a replica that has missed a ping from its source. */
   public static final String SOURCE_PINGS = "sourceHeard";
 
+  /** The TLS port of a server whose plain port is closed. */
+  public static final String REQUIRED_TLS_PORT = "requiredTlsPort";
+
+  /** Digests of the CAs that the server trusts, separated by commas. */
+  public static final String AUTHORITIES = "authorities";
+
   private RedisHealthFacts() {}
 
   /**

@@ -3,6 +3,7 @@ package io.upm.plugin.redis.engine;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.PeriodicAdvice;
+import io.upm.plugin.kit.config.UnlistedSettings;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.account.AdministratorLoginCheck;
@@ -10,6 +11,7 @@ import io.upm.plugin.redis.account.ManagedUsers;
 import io.upm.plugin.redis.account.RedisLivePasswords;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.config.ConfWord;
+import io.upm.plugin.redis.config.RequiredTls;
 import io.upm.plugin.redis.live.LiveSettings;
 import io.upm.plugin.redis.metric.RedisMetrics;
 import io.upm.spi.instance.Accounts;
@@ -45,6 +47,7 @@ public final class RedisLifecycle implements EngineLifecycle {
   private final RoleChangeWatcher roleChanges;
   private final RedisTls tls;
   private final PeriodicAdvice loginCheck;
+  private final UnlistedSettingsCheck unlistedSettings;
   private final RedisModules modules = new RedisModules();
 
   public RedisLifecycle(AgentContext context) {
@@ -58,6 +61,7 @@ public final class RedisLifecycle implements EngineLifecycle {
     this.metrics = new RedisMetrics(accounts);
     this.roleChanges = new RoleChangeWatcher(accounts);
     this.tls = new RedisTls(accounts);
+    this.unlistedSettings = new UnlistedSettingsCheck(context.processes(), modules);
     this.loginCheck = new PeriodicAdvice(context.clock());
   }
 
@@ -89,6 +93,9 @@ public final class RedisLifecycle implements EngineLifecycle {
   @Override
   public Optional<ProcessSpec> checkConfig(Instance instance, Path candidate) {
     databases.check(instance, candidate);
+    RequiredTls.checkChange(instance, candidate);
+    RedisTls.requireCertificate(instance, candidate);
+    unlistedSettings.run(instance, candidate);
     return Optional.empty();
   }
 
@@ -100,6 +107,7 @@ public final class RedisLifecycle implements EngineLifecycle {
   public ProcessSpec start(Instance instance) {
     FileWork.run("the server's files can't be read", () -> prepareData(instance));
     new ManagedUsers(instance, accounts).write();
+    UnlistedSettings.forget(instance);
     RedisDataLayout layout = RedisDataLayout.of(instance);
     FileWork.run("the start file can't be written", () -> writeStartFile(instance, layout));
     return new ProcessSpec(
@@ -153,7 +161,7 @@ public final class RedisLifecycle implements EngineLifecycle {
   public Health probe(Instance instance) {
     Health health =
         loginCheck.addTo(probe.run(instance), new AdministratorLoginCheck(instance, accounts)::run);
-    return health.ready() ? tls.refresh(instance, health) : health;
+    return tls.addFacts(instance, health.ready() ? tls.refresh(instance, health) : health);
   }
 
   @Override

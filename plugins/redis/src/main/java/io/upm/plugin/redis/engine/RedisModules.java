@@ -1,5 +1,6 @@
 package io.upm.plugin.redis.engine;
 
+import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.config.ConfWord;
@@ -57,6 +58,13 @@ final class RedisModules {
     }
     Files.write(marker, new byte[0]);
     return lines;
+  }
+
+  /** The lines that load the modules, without recording that the data depends on them. */
+  List<String> linesForCheck(Instance instance) {
+    return RedisEngine.loadsModules(instance) && Files.isDirectory(folder)
+        ? FileWork.get("the image's modules can't be listed", this::loadModuleLines)
+        : List.of();
   }
 
   /** Skips empty and non-executable files, as the entry point does. */

@@ -63,12 +63,7 @@ final class RedisShutdown {
         .map(REPLICA::matcher)
         .filter(Matcher::matches)
         .max(Comparator.comparingLong(replica -> Long.parseLong(replica.group(3))))
-        .map(replica ->
-            new RedisLogin(
-                replica.group(1),
-                Integer.parseInt(replica.group(2)),
-                local.user(),
-                local.password()));
+        .map(replica -> local.at(replica.group(1), Integer.parseInt(replica.group(2))));
   }
 
   private static void awaitDemotion(RedisSession local, Duration timeout)

@@ -9,9 +9,12 @@ import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.plugin.redis.config.ConfFile;
 import io.upm.plugin.redis.config.ConfWord;
+import io.upm.plugin.redis.config.RequiredTls;
+import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -19,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Configures TLS with the UnitSet's certificate, on an additional port. Clients still log in with a
@@ -39,26 +43,77 @@ final class RedisTls {
   private final CertificateRenewal renewal =
       new CertificateRenewal(InstantSource.system(), Duration.ZERO, this::load);
 
+  private volatile String authorities = "";
+
   RedisTls(Accounts accounts) {
     this.accounts = accounts;
   }
 
   /** The TLS lines for the start file; empty without a certificate. */
   List<String> lines(Instance instance) {
-    Map<String, String> files =
-        LastGoodCertificate.of(instance).map(RedisTls::settings).orElse(Map.of());
+    requireCertificate(instance, instance.layout().config());
+    Optional<CertificateFiles> files = LastGoodCertificate.of(instance);
     if (files.isEmpty()) {
       return List.of();
     }
     var lines = new ArrayList<String>();
     lines.add("tls-port " + RedisEngine.tlsPort(instance));
-    lines.add("tls-auth-clients no");
-    files.forEach((name, file) -> lines.add(name + " " + ConfWord.of(file)));
+    lines.addAll(certificateLines(files.get()));
+    // The default certificate must not change the redirections of clients that don't use TLS.
     if (RedisEngine.isCluster(instance.mode())
+        && (RequiredTls.isActive(instance) || !CertificateAuthorities.isIssuedByUpm(files.get()))
         && ConfFile.readFrom(instance.layout().config()).find(ENDPOINT_TYPE).isEmpty()) {
       lines.add(ENDPOINT_TYPE + " hostname");
     }
     return lines;
+  }
+
+  /** The lines with which a Sentinel accepts only TLS, and uses it for its own connections. */
+  static List<String> sentinelLines(Instance instance) {
+    var lines =
+        new ArrayList<>(List.of("port 0", "tls-port " + RedisEngine.sentinelPort(instance)));
+    lines.addAll(linesForCheck(instance));
+    return lines;
+  }
+
+  /** The lines with which Redis sets up TLS without opening a port. */
+  static List<String> linesForCheck(Instance instance) {
+    return LastGoodCertificate.of(instance).stream()
+        .flatMap(files ->
+            Stream.concat(Stream.of("tls-replication yes"), certificateLines(files).stream()))
+        .toList();
+  }
+
+  private static List<String> certificateLines(CertificateFiles files) {
+    var lines = new ArrayList<>(List.of("tls-auth-clients no"));
+    settings(files).forEach((name, file) -> lines.add(name + " " + ConfWord.of(file)));
+    return lines;
+  }
+
+  /**
+   * Without a CA certificate, replicas and Sentinels can't connect to a server that requires TLS.
+   */
+  static void requireCertificate(Instance instance, Path configuration) {
+    boolean hasPeers =
+        RedisEngine.replicates(instance.mode()) || RedisEngine.isCluster(instance.mode());
+    if (RequiredTls.isIn(configuration)
+        && LastGoodCertificate.of(instance)
+            .filter(files -> !hasPeers || !CertificateAuthorities.digests(files).isEmpty())
+            .isEmpty()) {
+      throw PluginException.user(
+          "spec.parameters.require_tls needs tls.crt, tls.key and ca.crt in the certificate's Secret. Add them, or remove the parameter.");
+    }
+  }
+
+  /** Adds the facts that the topology needs to connect to the server, and to attach replicas. */
+  Health addFacts(Instance instance, Health health) {
+    String digests = authorities;
+    Health described =
+        digests.isEmpty() ? health : health.withFact(RedisHealthFacts.AUTHORITIES, digests);
+    return RequiredTls.isActive(instance)
+        ? described.withFact(
+            RedisHealthFacts.REQUIRED_TLS_PORT, String.valueOf(RedisEngine.tlsPort(instance)))
+        : described;
   }
 
   /** Makes the server reload the certificate if its files have changed. */
@@ -76,7 +131,8 @@ final class RedisTls {
     try (RedisSession session =
         RedisSession.open(RedisLogin.administrator(instance, accounts), TIMEOUT)) {
       session.call(command.toArray(String[]::new));
-      return Optional.empty();
+      authorities = CertificateAuthorities.digests(files);
+      return new SentinelCertificate(instance, accounts).renew();
     } catch (RedisFailure e) {
       return Optional.of(e.message());
     }

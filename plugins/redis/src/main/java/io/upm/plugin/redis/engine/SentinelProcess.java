@@ -7,6 +7,7 @@ import io.upm.plugin.redis.account.AclFile;
 import io.upm.plugin.redis.account.ManagedUsers;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.config.ConfWord;
+import io.upm.plugin.redis.config.RequiredTls;
 import io.upm.plugin.redis.sentinel.SentinelConfig;
 import io.upm.plugin.redis.sentinel.SentinelEngine;
 import io.upm.spi.Password;
@@ -95,6 +96,9 @@ final class SentinelProcess {
     try {
       OwnerOnly.directory(directory);
       OwnerOnly.write(directory.resolve(USERS), new ManagedUsers(instance, accounts).ofSentinel());
+      if (RequiredTls.isActive(instance)) {
+        new SentinelCertificate(instance, accounts).recordStart();
+      }
       Path file = directory.resolve(FILE);
       List<String> savedLines = Files.exists(file) ? Files.readAllLines(file) : List.of();
       OwnerOnly.write(
@@ -114,7 +118,6 @@ final class SentinelProcess {
     var lines =
         new ArrayList<>(
             List.of(
-                "port " + RedisEngine.sentinelPort(instance),
                 "dir " + ConfWord.of(directory.toString()),
                 "aclfile " + ConfWord.of(directory.resolve(USERS).toString()),
                 "protected-mode no",
@@ -125,6 +128,11 @@ final class SentinelProcess {
                 "sentinel announce-port " + RedisEngine.sentinelPort(instance),
                 "sentinel sentinel-user " + user,
                 "sentinel sentinel-pass " + password));
+    lines.addAll(
+        0,
+        RequiredTls.isActive(instance)
+            ? RedisTls.sentinelLines(instance)
+            : List.of("port " + RedisEngine.sentinelPort(instance)));
     for (String line : savedLines) {
       String[] words = line.split(" ", 4);
       if (line.startsWith(DIRECTIVE_PREFIX)

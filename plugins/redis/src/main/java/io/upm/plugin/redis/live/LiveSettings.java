@@ -1,13 +1,17 @@
 package io.upm.plugin.redis.live;
 
 import io.upm.plugin.kit.config.SettingChanges;
+import io.upm.plugin.kit.config.UnlistedSettings;
 import io.upm.plugin.redis.RedisDataLayout;
+import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
+import io.upm.plugin.redis.client.TlsAccess;
 import io.upm.plugin.redis.config.ConfFile;
 import io.upm.plugin.redis.config.RedisParameters;
 import io.upm.plugin.redis.config.RedisValue;
+import io.upm.plugin.redis.config.RequiredTls;
 import io.upm.spi.PluginException;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
@@ -26,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Applies the configuration file's values to the running server, and detects drift. */
@@ -57,11 +62,39 @@ public final class LiveSettings implements LiveParameters {
 
   @Override
   public List<ParameterChange> changes(Instance instance, Path before, Path after) {
+    UnlistedSettings unlisted = UnlistedSettings.of(instance);
     return SettingChanges.between(
-        RedisParameters.of(instance.version()),
-        ConfFile.readFrom(before).settings(),
-        ConfFile.readFrom(after).settings(),
-        LiveSettings::impact);
+            RedisParameters.of(instance.version()),
+            settings(instance, before),
+            settings(instance, after),
+            LiveSettings::impact)
+        .stream()
+        .map(change -> {
+          if (change.name().equals(RequiredTls.PARAMETER)) {
+            return withImpact(change, Impact.DYNAMIC);
+          }
+          return RedisParameters.isUnlisted(change.name(), instance.version())
+              ? withImpact(
+                  change,
+                  unlisted.impact(change.name(), ConfFile.readFrom(after).find(change.name())))
+              : change;
+        })
+        .toList();
+  }
+
+  private static ParameterChange withImpact(ParameterChange change, Impact impact) {
+    return new ParameterChange(change.name(), change.before(), change.after(), impact);
+  }
+
+  /** Returns a file's settings, with a closed plain port as the parameter that closed it. */
+  private static Map<String, String> settings(Instance instance, Path configuration) {
+    ConfFile file = ConfFile.readFrom(configuration);
+    var settings = new TreeMap<>(file.settings());
+    if (RequiredTls.isIn(file)) {
+      settings.put("port", String.valueOf(RedisEngine.port(instance)));
+      settings.put(RequiredTls.PARAMETER, "ON");
+    }
+    return settings;
   }
 
   /** A setting that is not in a file has Redis' default. */
@@ -91,14 +124,28 @@ public final class LiveSettings implements LiveParameters {
             command.add(own ? defaultValue(parameter) : change.after());
           });
     }
-    if (command.size() == 2) {
+    if (changes.isEmpty()) {
       return;
     }
-    try (RedisSession session = open(instance, CHANGE_TIMEOUT)) {
+    Optional<ParameterChange> tls =
+        changes.stream().filter(change -> change.name().equals(RequiredTls.PARAMETER)).findFirst();
+    boolean closesPlainPort = tls.filter(change -> !change.after().isEmpty()).isPresent();
+    tls.ifPresent(_ ->
+        command.addAll(
+            List.of("port", String.valueOf(closesPlainPort ? 0 : RedisEngine.port(instance)))));
+    try (RedisSession session =
+        closesPlainPort ? openWithTls(instance) : open(instance, CHANGE_TIMEOUT)) {
       refuseLockout(session, changes);
+      if (closesPlainPort) {
+        new PlainClients(instance, session).refuseSentinels();
+      }
       prepareAofChange(instance, session, command);
+      command.addAll(unlistedArguments(instance, session, changes));
       if (command.size() > 2) {
         session.call(command.toArray(String[]::new));
+      }
+      if (closesPlainPort) {
+        new PlainClients(instance, session).disconnect();
       }
     } catch (RedisFailure e) {
       throw e.kind() == RedisFailure.Kind.REFUSED && !e.isTransient()
@@ -210,5 +257,56 @@ public final class LiveSettings implements LiveParameters {
 
   private RedisSession open(Instance instance, Duration limit) throws RedisFailure {
     return RedisSession.open(RedisLogin.administrator(instance, accounts), limit);
+  }
+
+  /** Connecting with TLS first proves that UPM can reopen the plain port later. */
+  private RedisSession openWithTls(Instance instance) throws RedisFailure {
+    RedisLogin local = RedisLogin.administrator(instance, accounts);
+    return RedisSession.open(
+        new RedisLogin(
+            local.host(),
+            local.port(),
+            local.user(),
+            local.password(),
+            TlsAccess.requiredAt(local.tls().port())),
+        CHANGE_TIMEOUT);
+  }
+
+  /** Returns the names and values of the unlisted settings that a running server can change. */
+  private static List<String> unlistedArguments(
+      Instance instance, RedisSession session, List<ParameterChange> changes) throws RedisFailure {
+    UnlistedSettings unlisted = UnlistedSettings.of(instance);
+    var arguments = new ArrayList<String>();
+    for (ParameterChange change : changes) {
+      String name = change.name();
+      if (!RedisParameters.isUnlisted(name, instance.version())) {
+        continue;
+      }
+      String current = session.pairs("CONFIG", "GET", name).get(name);
+      if (current == null || isImmutable(session, name, current)) {
+        unlisted.recordNeedsRestart(name);
+        continue;
+      }
+      if (change.before().isEmpty()) {
+        unlisted.recordDefault(name, current);
+      }
+      arguments.add(name);
+      arguments.add(
+          change.after().isEmpty() ? unlisted.defaultValue(name).orElse(current) : change.after());
+    }
+    return arguments;
+  }
+
+  private static boolean isImmutable(RedisSession session, String name, String current)
+      throws RedisFailure {
+    try {
+      session.call("CONFIG", "SET", name, current);
+      return false;
+    } catch (RedisFailure e) {
+      if (e.kind() != RedisFailure.Kind.REFUSED || e.isTransient()) {
+        throw e;
+      }
+      return e.message().contains("immutable") || e.message().contains("protected");
+    }
   }
 }

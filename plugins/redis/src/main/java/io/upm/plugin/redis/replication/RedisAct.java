@@ -63,7 +63,7 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
 
   @Override
   protected RedisSession connect(Node node) throws RedisFailure {
-    return RedisLogins.session(node.endpoint(), credential, RedisObserve.REPLY_TIMEOUT);
+    return RedisLogins.session(node, credential, RedisObserve.REPLY_TIMEOUT);
   }
 
   @Override
@@ -142,7 +142,11 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
     }
     var replicaLogin =
         new RedisLogin(
-            source.host(), source.port(), user.isEmpty() ? "default" : user, Password.of(password));
+            source.host(),
+            source.port(),
+            user.isEmpty() ? "default" : user,
+            Password.of(password),
+            source.tls());
     try (RedisSession session = RedisSession.open(replicaLogin, RedisObserve.REPLY_TIMEOUT)) {
       return session.user().equals(replicaLogin.user());
     } catch (RedisFailure e) {
@@ -161,7 +165,11 @@ final class RedisAct extends GuardedStep<RedisSession, RedisServerState> {
         throw changed("%s is not the source".formatted(node.name()));
       }
       return new RedisLogin(
-          node.endpoint().host(), node.endpoint().port(), session.user(), session.password());
+          node.endpoint().host(),
+          node.endpoint().port(),
+          session.user(),
+          session.password(),
+          session.tlsAccess());
     }
   }
 

@@ -2,12 +2,16 @@ package io.upm.plugin.redis.replication;
 
 import io.upm.plugin.kit.client.FirstPassword;
 import io.upm.plugin.kit.topology.GuardedStep;
+import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisFailure.Kind;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
+import io.upm.plugin.redis.client.TlsAccess;
+import io.upm.plugin.redis.engine.RedisHealthFacts;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Endpoint;
+import io.upm.spi.topology.Node;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -18,8 +22,42 @@ public final class RedisLogins {
 
   private RedisLogins() {}
 
+  /** Logs in to a node's server. One that UPM doesn't run is reached only without TLS. */
+  public static RedisSession session(Node server, Credential credential, Duration timeout)
+      throws RedisFailure {
+    TlsAccess tls =
+        reportedTlsPort(server)
+            .map(TlsAccess::requiredAt)
+            .orElse(
+                server.managed() ? TlsAccess.possibleAt(RedisEngine.TLS.number()) : TlsAccess.NONE);
+    return session(server.endpoint(), tls, credential, timeout);
+  }
+
+  /**
+   * Logs in at another port of a node, such as its Sentinel's. It has TLS if the node requires
+   * that.
+   */
+  public static RedisSession sessionAt(
+      Node node, Endpoint address, Credential credential, Duration timeout) throws RedisFailure {
+    boolean required = reportedTlsPort(node).isPresent();
+    boolean unreported =
+        node.managed()
+            && node.attendant().isEmpty()
+            && node.fact(RedisHealthFacts.RUN_ID).isEmpty();
+    return session(
+        address,
+        required || unreported ? new TlsAccess(address.port(), required) : TlsAccess.NONE,
+        credential,
+        timeout);
+  }
+
+  private static Optional<Integer> reportedTlsPort(Node node) {
+    return node.fact(RedisHealthFacts.REQUIRED_TLS_PORT).map(Integer::valueOf);
+  }
+
   /** Logs in with the current password, and falls back to previous ones. */
-  public static RedisSession session(Endpoint endpoint, Credential credential, Duration timeout)
+  private static RedisSession session(
+      Endpoint endpoint, TlsAccess tls, Credential credential, Duration timeout)
       throws RedisFailure {
     // The timeout applies to each reply, for the whole session.
     return new FirstPassword<>(RedisFailure.class, failure -> failure.kind() == Kind.LOGIN)
@@ -28,7 +66,8 @@ public final class RedisLogins {
             timeout,
             (password, left) ->
                 RedisSession.open(
-                    new RedisLogin(endpoint.host(), endpoint.port(), credential.user(), password),
+                    new RedisLogin(
+                        endpoint.host(), endpoint.port(), credential.user(), password, tls),
                     timeout));
   }
 

@@ -1,5 +1,6 @@
 package io.upm.plugin.redis.replication;
 
+import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.plugin.redis.client.BusyReply;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
@@ -11,7 +12,6 @@ import io.upm.plugin.redis.sentinel.SentinelEngine;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Credential;
-import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.Reading;
@@ -133,7 +133,8 @@ public final class RedisObserve {
   private NodeState readNode(Node node) throws RedisFailure {
     Optional<SentinelTarget> watch = SentinelTarget.of(node, spec);
     if (node.attendant().isPresent()) {
-      return new NodeState(Optional.empty(), watch.map(this::readSentinel), Optional.empty());
+      return new NodeState(
+          Optional.empty(), watch.map(target -> readSentinel(node, target)), Optional.empty());
     }
     if (watch.isPresent()) {
       return readServerAndSentinel(node, watch.get());
@@ -156,18 +157,24 @@ public final class RedisObserve {
   /** Skips the Sentinel if the server times out. The other Sentinels have the same information. */
   private NodeState readServerAndSentinel(Node node, SentinelTarget watch) {
     Reading<RedisServerState> server =
-        reading(node.endpoint(), RedisObserve::state, e -> recordFailure(node, e));
+        reading(
+            () -> RedisLogins.session(node, credential, SENTINEL_REPLY_TIMEOUT),
+            RedisObserve::state,
+            e -> recordFailure(node, e));
     return new NodeState(
         Optional.of(server),
         Optional.of(
             server.why().contains(RedisFailure.TIMED_OUT)
                 ? Reading.unknown(server.at(), server.why())
-                : readSentinel(watch)),
+                : readSentinel(node, watch)),
         Optional.empty());
   }
 
-  private Reading<SentinelState> readSentinel(SentinelTarget watch) {
-    return reading(watch.at(), session -> SentinelState.read(session, watch), _ -> {});
+  private Reading<SentinelState> readSentinel(Node node, SentinelTarget watch) {
+    return reading(
+        () -> RedisLogins.sessionAt(node, watch.at(), credential, SENTINEL_REPLY_TIMEOUT),
+        session -> SentinelState.read(session, watch),
+        _ -> {});
   }
 
   /** A query to run in a session. */
@@ -176,8 +183,13 @@ public final class RedisObserve {
     T run(RedisSession session) throws RedisFailure;
   }
 
-  private <T> Reading<T> reading(Endpoint endpoint, Query<T> query, Consumer<RedisFailure> failed) {
-    try (RedisSession session = RedisLogins.session(endpoint, credential, SENTINEL_REPLY_TIMEOUT)) {
+  @FunctionalInterface
+  private interface Login {
+    RedisSession open() throws RedisFailure;
+  }
+
+  private <T> Reading<T> reading(Login login, Query<T> query, Consumer<RedisFailure> failed) {
+    try (RedisSession session = login.open()) {
       return Reading.of(query.run(session), nodes.now());
     } catch (RedisFailure e) {
       failed.accept(e);
@@ -228,7 +240,10 @@ public final class RedisObserve {
                 .find(name)
                 .map(node ->
                     state.withAgentFacts(
-                        volume(node, state), dataWrittenAt(node, state), missesPings(node, state))))
+                        volume(node, state),
+                        dataWrittenAt(node, state),
+                        missesPings(node, state),
+                        authorities(node))))
         .map(state -> Reading.of(state, reading.at()))
         .orElse(reading);
   }
@@ -249,6 +264,12 @@ public final class RedisObserve {
               default -> Volume.NEW;
             })
         .orElse(Volume.UNREPORTED);
+  }
+
+  private static Set<String> authorities(Node node) {
+    return node.fact(RedisHealthFacts.AUTHORITIES)
+        .map(digests -> Set.copyOf(NamesFact.split(digests)))
+        .orElse(Set.of());
   }
 
   private static boolean missesPings(Node node, RedisServerState state) {
@@ -297,7 +318,7 @@ public final class RedisObserve {
       probeTcp(node);
     }
     return RedisLogins.session(
-        node.endpoint(), credential, suspect || isHung(node) ? SUSPECT_TIMEOUT : REPLY_TIMEOUT);
+        node, credential, suspect || isHung(node) ? SUSPECT_TIMEOUT : REPLY_TIMEOUT);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.upm.plugin.redis.client.RedisInfo;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The replication state that one server reported.
@@ -125,15 +126,30 @@ public record RedisServerState(
    * @param port the TLS port; 0 if there is none
    * @param hasCa whether it can verify a source's certificate
    * @param used whether it replicates over TLS
+   * @param required whether its plain port is closed
+   * @param authorities digests of the CAs that it trusts; none if its agent hasn't reported them
    */
-  public record Tls(int port, boolean hasCa, boolean used) {
-    public static final Tls NONE = new Tls(0, false, false);
+  public record Tls(
+      int port, boolean hasCa, boolean used, boolean required, Set<String> authorities) {
+    public static final Tls NONE = new Tls(0, false, false, false, Set.of());
 
-    static Tls of(Map<String, String> settings) {
+    public Tls {
+      authorities = Set.copyOf(authorities);
+    }
+
+    static Tls of(RedisInfo info, Map<String, String> settings) {
+      int port = Integer.parseInt(settings.getOrDefault("tls-port", "0"));
       return new Tls(
-          Integer.parseInt(settings.getOrDefault("tls-port", "0")),
+          port,
           !settings.getOrDefault("tls-ca-cert-file", "").isEmpty(),
-          settings.getOrDefault(REPLICATION, "no").equals("yes"));
+          settings.getOrDefault(REPLICATION, "no").equals("yes"),
+          // INFO shows the TLS port only if there is no plain one.
+          port > 0 && info.number("tcp_port") == port,
+          Set.of());
+    }
+
+    Tls withAuthorities(Set<String> digests) {
+      return new Tls(port, hasCa, used, required, digests);
     }
 
     /** The setting that makes a replica connect to its source over TLS. */
@@ -170,7 +186,7 @@ public record RedisServerState(
         MinReplicas.of(settings),
         (int) info.number("connected_slaves"),
         Integer.parseInt(settings.getOrDefault(PRIORITY, "100")),
-        Tls.of(settings));
+        Tls.of(info, settings));
   }
 
   /** Redis counts whole seconds, so one second is subtracted for rounding. */
@@ -221,7 +237,8 @@ public record RedisServerState(
    *
    * @param missedPing whether it has missed a ping, which the agent detects before Redis does
    */
-  RedisServerState withAgentFacts(Volume volume, Instant until, boolean missedPing) {
+  RedisServerState withAgentFacts(
+      Volume volume, Instant until, boolean missedPing, Set<String> authorities) {
     return new RedisServerState(
         runId,
         version,
@@ -234,6 +251,6 @@ public record RedisServerState(
         minReplicas,
         connectedReplicas,
         priority,
-        tls);
+        tls.withAuthorities(authorities));
   }
 }

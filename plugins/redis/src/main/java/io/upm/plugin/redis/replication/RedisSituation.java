@@ -3,6 +3,7 @@ package io.upm.plugin.redis.replication;
 import io.upm.plugin.kit.topology.Respondent;
 import io.upm.plugin.kit.topology.SourceWish;
 import io.upm.plugin.kit.topology.Survey;
+import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.client.BusyReply;
 import io.upm.plugin.redis.replication.RedisReplicationSpec.Member;
 import io.upm.plugin.redis.replication.sentinel.SentinelState;
@@ -11,6 +12,7 @@ import io.upm.plugin.redis.replication.sentinel.Sentinels;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Reading;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The input of a decision: the spec, the observation and the persisted state, with queries on them.
@@ -109,6 +112,25 @@ public final class RedisSituation
         : address;
   }
 
+  /**
+   * With {@code require_tls}, the Sentinels in the servers' Pods know each server by its TLS port.
+   */
+  private Address addressFromSentinel(Address address) {
+    boolean tlsPort =
+        address.port() == RedisEngine.TLS.number()
+            || any(one -> one.state().tls().port() == address.port());
+    if (spec.monitor().isEmpty()
+        || !tlsPort
+        || members().stream().map(Member::at).anyMatch(address::equals)) {
+      return canonicalAddress(address);
+    }
+    return members().stream()
+        .map(Member::at)
+        .filter(at -> at.host().equals(address.host()))
+        .findFirst()
+        .orElse(address);
+  }
+
   /** The Sentinels in the spec. */
   public Sentinels sentinels() {
     return sentinels;
@@ -129,7 +151,7 @@ public final class RedisSituation
         reading
             .value()
             .map(state ->
-                Reading.of(state.withCanonicalAddresses(this::canonicalAddress), reading.at()))
+                Reading.of(state.withCanonicalAddresses(this::addressFromSentinel), reading.at()))
             .orElse(reading));
     return new Sentinels(readings);
   }
@@ -148,14 +170,32 @@ public final class RedisSituation
   }
 
   /**
-   * Whether the replica should replicate over TLS. It never does with Sentinels, which know only
-   * the plain port.
+   * Whether the replica should replicate over TLS. Unless the source requires that, it doesn't with
+   * Sentinels or an announced port, because those lead to the plain port.
    */
-  boolean shouldUseTls(ReachableServer replica, ReachableServer source) {
-    return !hasManagedSentinels()
-        && source.state().tls().port() > 0
-        && replica.state().tls().port() > 0
-        && replica.state().tls().hasCa();
+  public boolean shouldUseTls(ReachableServer replica, ReachableServer source) {
+    return source.state().tls().required()
+        || (!hasManagedSentinels()
+            && source.member().at().port() == source.member().port()
+            && source.state().tls().port() > 0
+            && replica.state().tls().port() > 0
+            && canVerify(replica, source));
+  }
+
+  /**
+   * Each UnitSet has its own CA by default, so a replica may not trust the source of another set. A
+   * working plain link stays while an agent's report is missing.
+   */
+  private static boolean canVerify(ReachableServer replica, ReachableServer source) {
+    RedisServerState.Tls own = replica.state().tls();
+    Set<String> others = source.state().tls().authorities();
+    if (!own.authorities().isEmpty() && !others.isEmpty()) {
+      return !Collections.disjoint(own.authorities(), others);
+    }
+    boolean unreported =
+        Stream.of(replica, source)
+            .anyMatch(one -> one.state().files().volume() == RedisServerState.Volume.UNREPORTED);
+    return own.hasCa() && (own.used() || !unreported || !replica.state().isLinkUp());
   }
 
   /** Waits for servers that are loading their data, which can't be compared until then. */

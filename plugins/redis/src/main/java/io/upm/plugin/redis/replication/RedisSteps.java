@@ -134,10 +134,17 @@ public final class RedisSteps {
         CONFIGURE_SENTINELS,
         sentinels.getFirst(),
         Map.of(
-            REPLICAS, String.join(",", sentinels),
-            HOST, source.member().at().host(),
-            PORT, String.valueOf(source.member().at().port()),
-            QUORUM, String.valueOf(quorum)),
+            REPLICAS,
+            String.join(",", sentinels),
+            HOST,
+            source.member().at().host(),
+            PORT,
+            String.valueOf(
+                source.state().tls().required()
+                    ? source.state().tls().port()
+                    : source.member().at().port()),
+            QUORUM,
+            String.valueOf(quorum)),
         reason);
   }
 

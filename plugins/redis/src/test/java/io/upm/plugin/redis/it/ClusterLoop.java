@@ -2,6 +2,7 @@ package io.upm.plugin.redis.it;
 
 import io.upm.plugin.redis.cluster.RedisCluster;
 import io.upm.plugin.redis.cluster.RedisClusterSpec;
+import io.upm.plugin.redis.engine.RedisHealthFacts;
 import io.upm.spi.Password;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Decision;
@@ -79,7 +80,7 @@ final class ClusterLoop extends DecisionLoop<RedisClusterSpec> {
             "to", to,
             "toId", id(to),
             "toHost", target.host(),
-            "toPort", String.valueOf(target.port()),
+            "toPort", String.valueOf(portForPeers(to, target)),
             "slots", slots);
     MANAGER.act(
         new Step("move-slots", from, arguments, "measured"),
@@ -97,5 +98,13 @@ final class ClusterLoop extends DecisionLoop<RedisClusterSpec> {
         listed.stream().map(RedisUnit::node).toList(),
         Map.of("redis", new Credential("admin", Password.of(password))),
         node -> {});
+  }
+
+  private int portForPeers(String name, Endpoint target) {
+    return nodes(List.of(target))
+        .find(name)
+        .flatMap(node -> node.fact(RedisHealthFacts.REQUIRED_TLS_PORT))
+        .map(Integer::valueOf)
+        .orElse(target.port());
   }
 }

@@ -12,16 +12,20 @@ import io.upm.plugin.redis.SentinelPlugin;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
+import io.upm.plugin.redis.client.TlsAccess;
 import io.upm.plugin.redis.sentinel.SentinelEngine;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.Password;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
+import io.upm.spi.config.Impact;
+import io.upm.spi.config.ParameterChange;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.LiveParameters;
 import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.topology.Attendant;
 import io.upm.spi.topology.Endpoint;
@@ -263,7 +267,13 @@ final class RedisUnit implements AutoCloseable {
 
   RedisSession session(String user, String password, Duration limit) throws RedisFailure {
     return RedisSession.open(
-        new RedisLogin(box.address(), box.port(), user, Password.of(password)), limit);
+        new RedisLogin(
+            box.address(),
+            box.port(),
+            user,
+            Password.of(password),
+            TlsAccess.possibleAt(RedisEngine.TLS.number())),
+        limit);
   }
 
   /** With what its agent would say last. */
@@ -289,7 +299,8 @@ final class RedisUnit implements AutoCloseable {
             box.address(),
             RedisEngine.sentinelPort(instance),
             "admin",
-            Password.of(Optional.ofNullable(passwords.get("admin")).orElseThrow()));
+            Password.of(Optional.ofNullable(passwords.get("admin")).orElseThrow()),
+            TlsAccess.possibleAt(RedisEngine.sentinelPort(instance)));
     try (RedisSession session = RedisSession.open(login, ANSWER)) {
       return session.call(words);
     } catch (RedisFailure e) {
@@ -336,5 +347,25 @@ final class RedisUnit implements AutoCloseable {
     public Clock clock() {
       return Clock.systemUTC();
     }
+  }
+
+  /**
+   * Changes the parameters of the running server as its agent does.
+   *
+   * @return the changes, with their impact as it is known afterwards
+   */
+  List<ParameterChange> reconfigure(Map<String, String> values) {
+    Path active = instance.layout().config();
+    Path candidate = render(values, instance.layout().data().resolve("candidate"));
+    assertThat(lifecycle.checkConfig(instance, candidate)).isEmpty();
+    LiveParameters live = lifecycle.live().orElseThrow();
+    live.apply(
+        instance,
+        live.changes(instance, active, candidate).stream()
+            .filter(change -> change.impact() == Impact.DYNAMIC)
+            .toList());
+    List<ParameterChange> changes = live.changes(instance, active, candidate);
+    render(values, active);
+    return changes;
   }
 }

@@ -176,6 +176,7 @@ public final class ManagedSentinels {
             () -> standalone.disableReplicationTls(source),
             () -> common.reconcileRequiredAcks(source),
             () -> new InSyncReplicas(situation, source).admit(),
+            () -> standalone.awaitPlainPort(source),
             standalone::registerSentinels,
             () -> configureSentinels(source),
             () -> resetStaleSentinel(source),
@@ -220,7 +221,7 @@ public final class ManagedSentinels {
                 RedisSteps.replicate(
                     one,
                     source,
-                    false,
+                    situation.shouldUseTls(one, source),
                     "%s must replicate from %s".formatted(one.name(), source.name()))));
   }
 

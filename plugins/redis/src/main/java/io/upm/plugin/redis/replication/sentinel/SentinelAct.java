@@ -66,7 +66,7 @@ public final class SentinelAct {
               SentinelTarget.of(node, spec)
                   .orElseThrow(() -> failure(name, "the node has no Sentinel"));
           try (RedisSession session =
-              RedisLogins.session(target.at(), credential, RedisObserve.REPLY_TIMEOUT)) {
+              RedisLogins.sessionAt(node, target.at(), credential, RedisObserve.REPLY_TIMEOUT)) {
             change.run(session, target);
             return true;
           } catch (RedisFailure e) {

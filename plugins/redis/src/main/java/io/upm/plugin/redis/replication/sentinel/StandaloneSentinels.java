@@ -152,10 +152,10 @@ public final class StandaloneSentinels {
   Optional<Decision> disableReplicationTls(ReachableServer source) {
     return situation
         .first(server ->
-            situation.hasStandaloneSentinels()
+            !source.state().tls().required()
                 && server.state().tls().used()
-                && situation.replicatesFrom(server, source.member())
-                && allReplicasConnected())
+                && ((situation.replicatesFrom(server, source.member()) && allReplicasConnected())
+                    || server.state().upstream().equals(Optional.of(source.member().at()))))
         .map(server ->
             new Perform(
                 RedisSteps.replicate(
@@ -164,6 +164,16 @@ public final class StandaloneSentinels {
                     false,
                     "%s must replicate without TLS, because Sentinels use the plain port"
                         .formatted(server.name()))));
+  }
+
+  /** Sentinels of their own UnitSet can't use TLS. */
+  Optional<Decision> awaitPlainPort(ReachableServer source) {
+    return situation.hasStandaloneSentinels() && source.state().tls().required()
+        ? Optional.of(
+            situation.waitFor(
+                "%s accepts the Sentinels, which connect without TLS".formatted(source.name()),
+                "remove require_tls from the servers' parameters; or remove spec.sentinel, and use the mode sentinel instead"))
+        : Optional.empty();
   }
 
   /** Reports problems that only the user can fix. */
