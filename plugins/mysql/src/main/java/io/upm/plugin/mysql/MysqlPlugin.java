@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql;
 
 import io.upm.plugin.kit.backup.VerifyBackup;
+import io.upm.plugin.kit.importing.ImportActions;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.mysql.action.CheckData;
 import io.upm.plugin.mysql.action.CutLog;
@@ -26,6 +27,7 @@ import io.upm.plugin.mysql.event.EnableEvents;
 import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.plugin.mysql.group.MysqlGroupReplication;
 import io.upm.plugin.mysql.group.ReplicationOrGroup;
+import io.upm.plugin.mysql.importing.MysqlImporter;
 import io.upm.plugin.mysql.provision.ApplyDatabase;
 import io.upm.plugin.mysql.provision.ApplyUser;
 import io.upm.plugin.mysql.provision.DropDatabase;
@@ -121,26 +123,28 @@ public final class MysqlPlugin implements EnginePlugin {
 
   @Override
   public List<AgentAction<?>> actions(AgentContext context) {
-    return List.of(
-        new MysqlSetVariable(),
-        new GtidPurge(),
-        new LoadTimeZones(),
-        new LogicalBackup(context.clock()),
-        new PhysicalBackup(context.clock()),
-        new BinlogBackup(context.clock()),
-        new VerifyBackup(MysqlEngine.DESCRIPTOR),
-        new CheckData(),
-        new MysqlRestore(context.clock()),
-        new CloneUnit(context.clock()),
-        new CutLog(start, context.clock()),
-        new RestoreDatabase(),
-        new EnableEvents(news),
-        new DiscardReplaced(DataReplacement.DIVERGED, BinlogTruncation.ASIDE_PREFIX),
-        BackupArchive.discardAction(),
-        new ApplyDatabase(),
-        new DropDatabase(),
-        new ApplyUser(),
-        new DropUser());
+    return ImportActions.addTo(
+        List.of(
+            new MysqlSetVariable(),
+            new GtidPurge(),
+            new LoadTimeZones(),
+            new LogicalBackup(context.clock()),
+            new PhysicalBackup(context.clock()),
+            new BinlogBackup(context.clock()),
+            new VerifyBackup(MysqlEngine.DESCRIPTOR),
+            new CheckData(),
+            new MysqlRestore(context.clock()),
+            new CloneUnit(context.clock()),
+            new CutLog(start, context.clock()),
+            new RestoreDatabase(),
+            new EnableEvents(news),
+            new DiscardReplaced(DataReplacement.DIVERGED, BinlogTruncation.ASIDE_PREFIX),
+            BackupArchive.discardAction(),
+            new ApplyDatabase(),
+            new DropDatabase(),
+            new ApplyUser(),
+            new DropUser()),
+        MysqlImporter::new);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql;
 
+import io.upm.plugin.kit.importing.ImportActions;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.BaseBackups;
@@ -14,6 +15,7 @@ import io.upm.plugin.postgresql.backup.VerifyBase;
 import io.upm.plugin.postgresql.config.PostgresConfig;
 import io.upm.plugin.postgresql.config.PostgresParameters;
 import io.upm.plugin.postgresql.engine.PostgresLifecycle;
+import io.upm.plugin.postgresql.importing.PostgresImporter;
 import io.upm.plugin.postgresql.live.PostgresSetVariable;
 import io.upm.plugin.postgresql.provision.ApplyPostgresDatabase;
 import io.upm.plugin.postgresql.provision.ApplyPostgresUser;
@@ -121,24 +123,26 @@ public final class PostgresPlugin implements EnginePlugin {
 
   @Override
   public List<AgentAction<?>> actions(AgentContext context) {
-    return List.of(
-        new PostgresSetVariable(),
-        new CloneStandby(context.clock()),
-        new RestartAsStandby(),
-        new BaseBackup(context.clock()),
-        new DatabaseDump(context.clock()),
-        new PostgresRestore(context.clock(), instance -> initialize(instance, context)),
-        new DumpRestore(),
-        new VerifyBase(),
-        new CheckRelations(),
-        new DiscardBase(context.clock()),
-        new ApplyPostgresDatabase(),
-        new DropPostgresDatabase(),
-        new ApplyPostgresUser(),
-        new DropPostgresUser(),
-        new PrepareUpgrade(),
-        new RebuildIndexes(),
-        new DiscardOnceArchived(new DiscardReplaced(UpgradePreparation.FOLDER_PREFIX)));
+    return ImportActions.addTo(
+        List.of(
+            new PostgresSetVariable(),
+            new CloneStandby(context.clock()),
+            new RestartAsStandby(),
+            new BaseBackup(context.clock()),
+            new DatabaseDump(context.clock()),
+            new PostgresRestore(context.clock(), instance -> initialize(instance, context)),
+            new DumpRestore(),
+            new VerifyBase(),
+            new CheckRelations(),
+            new DiscardBase(context.clock()),
+            new ApplyPostgresDatabase(),
+            new DropPostgresDatabase(),
+            new ApplyPostgresUser(),
+            new DropPostgresUser(),
+            new PrepareUpgrade(),
+            new RebuildIndexes(),
+            new DiscardOnceArchived(new DiscardReplaced(UpgradePreparation.FOLDER_PREFIX))),
+        PostgresImporter::new);
   }
 
   private void initialize(Instance instance, AgentContext context) {

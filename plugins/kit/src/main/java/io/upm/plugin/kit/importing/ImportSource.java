@@ -1,0 +1,67 @@
+package io.upm.plugin.kit.importing;
+
+import io.upm.spi.Password;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import java.util.Locale;
+import java.util.Objects;
+
+/**
+ * The server that an import reads from, and how to log in to it.
+ *
+ * @param ca the CA certificates in PEM; empty unless the server's certificate is verified
+ */
+public record ImportSource(
+    String host, int port, String user, Password password, Tls tls, String ca) {
+
+  /** How connections to the source are protected. */
+  public enum Tls {
+    /** They are encrypted, and the certificate must be for the host and from the CA. */
+    VERIFY,
+    /** They are encrypted. */
+    REQUIRE,
+    /** They are not encrypted. */
+    DISABLE
+  }
+
+  /**
+   * Combines the parameters with the action's Secret.
+   *
+   * @throws PluginException of kind USER if the Secret lacks a key
+   */
+  public static ImportSource of(
+      ImportParameters parameters, ActionContext context, int defaultPort) {
+    Password password =
+        context
+            .secret("password")
+            .orElseThrow(() ->
+                PluginException.user(
+                    "The Secret has no key \"password\" with the source's password."));
+    if (password.reveal().chars().anyMatch(Character::isISOControl)) {
+      throw PluginException.user(
+          "The source's password contains a control character, such as a line break. It must be a single line of text.");
+    }
+    String ca = context.secret("ca.crt").map(Password::reveal).orElse("");
+    String mode = Objects.requireNonNullElse(parameters.tls(), ca.isEmpty() ? "require" : "verify");
+    Tls tls = Tls.valueOf(mode.toUpperCase(Locale.ROOT));
+    if (tls == Tls.VERIFY && !ca.contains("-----BEGIN CERTIFICATE-----")) {
+      throw PluginException.user(
+          "The source's certificate can't be verified without its CA. Pass the CA's certificate in PEM with --ca-file.");
+    }
+    int port = Objects.requireNonNullElse(parameters.port(), defaultPort);
+    return new ImportSource(
+        parameters.host(), port, parameters.user(), password, tls, tls == Tls.VERIFY ? ca : "");
+  }
+
+  /** Returns the exception for a failed login. */
+  public PluginException loginFailed(String reason, Throwable cause) {
+    String advice =
+        reason.matches("(?is).*(SSL|TLS|certificate).*")
+            ? "Check --tls and --ca-file. A source without TLS needs --tls disable."
+            : "Check the address and the password, and that the source accepts connections from the UnitSet's Pods.";
+    return PluginException.user(
+        "UPM can't log in to the source %s:%d as %s: %s. %s"
+            .formatted(host, port, user, reason.replaceFirst("\\.$", ""), advice),
+        cause);
+  }
+}

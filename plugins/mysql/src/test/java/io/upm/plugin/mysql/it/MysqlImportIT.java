@@ -1,0 +1,255 @@
+package io.upm.plugin.mysql.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.upm.plugin.kit.importing.ImportActions;
+import io.upm.plugin.kit.importing.ImportParameters;
+import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.importing.MysqlImporter;
+import io.upm.spi.Password;
+import io.upm.spi.action.AgentAction;
+import io.upm.testkit.engine.LocalImages;
+import io.upm.testkit.engine.TestCertificate;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/**
+ * Imports from the oldest series into the newest, with an account that has neither SUPER nor
+ * RELOAD.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // set before all tests
+class MysqlImportIT {
+  private static final String PASSWORD = "s3cr'et\\ \"?#ü";
+
+  private MysqlUnit source;
+  private MysqlUnit target;
+  private MysqlLoop loop;
+  private String ca;
+
+  @BeforeAll
+  void startServers() throws Exception {
+    List<String> images = new LocalImages("mysql").all();
+    source =
+        MysqlUnit.running(
+            MysqlUnit.Plan.of(images.getFirst(), MysqlEngine.STANDALONE, 7).withMemory(768));
+    target =
+        MysqlUnit.running(
+            MysqlUnit.Plan.of(images.getLast(), MysqlEngine.ASYNC, 0).withMemory(768));
+    loop = new MysqlLoop(MysqlLoop.spec(MysqlEngine.ASYNC, List.of(target)), "repl secret");
+    loop.settle();
+    Path folder = source.box().root().resolve("tls");
+    TestCertificate.makeFor(source.box().root(), List.of("ip:" + source.box().address())).write(folder);
+    source.box().own();
+    ca = Files.readString(folder.resolve("tls.crt"));
+    source.run(
+        "SET GLOBAL ssl_ca = '%1$s/tls.crt', GLOBAL ssl_cert = '%1$s/tls.crt', GLOBAL ssl_key = '%1$s/tls.key'"
+            .formatted(folder));
+    source.run("ALTER INSTANCE RELOAD TLS");
+    try (MysqlSession session = source.admin()) {
+      session.run("CREATE USER mover IDENTIFIED BY ?", PASSWORD);
+      session.run("GRANT REPLICATION SLAVE, REPLICATION CLIENT, SHOW_ROUTINE ON *.* TO mover");
+    }
+  }
+
+  @AfterAll
+  void stopServers() {
+    Stream.of(source, target).filter(Objects::nonNull).forEach(MysqlUnit::close);
+  }
+
+  @Test
+  void losesNoRowUnderWritesAndARestart() throws Exception {
+    create("shop");
+    source.run("CREATE DATABASE other");
+    target.run("CREATE DATABASE shop CHARACTER SET latin1");
+    assertThat(run("check", "shop").get("omissions"))
+        .contains("Accounts", "shop.tick", "shop.kinds.f");
+    MysqlWriter writer = MysqlWriter.to(List.of(source, target), 10_000);
+    try (writer) {
+      assertThat(run("start", "shop")).containsEntry("state", "following");
+      assertThatThrownBy(() -> target.run("DELETE FROM shop.orders"))
+          .rootCause()
+          .hasMessageContaining("read only");
+      target.kill();
+      target.start();
+      source.run("CREATE USER stranger");
+      source.run("ALTER USER root IDENTIFIED BY 'changed' RETAIN CURRENT PASSWORD");
+      source.run("CREATE TABLE other.t (id INT PRIMARY KEY)");
+      source.run("CREATE TABLE shop.later (id INT PRIMARY KEY)");
+      loop.settle();
+      awaitFollowing("shop");
+      loop.settle();
+
+      Map<String, String> result = run("cutover", "shop");
+
+      int before = writer.count();
+      await().until(() -> writer.count() > before + 10);
+      System.out.printf("cutover: %s; longest gap between commits: %s%n", result, writer.gap());
+      assertThat(writer.gap()).isLessThan(Duration.ofSeconds(5));
+      assertThatThrownBy(() -> source.run("DELETE FROM shop.orders"))
+          .rootCause()
+          .hasMessageContaining("read only");
+      writer.close();
+      source.run(result.getOrDefault("unfence", ""));
+      source.run("DELETE FROM shop.orders");
+    }
+    assertThat(
+            target.rows("SELECT id FROM shop.orders").stream()
+                .map(row -> Integer.valueOf(row.get("id")))
+                .collect(Collectors.toSet())
+                .containsAll(writer.acknowledged()))
+        .isTrue();
+    assertThat(target.value("SELECT COUNT(*) FROM shop.audit"))
+        .isEqualTo(target.value("SELECT n FROM shop.total"));
+    assertThat(target.value("SELECT shop.twice(2)")).isEqualTo("4");
+    assertThat(
+            target.value(
+                "SELECT GROUP_CONCAT(status ORDER BY event_name) FROM information_schema.events WHERE event_schema = 'shop'"))
+        .isEqualTo("DISABLED,ENABLED");
+    assertThat(target.rows("SELECT 1 FROM mysql.user WHERE user = 'stranger'")).isEmpty();
+    assertThatThrownBy(() -> target.session("root", "changed")).isInstanceOf(SQLException.class);
+    assertNoTrace("other");
+    assertThat(target.box().log()).doesNotContain("s3cr");
+  }
+
+  @Test
+  void importsFromASourceWithoutGtids() throws Exception {
+    create("plain_db");
+    setGtidModes("ON_PERMISSIVE", "OFF_PERMISSIVE", "OFF");
+    try {
+      run("start", "plain_db");
+      source.run("INSERT INTO plain_db.orders VALUES (9001, 'late')");
+      run("cutover", "plain_db");
+    } finally {
+      setGtidModes("OFF_PERMISSIVE", "ON_PERMISSIVE", "ON");
+    }
+    assertThat(target.value("SELECT note FROM plain_db.orders WHERE id = 9001")).isEqualTo("late");
+  }
+
+  @Test
+  void refusesAnUnsafeCutoverAndAbortsWithoutATrace() throws Exception {
+    create("risky");
+    run("start", "risky");
+    try (MysqlSession open = source.admin()) {
+      open.run("BEGIN");
+      open.rows("SELECT * FROM risky.kinds");
+      assertThatThrownBy(() -> run("cutover", "risky"))
+          .hasMessageContainingAll("open transactions", "accepts writes again");
+    }
+    source.run("INSERT INTO risky.orders VALUES (9001, 'late')");
+    target.run("ALTER DATABASE risky READ ONLY = 0");
+    target.run("UPDATE risky.orders SET note = 'other' WHERE id = 1");
+    assertThatThrownBy(() -> run("cutover", "risky"))
+        .hasMessageContaining("`risky`.`orders` (901 rows on both, with different values)");
+
+    run("abort", "risky");
+    run("abort", "risky");
+
+    assertNoTrace("risky");
+    source.run("DELETE FROM risky.orders");
+  }
+
+  @Test
+  void namesWhatPreventsAnImportAndChangesNothing() throws Exception {
+    create("bad");
+    source.run("CREATE TABLE bad.old (a INT) ENGINE = MyISAM");
+    source.run("CREATE DEFINER = mover VIEW bad.v AS SELECT 1");
+    source.run("REVOKE TRIGGER ON bad.* FROM mover");
+    target.run("CREATE DATABASE bad");
+    target.run("CREATE TABLE bad.mine (a INT)");
+
+    assertThat(run("check", "bad").get("blockers"))
+        .contains("`bad`.`old`", "lacks: mover@%", "Grant it TRIGGER ON `bad`.*", "not empty: bad");
+    assertThatThrownBy(() -> run("start", "bad")).hasMessageContaining("can't start");
+    assertThatThrownBy(() -> run("check", "typo")).hasMessageContaining("no database \"typo\"");
+    run("abort", "bad");
+
+    assertThat(target.value("SELECT COUNT(*) FROM bad.mine")).isEqualTo("0");
+  }
+
+  private void setGtidModes(String... modes) {
+    Stream.of(modes).forEach(mode -> source.run("SET GLOBAL gtid_mode = " + mode));
+  }
+
+  private void assertNoTrace(String database) {
+    assertThat(target.rows("SHOW REPLICA STATUS")).isEmpty();
+    assertThat(
+            target.rows(
+                "SHOW DATABASES WHERE `Database` RLIKE 'upm_import|%s'".formatted(database)))
+        .isEmpty();
+  }
+
+  private void create(String database) throws SQLException {
+    try (MysqlSession session = source.admin()) {
+      for (String statement :
+          List.of(
+              "CREATE DATABASE " + database,
+              "USE " + database,
+              "GRANT SELECT, SHOW VIEW, TRIGGER, EVENT, LOCK TABLES, ALTER ON %s.* TO mover"
+                  .formatted(database),
+              "CREATE TABLE orders (id INT PRIMARY KEY, note TEXT)",
+              "CREATE TABLE audit (id INT AUTO_INCREMENT PRIMARY KEY, at TIMESTAMP(6) DEFAULT NOW(6))",
+              "CREATE TRIGGER audited AFTER INSERT ON orders FOR EACH ROW INSERT INTO audit () VALUES ()",
+              "CREATE TABLE kinds (f FLOAT, d DOUBLE, j JSON, b BLOB, t BIT(3), g POINT, l VARCHAR(9) CHARSET latin1, e ENUM('a'))",
+              "INSERT INTO kinds VALUES (1.2345678, 0.1, JSON_OBJECT('a', 1.50), x'00ff', 5, POINT(1, 2), 'ü', 'a')",
+              "INSERT INTO orders WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 900) SELECT i, i FROM n",
+              "CREATE VIEW total AS SELECT COUNT(*) AS n FROM orders",
+              "CREATE FUNCTION twice (n INT) RETURNS INT DETERMINISTIC RETURN 2 * n",
+              "CREATE EVENT tick ON SCHEDULE EVERY 1 SECOND DO INSERT INTO kinds () VALUES ()",
+              "CREATE EVENT idle ON SCHEDULE EVERY 1 SECOND DISABLE DO DELETE FROM orders")) {
+        session.run(statement);
+      }
+    }
+  }
+
+  private void awaitFollowing(String database) {
+    await()
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(
+            () -> assertThat(run("status", database)).containsEntry("state", "following"));
+  }
+
+  private Map<String, String> run(String step, String database) {
+    var context =
+        new MysqlUnitContext(target) {
+          @Override
+          public Optional<Password> secret(String key) {
+            return Optional.of(Password.of(key.equals("password") ? PASSWORD : ca));
+          }
+        };
+    @SuppressWarnings("unchecked")
+    var action =
+        (AgentAction<ImportParameters>)
+            ImportActions.addTo(List.of(), MysqlImporter::new).stream()
+                .filter(one -> one.descriptor().name().equals("import-" + step))
+                .findFirst()
+                .orElseThrow();
+    var parameters =
+        new ImportParameters(
+            database.replace("_", ""),
+            source.box().address(),
+            source.box().port(),
+            "mover",
+            database,
+            null,
+            null,
+            null,
+            null);
+    return action.run(parameters, context).values();
+  }
+}

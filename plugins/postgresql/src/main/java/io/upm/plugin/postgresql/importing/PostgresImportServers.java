@@ -1,0 +1,206 @@
+package io.upm.plugin.postgresql.importing;
+
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.OwnerOnly;
+import io.upm.plugin.kit.client.LoginSockets;
+import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.kit.importing.ImportParameters;
+import io.upm.plugin.kit.importing.ImportSource;
+import io.upm.plugin.postgresql.client.Passfile;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.postgresql.Driver;
+
+/** Connects to the two servers of an import, with the same settings for the text of values. */
+final class PostgresImportServers {
+  /** Copies and comparisons take as long as the data needs. */
+  static final Duration UNLIMITED = Duration.ofDays(20);
+
+  private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
+  private static final String SETTINGS =
+      """
+      SET role = none; SET search_path = pg_catalog; SET statement_timeout = 0; SET lock_timeout = '20s';
+      SET default_transaction_read_only = off; SET default_transaction_isolation = 'read committed';
+      SET standard_conforming_strings = on; SET idle_in_transaction_session_timeout = 0; SET synchronous_commit = on;
+      SET row_security = off; SET TimeZone = 'UTC'; SET DateStyle = 'ISO, MDY'; SET IntervalStyle = postgres;
+      SET extra_float_digits = 3; SET bytea_output = hex; SET lc_monetary = 'C';
+      SELECT set_config(name, '0', false) FROM pg_settings WHERE name IN ('idle_session_timeout', 'transaction_timeout')
+      """;
+
+  /** The subscription's connection string has the source's password. */
+  private static final String NO_LOGGING =
+      """
+      SET log_statement = none; SET log_min_error_statement = panic; SET log_min_duration_statement = -1;
+      SET log_min_duration_sample = -1; SET log_transaction_sample_rate = 0; SET track_activities = off;
+      SET pg_stat_statements.track_utility = off; SET pgaudit.log = none
+      """;
+
+  private final ImportSource source;
+  private final ActionContext context;
+  private final String name;
+  private final String sourceDatabase;
+  private final String targetDatabase;
+
+  PostgresImportServers(ImportParameters parameters, ActionContext context) {
+    this.source = ImportSource.of(parameters, context, 5432);
+    this.context = context;
+    this.name = parameters.objectName();
+    this.sourceDatabase = Objects.requireNonNullElse(parameters.database(), "");
+    this.targetDatabase = Objects.requireNonNullElse(parameters.targetDatabase(), sourceDatabase);
+    if (sourceDatabase.isEmpty()) {
+      throw PluginException.user(
+          "The source names no database. Add it to the address, as in postgresql://USER@HOST/DATABASE.");
+    }
+  }
+
+  /** Returns the name of the import's schema, publication, slot, subscription and triggers. */
+  String name() {
+    return name;
+  }
+
+  String sourceDatabase() {
+    return sourceDatabase;
+  }
+
+  String targetDatabase() {
+    return targetDatabase;
+  }
+
+  /** Opens a superuser's session on the local server, which must be the primary. */
+  SqlSession openLocal(String database) throws SQLException {
+    PostgresLogin login = PostgresLogin.administrator(context.instance(), context.accounts());
+    PostgresSession session = PostgresSession.open(login.withDatabase(database), LOGIN_TIMEOUT);
+    try {
+      if (session.inRecovery()) {
+        throw PluginException.retryable(
+            "This unit is a standby. An import runs on the primary.", null);
+      }
+      session.run(NO_LOGGING + ";" + SETTINGS);
+      session.within(UNLIMITED);
+      return session;
+    } catch (SQLException | RuntimeException e) {
+      session.close();
+      throw e;
+    }
+  }
+
+  SqlSession openTarget() throws SQLException {
+    return openLocal(targetDatabase);
+  }
+
+  SqlSession openMaintenance() throws SQLException {
+    return openLocal(PostgresLogin.MAINTENANCE);
+  }
+
+  /** Call it after a local session was opened, which unregisters the driver. */
+  SqlSession openSource() throws SQLException {
+    var session = new SqlSession(connectToSource(), UNLIMITED);
+    try {
+      session.run(SETTINGS);
+      return session;
+    } catch (SQLException e) {
+      session.close();
+      throw e;
+    }
+  }
+
+  private Connection connectToSource() {
+    var properties = new Properties();
+    properties.putAll(tlsOptions());
+    properties.setProperty("user", source.user());
+    properties.setProperty("password", source.password().reveal());
+    properties.setProperty("ApplicationName", name);
+    properties.setProperty("gssEncMode", "disable");
+    properties.setProperty("prepareThreshold", "0");
+    properties.setProperty("tcpKeepAlive", "true");
+    properties.setProperty("logServerErrorDetail", "false");
+    properties.setProperty("socketFactory", LoginSockets.class.getName());
+    properties.setProperty(
+        LoginSockets.DEADLINE, Long.toString(System.nanoTime() + LOGIN_TIMEOUT.toNanos()));
+    String host = source.host().contains(":") ? "[" + source.host() + "]" : source.host();
+    String url =
+        "jdbc:postgresql://%s:%d/%s"
+            .formatted(
+                host, source.port(), URLEncoder.encode(sourceDatabase, StandardCharsets.UTF_8));
+    try {
+      Connection connection = new Driver().connect(url, properties);
+      if (connection == null) {
+        throw new SQLException("the host name is not valid");
+      }
+      return connection;
+    } catch (SQLException e) {
+      throw source.loginFailed(PostgresFailure.message(e), e);
+    }
+  }
+
+  /** The CA is on the data volume, because the subscription needs it after a restart. */
+  private Map<String, String> tlsOptions() {
+    return switch (source.tls()) {
+      case DISABLE -> Map.of("sslmode", "disable");
+      case REQUIRE -> Map.of("sslmode", "require");
+      case VERIFY -> {
+        FileWork.run(
+            "the source's CA can't be saved", () -> OwnerOnly.update(caFile(), source.ca()));
+        yield Map.of("sslmode", "verify-full", "sslrootcert", caFile().toString());
+      }
+    };
+  }
+
+  private Path caFile() {
+    return context.instance().layout().data().resolve(name + ".crt");
+  }
+
+  void deleteCaFile() {
+    FileWork.run("the source's CA can't be deleted", () -> Files.deleteIfExists(caFile()));
+  }
+
+  /** Returns a connection string for a program, and writes the password file that it names. */
+  String sourceConninfo(Path passfile) {
+    return conninfo(
+        "passfile", Passfile.write(passfile, Map.of(source.user(), source.password())).toString());
+  }
+
+  /** Returns a connection string with the password, so that it also works on a promoted standby. */
+  String subscriptionConninfo() {
+    return conninfo("password", source.password().reveal());
+  }
+
+  private String conninfo(String passwordOption, String value) {
+    var options = new TreeMap<>(tlsOptions());
+    options.putAll(
+        Map.of(
+            "host",
+            source.host(),
+            "port",
+            Integer.toString(source.port()),
+            "user",
+            source.user(),
+            "dbname",
+            sourceDatabase,
+            "connect_timeout",
+            "15",
+            passwordOption,
+            value,
+            "options",
+            "-c statement_timeout=0 -c idle_in_transaction_session_timeout=0 -c row_security=off"));
+    return options.entrySet().stream()
+        .map(option -> option.getKey() + "=" + Quoted.connection(option.getValue()))
+        .collect(Collectors.joining(" "));
+  }
+}

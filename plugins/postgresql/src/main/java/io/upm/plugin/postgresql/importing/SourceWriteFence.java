@@ -1,0 +1,142 @@
+package io.upm.plugin.postgresql.importing;
+
+import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.kit.importing.WritePause;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.spi.PluginException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+
+/**
+ * Makes the source's tables refuse writes, with only their owner's privileges. Unlike {@code
+ * default_transaction_read_only}, a session can't switch it off, and it also stops superusers.
+ *
+ * <p>Each table first gets a trigger whose function does nothing. That locks one table at a time,
+ * so it can't deadlock with clients. Replacing the function then closes or opens all tables in one
+ * commit.
+ */
+record SourceWriteFence(SqlSession source, String name) {
+  /** It is longer than deadlock_timeout, after which autovacuum gives way. */
+  private static final String LOCK_TIMEOUT = "SET LOCAL lock_timeout = '1500ms'; ";
+
+  private static final int LOCK_ATTEMPTS = 5;
+  private static final String LOCK_NOT_AVAILABLE = "55P03";
+  private static final String READ_ONLY = "25006";
+  private static final String REFUSE =
+      "RAISE read_only_sql_transaction USING MESSAGE = 'This database is read-only, because upm import has moved it to another server.';";
+
+  /** A prepared transaction has no process, and changes its id when it is prepared. */
+  private static final String WRITERS =
+      """
+      SELECT DISTINCT CASE WHEN pid IS NULL THEN 'prepared' ELSE virtualtransaction END FROM pg_locks
+      WHERE mode IN ('RowExclusiveLock', 'AccessExclusiveLock') AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
+        AND relation IN (SELECT c.oid %s AND %s)
+      """
+          .formatted(ImportCatalog.RELATIONS, ImportCatalog.WRITABLE);
+
+  /** Adds the missing triggers. Writes go on. */
+  void install() throws SQLException {
+    if (!isClosed()) {
+      open();
+    }
+    for (String table : unguardedTables()) {
+      runWithLock(
+          source,
+          table,
+          ("CREATE TRIGGER %1$s BEFORE INSERT OR UPDATE OR DELETE OR TRUNCATE ON %2$s"
+                  + " EXECUTE FUNCTION %1$s.fence(); ALTER TABLE ONLY %2$s ENABLE ALWAYS TRIGGER %1$s; COMMIT")
+              .formatted(name, table));
+    }
+  }
+
+  /** Returns when no transaction can change a table any more. */
+  void close(WritePause pause) throws SQLException {
+    defineFunction(REFUSE);
+    // A transaction that locks a table from now on sees the new function. Earlier ones may commit.
+    var writers = new HashSet<>(ImportCatalog.column(source, WRITERS));
+    while (!writers.isEmpty()) {
+      pause.remaining("open transactions on the source");
+      source.pause(Duration.ofMillis(5));
+      writers.add("prepared");
+      writers.retainAll(ImportCatalog.column(source, WRITERS));
+    }
+    if (!unguardedTables().isEmpty() || !refusesWrite()) {
+      throw PluginException.user(
+          "The source still accepts writes, because its tables or triggers were changed during the cutover.");
+    }
+  }
+
+  void open() throws SQLException {
+    defineFunction("RETURN NULL;");
+  }
+
+  boolean isClosed() throws SQLException {
+    return ImportCatalog.isTrue(
+        source,
+        "EXISTS (SELECT FROM pg_proc WHERE pronamespace = to_regnamespace('%s') AND prosrc LIKE '%%RAISE%%')"
+            .formatted(name));
+  }
+
+  /**
+   * Drops the triggers one by one, because dropping their function would lock all tables at once.
+   */
+  void remove() throws SQLException {
+    for (String table :
+        ImportCatalog.column(
+            source,
+            "SELECT tgrelid::regclass::text FROM pg_trigger WHERE tgname = '%s'".formatted(name))) {
+      runWithLock(source, table, "DROP TRIGGER %s ON %s; COMMIT".formatted(name, table));
+    }
+  }
+
+  private List<String> unguardedTables() throws SQLException {
+    return ImportCatalog.relations(
+        source,
+        ImportCatalog.WRITABLE
+            + " AND NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = c.oid AND tgname = '%s' AND tgenabled = 'A')"
+                .formatted(name));
+  }
+
+  private boolean refusesWrite() throws SQLException {
+    String table = ImportCatalog.relations(source, ImportCatalog.REPLICATED).getFirst();
+    try {
+      source.run("DELETE FROM ONLY %s WHERE false".formatted(table));
+      return false;
+    } catch (SQLException e) {
+      if (READ_ONLY.equals(e.getSQLState())) {
+        return true;
+      }
+      throw e;
+    }
+  }
+
+  private void defineFunction(String body) throws SQLException {
+    source.run(
+        "CREATE OR REPLACE FUNCTION %s.fence() RETURNS trigger LANGUAGE plpgsql AS %s"
+            .formatted(name, Quoted.literal("BEGIN " + body + " END")));
+  }
+
+  /**
+   * Begins a transaction with statements that lock a table. Clients queue behind a waiting lock, so
+   * it waits only briefly, and lets them through before it tries again.
+   */
+  static void runWithLock(SqlSession source, String table, String statements) throws SQLException {
+    for (int attempt = 0; attempt < LOCK_ATTEMPTS; attempt++) {
+      try {
+        source.run("BEGIN; " + LOCK_TIMEOUT + statements);
+        return;
+      } catch (SQLException e) {
+        if (!LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
+          throw e;
+        }
+        source.run("ROLLBACK");
+        source.pause(Duration.ofMillis(500));
+      }
+    }
+    throw PluginException.user(
+        "Table %s can't be locked on the source, because a long transaction uses it. Try again when that has ended."
+            .formatted(table));
+  }
+}

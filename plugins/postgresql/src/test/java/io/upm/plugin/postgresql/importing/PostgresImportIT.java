@@ -1,0 +1,330 @@
+package io.upm.plugin.postgresql.importing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.upm.plugin.kit.importing.ImportParameters;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.it.PostgresLoop;
+import io.upm.plugin.postgresql.it.PostgresUnit;
+import io.upm.spi.Password;
+import io.upm.testkit.engine.BenchContext;
+import io.upm.testkit.engine.TestCertificate;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** Imports from the oldest series into the newest, with an account that is not a superuser. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // set before all tests
+class PostgresImportIT {
+  private static final String PASSWORD = "s3cr'et\\ \"?ü:";
+  private static final String SHOP =
+      """
+      SET ROLE owner; SET search_path = public; CREATE EXTENSION pg_trgm; CREATE SCHEMA sales;
+      CREATE TYPE mood AS ENUM ('ok', 'bad');
+      CREATE TABLE orders (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, note text, size int GENERATED ALWAYS AS (length(note)) STORED);
+      CREATE INDEX ON orders USING gin (note gin_trgm_ops);
+      CREATE TABLE totals (orders bigint); ALTER TABLE totals REPLICA IDENTITY FULL;
+      CREATE TABLE sales.events (id bigint PRIMARY KEY REFERENCES orders, at timestamptz) PARTITION BY HASH (id);
+      CREATE TABLE sales.even PARTITION OF sales.events FOR VALUES WITH (MODULUS 2, REMAINDER 0);
+      CREATE TABLE sales.odd PARTITION OF sales.events FOR VALUES WITH (MODULUS 2, REMAINDER 1);
+      CREATE TABLE "Odd 'name'?%s" (id serial PRIMARY KEY, m mood, f float8, j jsonb, b bytea);
+      INSERT INTO "Odd 'name'?%s" (m, f, j, b) VALUES ('ok', 0.1, '{"a": 1.50}', '\\x00ff'), (NULL, NULL, NULL, NULL);
+      CREATE UNLOGGED TABLE cache (k text);
+      INSERT INTO orders (note) SELECT g::text FROM generate_series(1, 5000) g; INSERT INTO totals VALUES (5000);
+      CREATE MATERIALIZED VIEW report AS SELECT count(*) FROM orders;
+      GRANT USAGE ON SCHEMA sales TO app; GRANT ALL ON ALL TABLES IN SCHEMA public, sales TO app; SELECT lo_create(0)
+      """;
+
+  private PostgresUnit source;
+  private PostgresUnit target;
+  private String ca;
+
+  @BeforeAll
+  void startServers() throws Exception {
+    source = new PostgresUnit(PostgresUnit.IMAGES.all().getFirst());
+    target = new PostgresUnit(PostgresUnit.IMAGES.all().getLast());
+    source.parameters().put("wal_level", "logical");
+    TestCertificate.makeFor(source.box().root(), List.of("ip:" + source.box().address()))
+        .write(source.certificate());
+    ca = Files.readString(source.certificate().resolve("tls.crt"));
+    Stream.of(source, target).parallel().forEach(PostgresUnit::start);
+    source.sql(
+        "CREATE ROLE owner",
+        "CREATE ROLE app LOGIN PASSWORD 'app'",
+        "CREATE ROLE admin LOGIN REPLICATION IN ROLE owner PASSWORD " + Quoted.literal(PASSWORD));
+    target.sql("CREATE ROLE app LOGIN PASSWORD 'app'");
+  }
+
+  @AfterAll
+  void stopServers() {
+    Stream.of(source, target).filter(Objects::nonNull).forEach(PostgresUnit::close);
+  }
+
+  @Test
+  void losesNoRowUnderWritesAndARestart() throws Exception {
+    createShop("shop");
+    source.sql("ALTER DATABASE shop SET search_path = sales, public");
+    target.sql("CREATE DATABASE shop");
+    assertThat(run("check", "shop").get("omissions"))
+        .contains("owner", "public.cache", "Large objects", "public.report");
+    var writer = new PostgresImportWriter(app(source, "shop"), () -> app(target, "shop"));
+    try (writer) {
+      run("start", "shop");
+      awaitFollowing(target, "shop");
+      assertThatThrownBy(() -> PostgresSession.open(app(target, "shop"), PostgresUnit.PATIENCE))
+          .hasMessageContaining("too many connections");
+      target.kill();
+      target.start();
+      awaitFollowing(target, "shop");
+
+      Map<String, String> result = run("cutover", "shop");
+
+      await().atMost(PostgresUnit.PATIENCE).until(() -> writer.onTarget() > 10);
+      Duration gap = writer.takeGap();
+      System.out.printf("cutover: %s; longest gap between commits: %s%n", result, gap);
+      assertThat(gap).isLessThan(Duration.ofSeconds(5));
+      assertThat(result).containsEntry("tables", "5");
+    }
+    assertHasAllRows(target, "shop", writer);
+    assertThat(query(target, "shop", "SELECT count >= 5000 FROM public.report")).isEqualTo("t");
+    assertThat(
+            query(
+                target, "shop", "SELECT relowner::regrole FROM pg_class WHERE relname = 'orders'"))
+        .isEqualTo("owner");
+    assertThat(target.value("SELECT setconfig[1] FROM pg_db_role_setting WHERE setrole = 0"))
+        .isEqualTo("search_path=sales, public");
+    assertThat(
+            query(target, "shop", "SELECT count(*) FROM pg_namespace WHERE nspname ~ 'upm_import'"))
+        .isEqualTo("0");
+    assertThat(source.value("SELECT count(*) FROM pg_replication_slots WHERE database = 'shop'"))
+        .isEqualTo("0");
+    assertThat(target.box().log()).doesNotContain("s3cr");
+    assertThatThrownBy(() ->
+            sql(source, "shop", "SET session_replication_role = replica; DELETE FROM sales.odd"))
+        .hasMessageContaining("read-only");
+    assertThatThrownBy(() -> run("abort", "shop")).hasMessageContaining("the cutover is done");
+    sql(source, "shop", run("cutover", "shop").getOrDefault("unfence", ""));
+    sql(source, "shop", "DELETE FROM sales.odd");
+  }
+
+  @Test
+  void continuesAfterAFailoverOfTheTarget() throws Exception {
+    createShop("moved");
+    List<PostgresUnit> units =
+        IntStream.range(0, 3)
+            .parallel()
+            .mapToObj(ordinal ->
+                new PostgresUnit(target.box().image(), PostgresEngine.SYNC, ordinal, 0).start())
+            .toList();
+    try (var loop = new PostgresLoop(units)) {
+      loop.settle();
+      PostgresUnit first = loop.primary();
+      first.sql("CREATE ROLE app LOGIN PASSWORD 'app'");
+      var primary = new AtomicReference<>(first);
+      var writer =
+          new PostgresImportWriter(
+              app(source, "moved"), () -> app(Objects.requireNonNull(primary.get()), "moved"));
+      try (writer) {
+        run(first, "start", "moved", PASSWORD);
+        awaitFollowing(first, "moved");
+        first.kill();
+        loop.until(_ -> !loop.primary().equals(first));
+        first.start();
+        loop.settle();
+        primary.set(loop.primary());
+        awaitFollowing(loop.primary(), "moved");
+        run(loop.primary(), "cutover", "moved", PASSWORD);
+        await().atMost(PostgresUnit.PATIENCE).until(() -> writer.onTarget() > 10);
+      }
+      assertHasAllRows(loop.primary(), "moved", writer);
+      for (PostgresUnit unit : units) {
+        Path log = unit.box().root().resolve("run/log");
+        assertThat(Files.readString(log, StandardCharsets.ISO_8859_1)).doesNotContain("s3cr");
+      }
+    }
+  }
+
+  @Test
+  void refusesAnUnsafeCutoverAndAbortsWithoutATrace() throws Exception {
+    createShop("risky");
+    run("start", "risky");
+    awaitFollowing(target, "risky");
+
+    try (PostgresSession open = source.session("risky")) {
+      open.run("BEGIN; UPDATE public.totals SET orders = orders");
+      assertThatThrownBy(() -> run("cutover", "risky"))
+          .hasMessageContaining("public.totals can't be locked");
+    }
+    reopensTheSourceIfATransactionOutlastsThePause();
+    sql(
+        target,
+        "risky",
+        "UPDATE public.orders SET note = 'x' WHERE id = 1; DELETE FROM public.totals");
+    assertThatThrownBy(() -> run("cutover", "risky"))
+        .hasMessageContainingAll(
+            "public.orders (5000 rows on both, with different values)",
+            "public.totals (1 rows on the source, 0 on the target)");
+    sql(source, "risky", "ALTER TABLE public.totals ALTER orders TYPE bigint USING orders + 1");
+    assertThat(run("status", "risky")).containsEntry("state", "broken");
+    assertThatThrownBy(() -> run("cutover", "risky")).hasMessageContaining("schema has changed");
+
+    run("abort", "risky");
+    run("abort", "risky");
+
+    assertNoTrace("risky");
+  }
+
+  private void reopensTheSourceIfATransactionOutlastsThePause() throws SQLException {
+    try (PostgresSession open = source.session("risky")) {
+      open.run("SET ROLE admin");
+      new SourceWriteFence(open, "upm_import_risky").install();
+      open.run("BEGIN; UPDATE public.totals SET orders = orders");
+      var importer = new PostgresImporter(parameters("risky"), context(target, PASSWORD));
+      assertThatThrownBy(importer::cutOver)
+          .hasMessageContainingAll("open transactions", "accepts writes again");
+    }
+    sql(source, "risky", "UPDATE public.orders SET note = note WHERE id = 2");
+  }
+
+  @Test
+  void abortsDuringTheCopy() throws Exception {
+    createShop("early");
+    run("start", "early");
+    run("abort", "early");
+    assertNoTrace("early");
+  }
+
+  @Test
+  void namesWhatPreventsAnImportAndChangesNothing() throws Exception {
+    createShop("bad");
+    sql(
+        source,
+        "bad",
+        "CREATE TABLE public.keyless (a int); CREATE TABLE public.late (a int PRIMARY KEY DEFERRABLE);"
+            + " ALTER TABLE public.orders ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY");
+    target.sql("CREATE DATABASE bad");
+    sql(target, "bad", "CREATE TABLE public.mine (a int)");
+
+    assertThat(run("check", "bad").get("blockers"))
+        .contains(
+            "on the source: public.keyless, public.late.",
+            "user on the source: postgres.",
+            "hide rows from the import: public.orders",
+            "not empty: it has table public.mine");
+    assertThatThrownBy(() -> run("start", "bad")).hasMessageContaining("can't start");
+    assertThatThrownBy(() -> run(target, "check", "bad", "wrong"))
+        .hasMessageContainingAll("can't log in", "password authentication failed");
+    run("abort", "bad");
+
+    assertThat(query(target, "bad", "SELECT count(*) FROM public.mine")).isEqualTo("0");
+    sql(source, "bad", "UPDATE public.keyless SET a = 1");
+  }
+
+  private void assertHasAllRows(PostgresUnit unit, String database, PostgresImportWriter writer)
+      throws SQLException {
+    try (PostgresSession session = unit.session(database)) {
+      List<String> ids = ImportCatalog.column(session, "SELECT id FROM sales.events");
+      assertThat(new HashSet<>(ids)).isEqualTo(writer.acknowledged());
+      assertThat(session.value("SELECT orders FROM public.totals"))
+          .isEqualTo(Integer.toString(5000 + ids.size()));
+    }
+  }
+
+  private void assertNoTrace(String database) throws SQLException {
+    assertThat(
+            query(
+                source,
+                database,
+                "SELECT (SELECT count(*) FROM pg_replication_slots WHERE database = current_database()) + (SELECT count(*) FROM pg_publication)"
+                    + " + (SELECT count(*) FROM pg_namespace WHERE nspname ~ 'upm') + (SELECT count(*) FROM pg_trigger WHERE NOT tgisinternal)"))
+        .isEqualTo("0");
+    assertThat(
+            target.value(
+                "SELECT count(*) FROM pg_database WHERE datname ~ '%s'".formatted(database)))
+        .isEqualTo("0");
+  }
+
+  private void createShop(String database) throws SQLException {
+    source.sql("CREATE DATABASE %s OWNER owner".formatted(database));
+    sql(source, database, SHOP);
+  }
+
+  private void awaitFollowing(PostgresUnit unit, String database) {
+    await()
+        .atMost(PostgresUnit.PATIENCE)
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(() ->
+            assertThat(run(unit, "status", database, PASSWORD))
+                .containsEntry("state", "following"));
+  }
+
+  private Map<String, String> run(String step, String database) {
+    return run(target, step, database, PASSWORD);
+  }
+
+  private Map<String, String> run(
+      PostgresUnit unit, String step, String database, String password) {
+    return unit.run("import-" + step, parameters(database), context(unit, password)).values();
+  }
+
+  private ImportParameters parameters(String database) {
+    return new ImportParameters(
+        database,
+        source.box().address(),
+        source.box().port(),
+        "admin",
+        database,
+        null,
+        null,
+        null,
+        null);
+  }
+
+  private BenchContext context(PostgresUnit unit, String password) {
+    return new BenchContext(unit.instance(), unit.passwords(), unit.box()) {
+      @Override
+      public Optional<Password> secret(String key) {
+        return Optional.of(Password.of(key.equals("password") ? password : ca));
+      }
+    };
+  }
+
+  private static PostgresLogin app(PostgresUnit unit, String database) {
+    return new PostgresLogin(
+        unit.box().address(), unit.box().port(), "app", Password.of("app"), database);
+  }
+
+  private static void sql(PostgresUnit unit, String database, String statements)
+      throws SQLException {
+    try (PostgresSession session = unit.session(database)) {
+      session.run(statements);
+    }
+  }
+
+  private static String query(PostgresUnit unit, String database, String query)
+      throws SQLException {
+    try (PostgresSession session = unit.session(database)) {
+      return session.value(query);
+    }
+  }
+}

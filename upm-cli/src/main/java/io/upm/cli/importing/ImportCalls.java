@@ -1,0 +1,188 @@
+package io.upm.cli.importing;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.StatusDetails;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.api.EngineContainer;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallSpec;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.ExitCodes;
+import io.upm.view.DurationText;
+import io.upm.view.Fields;
+import io.upm.view.operation.Poller;
+import io.upm.view.operation.Target;
+import io.upm.view.operation.TargetReader;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+
+/** Runs import actions on a UnitSet's current primary, and shows their progress. */
+final class ImportCalls {
+  private static final String LABEL = "upm.io/import";
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+  /** The calls that change something are kept for a day, as a record. */
+  private static final int RECORD_TTL_SECONDS = 86_400;
+
+  private static final int QUERY_TTL_SECONDS = 60;
+
+  private final KubernetesClient client;
+  private final UnitSet set;
+  private final PrintWriter progress;
+  private final Duration timeout;
+  private final long deadline;
+
+  ImportCalls(KubernetesClient client, UnitSet set, PrintWriter progress, Duration timeout) {
+    this.client = client;
+    this.set = set;
+    this.progress = progress;
+    this.timeout = timeout;
+    this.deadline = System.nanoTime() + timeout.toNanos();
+  }
+
+  /**
+   * Runs the action {@code import-STEP}.
+   *
+   * @throws CliException if it fails, or doesn't end in time
+   */
+  GrpcCallStatus run(String step, Secret secret, ObjectNode options) throws InterruptedException {
+    return await(create(step, secret, options));
+  }
+
+  /**
+   * Returns the import's calls that have not ended, such as a copy that an earlier command started.
+   */
+  List<GrpcCall> unfinished(Secret secret) {
+    return client
+        .resources(GrpcCall.class)
+        .inNamespace(set.getMetadata().getNamespace())
+        .withLabel(LABEL, ImportSecret.value(secret, ImportSecret.ID))
+        .list()
+        .getItems()
+        .stream()
+        .filter(call -> call.getStatus() == null || !call.getStatus().ended())
+        .toList();
+  }
+
+  void cancel(GrpcCall call) {
+    client
+        .resource(call)
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"cancel\":true}}");
+  }
+
+  GrpcCallStatus await(GrpcCall call) throws InterruptedException {
+    Poller.Result<GrpcCall> result =
+        new Poller(() -> Thread.sleep(POLL_INTERVAL), progress)
+            .pollUntilDone(remaining(), () -> checkProgress(client.resource(call).require()));
+    if (!result.done()) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "timed out after %s. GrpcCall %s continues. To follow it, run: %s"
+              .formatted(DurationText.format(timeout), call.getMetadata().getName(), command("")));
+    }
+    GrpcCallStatus status = result.value().getStatus();
+    if (status.conditions().stream()
+        .anyMatch(one -> GrpcCallStatus.UNKNOWN_ACTION.equals(one.getReason()))) {
+      throw unsupported(call);
+    }
+    if (status.result() != GrpcCallStatus.Result.SUCCESS) {
+      throw new CliException(ExitCodes.FAILURE, Fields.text(status.message()));
+    }
+    return status;
+  }
+
+  /** Returns how much of the command's timeout is left. */
+  Duration remaining() {
+    return Duration.ofNanos(deadline - System.nanoTime());
+  }
+
+  /** Returns the command line for this UnitSet, with options. */
+  String command(String options) {
+    return "upm import %s -n %s %s"
+        .formatted(set.getMetadata().getName(), set.getMetadata().getNamespace(), options)
+        .strip();
+  }
+
+  private static Poller.Result<GrpcCall> checkProgress(GrpcCall call) {
+    GrpcCallStatus status = call.getStatus();
+    if (status == null || status.ended()) {
+      return new Poller.Result<>(call, status != null, "");
+    }
+    GrpcCallStatus.ProgressStatus done = status.progress();
+    Integer percent = done == null ? null : done.percent();
+    boolean isNews =
+        status.waitingFor() != null || !call.getSpec().action().equals("import-status");
+    return new Poller.Result<>(
+        call,
+        false,
+        isNews
+            ? Fields.text(status.message())
+                + (percent == null ? "" : " (%d %%)".formatted(percent / 10 * 10))
+            : "");
+  }
+
+  private GrpcCall create(String step, Secret secret, ObjectNode options) {
+    Unit primary = primary();
+    boolean isQuery = step.equals("status") || step.equals("check");
+    var call = new GrpcCall();
+    call.setMetadata(
+        new ObjectMetaBuilder()
+            .withGenerateName("%s-import-%s-".formatted(set.getMetadata().getName(), step))
+            .withNamespace(set.getMetadata().getNamespace())
+            .addToLabels(LABEL, ImportSecret.value(secret, ImportSecret.ID))
+            .withOwnerReferences(ImportSecret.owner(set))
+            .build());
+    call.setSpec(
+        new GrpcCallSpec(
+            primary.getMetadata().getName(),
+            EngineContainer.of(primary).map(EngineContainer::type).orElse(""),
+            "import-" + step,
+            ImportSecret.parameters(secret).setAll(options),
+            new GrpcCallSpec.SecretReference(secret.getMetadata().getName()),
+            isQuery ? QUERY_TTL_SECONDS : RECORD_TTL_SECONDS,
+            null,
+            null,
+            null));
+    try {
+      return client.resource(call).create();
+    } catch (KubernetesClientException e) {
+      StatusDetails details = e.getStatus() == null ? null : e.getStatus().getDetails();
+      if (details != null
+          && details.getCauses().stream()
+              .anyMatch(cause -> "spec.action".equals(cause.getField()))) {
+        throw unsupported(call);
+      }
+      throw e;
+    }
+  }
+
+  private Unit primary() {
+    String name = set.getMetadata().getName();
+    Target target =
+        new TargetReader(client, set.getMetadata().getNamespace()).find("unitset/" + name);
+    return target.units().stream()
+        .filter(unit -> target.units().size() == 1 || target.isPrimary(unit))
+        .findFirst()
+        .orElseThrow(() ->
+            new CliException(
+                ExitCodes.FAILURE,
+                "UnitSet %1$s has no primary. To see why, run: upm status %1$s -n %2$s"
+                    .formatted(name, target.namespace())));
+  }
+
+  private static CliException unsupported(GrpcCall call) {
+    return new CliException(
+        ExitCodes.FAILURE,
+        "the %1$s plugin can't import from another server. To list its actions, run: upm explain %1$s"
+            .formatted(call.getSpec().type()));
+  }
+}

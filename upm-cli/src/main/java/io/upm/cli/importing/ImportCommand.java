@@ -1,0 +1,295 @@
+package io.upm.cli.importing;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.UnitSet;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.DurationConverter;
+import io.upm.cli.support.ExitCodes;
+import io.upm.view.operation.TargetReader;
+import java.io.Console;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code upm import}. */
+@Command(
+    name = "import",
+    description = {
+      "Imports a running server into a UnitSet. With --from it lists what won't be imported, copies the data, and follows the source's changes."
+          + " Without options it shows the progress and the lag. The source accepts writes until --cutover."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.HELP_OK,
+      "1:it failed, would be unsafe, or was not finished within --timeout",
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
+    },
+    footerHeading = "%nExample:%n",
+    footer = {
+      "  upm import demo --from admin@db.example.com/shop",
+      "  upm import demo",
+      "  upm import demo --cutover"
+    })
+public final class ImportCommand implements Callable<Integer> {
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Mixin private final Connection connection = new Connection();
+
+  @Parameters(paramLabel = "UNITSET", description = "UnitSet to import into.")
+  @SuppressWarnings("NullAway.Init") // required
+  private String name;
+
+  @Option(
+      names = "--from",
+      paramLabel = "ADDRESS",
+      description =
+          "Starts an import from USER@HOST[:PORT]/DATABASE. A URL without a password works too.")
+  private @Nullable String from;
+
+  @Option(
+      names = "--into",
+      paramLabel = "DATABASE",
+      description = "Name of the database in the UnitSet. Default: its name on the source.")
+  private String into = "";
+
+  @Option(
+      names = "--password-stdin",
+      description =
+          "Reads the source's password from standard input instead of asking for it. Without --from, it replaces the saved password.")
+  private boolean passwordFromStdin;
+
+  @Option(
+      names = "--tls",
+      paramLabel = "MODE",
+      description =
+          "verify, require or disable. Default: verify with --ca-file, and otherwise require.")
+  private String tls = "";
+
+  @Option(
+      names = "--ca-file",
+      paramLabel = "FILE",
+      description = "CA of the source's certificate, in PEM.")
+  private @Nullable Path caFile;
+
+  @Option(
+      names = "--check",
+      description = "Only lists what prevents the import, and what won't be imported.")
+  private boolean check;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Starts without asking for confirmation.")
+  private boolean yes;
+
+  @Option(names = "--compare", description = "Compares the row counts and checksums of all tables.")
+  private boolean compare;
+
+  @Option(
+      names = "--cutover",
+      description =
+          "Compares the tables, makes the source read-only, and opens the imported data for writes.")
+  private boolean cutover;
+
+  @Option(
+      names = "--abort",
+      description = "Drops the imported data, and removes the import's objects from the source.")
+  private boolean abort;
+
+  @Option(names = "--target-only", description = "With --abort: doesn't contact the source.")
+  private boolean targetOnly;
+
+  @Option(
+      names = "--max-pause",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description =
+          "How long a step may hold up writes on the source before it gives up. Default: 5s.")
+  private Duration maxPause = Duration.ofSeconds(5);
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "How long to wait. Default: 24h. The import continues after a timeout.")
+  private Duration timeout = Duration.ofHours(24);
+
+  @Override
+  public Integer call() throws InterruptedException {
+    validateOptions();
+    Optional<SourceAddress> address = Optional.ofNullable(from).map(SourceAddress::parse);
+    try (KubernetesClient client = connection.open()) {
+      UnitSet set =
+          new TargetReader(client, connection.namespace(client))
+              .find("unitset/" + name.replaceFirst("^unitsets?/", ""))
+              .set()
+              .orElseThrow();
+      ObjectNode options =
+          JsonNodeFactory.instance
+              .objectNode()
+              .put("maxPauseSeconds", maxPause.toSeconds())
+              .put("targetOnly", targetOnly);
+      var calls = new ImportCalls(client, set, spec.commandLine().getErr(), timeout);
+      var workflow = new ImportWorkflow(client, set, calls, options, spec.commandLine().getOut());
+      return address.isPresent() ? begin(workflow, address.get()) : proceed(workflow);
+    }
+  }
+
+  private void validateOptions() {
+    tls = tls.strip().toLowerCase(Locale.ROOT);
+    require(
+        Stream.of(from != null, compare, cutover, abort).filter(given -> given).count() <= 1,
+        "use only one of --from, --compare, --cutover and --abort");
+    require(
+        from != null || !(check || caFile != null || !tls.isEmpty() || !into.isEmpty()),
+        "--check, --into, --tls and --ca-file need --from");
+    require(abort || !targetOnly, "--target-only needs --abort");
+    require(
+        tls.matches("|verify|require|disable"),
+        "--tls: \"%s\" is not one of verify, require and disable".formatted(tls));
+    require(
+        tls.isEmpty() || tls.equals("verify") == (caFile != null),
+        "--tls verify needs --ca-file, and the other modes don't use it");
+    require(
+        !maxPause.isZero() && maxPause.toSeconds() <= 3600,
+        "--max-pause: %d s is not from 1s to 1h".formatted(maxPause.toSeconds()));
+  }
+
+  private int begin(ImportWorkflow workflow, SourceAddress address) throws InterruptedException {
+    if (!check && workflow.findSecret().isPresent()) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "UnitSet %s already has an import. To see its state, run: %s"
+              .formatted(name, workflow.calls().command("")));
+    }
+    Map<String, String> source =
+        Map.of(
+            ImportSecret.ID,
+            UUID.randomUUID().toString().substring(0, 8),
+            "host",
+            address.host(),
+            "port",
+            address.port(),
+            "user",
+            address.user(),
+            "database",
+            address.database(),
+            "targetDatabase",
+            into,
+            "tls",
+            tls,
+            ImportSecret.CA,
+            readCa(),
+            ImportSecret.PASSWORD,
+            readPassword());
+    if (!workflow.check(source)) {
+      return ExitCodes.FAILURE;
+    }
+    if (check) {
+      return ExitCodes.OK;
+    }
+    spec.commandLine().getOut().println();
+    spec.commandLine().getOut().flush();
+    if (!yes
+        && !terminal()
+            .map(console -> console.readLine("Start the import? [y/N] "))
+            .orElse("")
+            .strip()
+            .matches("(?i)y|yes")) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "the import was not started. To start it without a question, add --yes");
+    }
+    return workflow.start(source);
+  }
+
+  private int proceed(ImportWorkflow workflow) throws InterruptedException {
+    Secret secret =
+        workflow
+            .findSecret()
+            .filter(found -> found.getData().containsKey(ImportSecret.ID))
+            .orElseThrow(() ->
+                new CliException(
+                    ExitCodes.NOT_FOUND,
+                    "UnitSet %s has no import. To start one, run: %s"
+                        .formatted(name, workflow.calls().command("--from USER@HOST/DATABASE"))));
+    if (passwordFromStdin) {
+      secret.getData().put(ImportSecret.PASSWORD, ImportSecret.encode(readPassword()));
+      workflow.client().resource(secret).update();
+    }
+    if (compare) {
+      workflow.compare(secret);
+    } else if (cutover) {
+      workflow.cutOver(secret);
+    } else if (abort) {
+      workflow.abort(secret);
+    } else {
+      return workflow.follow(secret);
+    }
+    return ExitCodes.OK;
+  }
+
+  private String readPassword() {
+    String password;
+    try {
+      password =
+          passwordFromStdin
+              ? new String(System.in.readAllBytes(), StandardCharsets.UTF_8)
+                  .replaceFirst("\\R\\z", "")
+              : terminal()
+                  .map(console -> console.readPassword("Password on the source: "))
+                  .map(String::new)
+                  .orElse("");
+    } catch (IOException e) {
+      throw new CliException(
+          ExitCodes.USAGE, "--password-stdin: standard input can't be read: " + e.getMessage());
+    }
+    require(
+        !password.isEmpty(),
+        "the source's password is missing. Type it in a terminal, or pipe it in with --password-stdin");
+    return password;
+  }
+
+  private String readCa() {
+    try {
+      return caFile == null ? "" : Files.readString(caFile);
+    } catch (IOException e) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          "--ca-file: %s doesn't exist, or is not a readable PEM file".formatted(caFile));
+    }
+  }
+
+  private static Optional<Console> terminal() {
+    return Optional.ofNullable(System.console()).filter(Console::isTerminal);
+  }
+
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new CliException(ExitCodes.USAGE, message);
+    }
+  }
+}

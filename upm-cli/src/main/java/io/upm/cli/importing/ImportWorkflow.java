@@ -1,0 +1,166 @@
+package io.upm.cli.importing;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.api.Database;
+import io.upm.api.DatabaseUser;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.Names;
+import io.upm.api.UnitSet;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.ExitCodes;
+import io.upm.view.Fields;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The steps of {@code upm import} for one UnitSet. The plugin decides what is safe. */
+record ImportWorkflow(
+    KubernetesClient client, UnitSet set, ImportCalls calls, ObjectNode options, PrintWriter out) {
+  private static final Duration STATUS_INTERVAL = Duration.ofSeconds(2);
+
+  /** Returns the Secret of the set's running import. */
+  Optional<Secret> findSecret() {
+    return Optional.ofNullable(
+        client
+            .secrets()
+            .inNamespace(set.getMetadata().getNamespace())
+            .withName(ImportSecret.name(set))
+            .get());
+  }
+
+  /** Prints the findings, and returns whether the import can start. */
+  boolean check(Map<String, String> source) throws InterruptedException {
+    String name = ImportSecret.name(set) + "-check-" + source.get(ImportSecret.ID);
+    Secret secret = client.resource(ImportSecret.build(set, name, source)).create();
+    // Ctrl-C must not leave the password behind.
+    var cleanup = new Thread(() -> client.resource(secret).delete());
+    Runtime.getRuntime().addShutdownHook(cleanup);
+    try {
+      GrpcCallStatus result = calls.run("check", secret, options);
+      String blockers = result.values().getOrDefault("blockers", "");
+      print(Fields.text(result.message()));
+      printList("Not imported", result.values().getOrDefault("omissions", ""));
+      printList("Fix first", blockers);
+      return blockers.isEmpty();
+    } finally {
+      Runtime.getRuntime().removeShutdownHook(cleanup);
+      client.resource(secret).delete();
+    }
+  }
+
+  int start(Map<String, String> source) throws InterruptedException {
+    Secret secret =
+        client.resource(ImportSecret.build(set, ImportSecret.name(set), source)).create();
+    try {
+      calls.run("start", secret, options);
+    } catch (CliException e) {
+      throw new CliException(
+          e.exitCode(),
+          "%s%nTo discard this import, run: %s"
+              .formatted(e.getMessage(), calls.command("--abort")));
+    }
+    reapplyDeclarations();
+    return follow(secret);
+  }
+
+  /** Shows the progress until the copy is done, and then the lag. */
+  int follow(Secret secret) throws InterruptedException {
+    for (GrpcCall call : calls.unfinished(secret)) {
+      if (call.getSpec().action().equals("import-start")) {
+        calls.await(call);
+        reapplyDeclarations();
+      }
+    }
+    String printed = "";
+    while (true) {
+      GrpcCallStatus status = calls.run("status", secret, options);
+      String message = Fields.text(status.message());
+      if (!message.equals(printed)) {
+        print(message);
+        printed = message;
+      }
+      String state = status.values().getOrDefault("state", "");
+      if (!state.equals("copying")
+          || calls.remaining().compareTo(STATUS_INTERVAL.multipliedBy(2)) < 0) {
+        return printNextStep(state);
+      }
+      Thread.sleep(STATUS_INTERVAL);
+    }
+  }
+
+  private int printNextStep(String state) {
+    print(
+        switch (state) {
+          case "following" ->
+              "To move the writes to the UnitSet, run: " + calls.command("--cutover");
+          case "complete" -> "To finish the cleanup, run: " + calls.command("--cutover");
+          case "copying", "stalled" -> "To check again, run: " + calls.command("");
+          default -> "To discard the import, run: " + calls.command("--abort");
+        });
+    return state.equals("following") || state.equals("complete") ? ExitCodes.OK : ExitCodes.FAILURE;
+  }
+
+  void compare(Secret secret) throws InterruptedException {
+    print(Fields.text(calls.run("compare", secret, options).message()));
+  }
+
+  void cutOver(Secret secret) throws InterruptedException {
+    GrpcCallStatus result = calls.run("cutover", secret, options);
+    print(Fields.text(result.message()));
+    print("Point your applications at UnitSet %s now.".formatted(set.getMetadata().getName()));
+    print(
+        "The source stays read-only. To make it writable again, run there: "
+            + result.values().get("unfence"));
+    client.resource(secret).delete();
+    reapplyDeclarations();
+  }
+
+  void abort(Secret secret) throws InterruptedException {
+    calls.unfinished(secret).forEach(calls::cancel);
+    GrpcCallStatus result = calls.run("abort", secret, options);
+    print(Fields.text(result.message()));
+    String cleanup = result.values().getOrDefault("cleanup", "");
+    if (!cleanup.isEmpty()) {
+      print("If the source still exists, run there: " + cleanup);
+    }
+    client.resource(secret).delete();
+    reapplyDeclarations();
+  }
+
+  /** An import replaces an empty declared database, and its tables need the declared grants. */
+  private void reapplyDeclarations() {
+    String namespace = set.getMetadata().getNamespace();
+    String name = set.getMetadata().getName();
+    String patch =
+        "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}"
+            .formatted(Names.ANNOTATION_APPLY, Instant.now());
+    Stream.<HasMetadata>concat(
+            client.resources(Database.class).inNamespace(namespace).list().getItems().stream()
+                .filter(one -> name.equals(one.getSpec().unitSet())),
+            client.resources(DatabaseUser.class).inNamespace(namespace).list().getItems().stream()
+                .filter(one -> name.equals(one.getSpec().unitSet())))
+        .forEach(declared ->
+            client.resource(declared).patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+  }
+
+  private void printList(String heading, String lines) {
+    if (!lines.isEmpty()) {
+      print("%n%s:".formatted(heading));
+      lines.lines().forEach(line -> print("  * " + line));
+    }
+  }
+
+  private void print(String line) {
+    out.println(line);
+    out.flush();
+  }
+}
