@@ -31,7 +31,10 @@ public final class ParameterCatalog {
 
   private static final String FIELD = "spec.parameters.";
   private static final Pattern CAMEL_CASE_BOUNDARY = Pattern.compile("(?<=[a-z])(?=[A-Z])");
-  private static final Pattern UNLISTED_NAME = Pattern.compile("\\w[\\w.-]{0,249}");
+
+  /** A dollar sign is allowed only in the name of a nested Java class, as loggers have them. */
+  private static final Pattern UNLISTED_NAME =
+      Pattern.compile("(?=.{1,250}$)\\w[\\w.-]*(\\.[A-Z]\\w*(\\$\\w+)+)?");
 
   private final SortedMap<String, Parameter> byName;
 
