@@ -1,6 +1,6 @@
 package io.upm.plugin.elasticsearch;
 
-import io.upm.plugin.elasticsearch.config.ServerSettings;
+import io.upm.plugin.elasticsearch.config.ElasticsearchConfig;
 import io.upm.plugin.kit.client.LoginFiles;
 import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.ShellRequest;
@@ -89,7 +89,7 @@ final class ElasticsearchShell {
   private ElasticsearchShell() {}
 
   static ClientShell of(ShellRequest request) {
-    boolean tls = !"false".equals(request.parameters().get(ServerSettings.HTTP_TLS));
+    boolean tls = !ElasticsearchConfig.disablesTls(request.parameters());
     int port = ElasticsearchEngine.port(request.instance(), ElasticsearchEngine.HTTP);
     String login = request.login().user() + ":" + request.login().password().reveal();
     return ClientShell.of(

@@ -36,6 +36,9 @@ public final class ElasticsearchConfig implements ConfigRenderer {
   public static final String USER_NAME_WORDS =
       "up to 128 letters, digits, dots, dashes, underscores and @";
 
+  /** This parameter is UPM's own. The server never gets it. */
+  public static final String REQUIRE_TLS = "require_tls";
+
   private static final String PARAMETERS_FILE = "parameters.json";
 
   /** This much memory is left for the agent and the server's launcher. */
@@ -44,8 +47,22 @@ public final class ElasticsearchConfig implements ConfigRenderer {
   /** With a larger heap, the JVM may not use compressed object pointers. */
   private static final long MAX_HEAP_MIB = 30 * 1024;
 
+  /** Returns the parameters that are settings of the server. */
   public static SortedMap<String, String> read(Path configuration) {
+    SortedMap<String, String> settings = readAll(configuration);
+    settings.remove(REQUIRE_TLS);
+    return settings;
+  }
+
+  /** Returns all parameters, including UPM's own. */
+  public static SortedMap<String, String> readAll(Path configuration) {
     return FlatFile.read(configuration.resolve(PARAMETERS_FILE));
+  }
+
+  /** Whether these parameters turn TLS off for HTTP. */
+  public static boolean disablesTls(Map<String, String> parameters) {
+    String name = ServerSettings.HTTP_TLS;
+    return serverValue(name, parameters.getOrDefault(name, "")).equals("false");
   }
 
   /**
@@ -89,11 +106,19 @@ public final class ElasticsearchConfig implements ConfigRenderer {
   private static List<Problem> checkParameters(ConfigInput input, NodeMode mode) {
     var problems = new ArrayList<Problem>();
     Map<String, String> parameters = NormalValues.normalize(PARAMETERS, input.parameters());
-    parameters
-        .keySet()
+    parameters.keySet().stream()
+        .filter(name -> !name.equals(REQUIRE_TLS))
         .forEach(name ->
             ParameterNames.refusal(name)
                 .ifPresent(allowed -> problems.add(new Problem("spec.parameters", name, allowed))));
+    if (disablesTls(parameters)
+        && typedValue(REQUIRE_TLS, parameters.getOrDefault(REQUIRE_TLS, "")).equals("true")) {
+      problems.add(
+          new Problem(
+              "spec.parameters." + ServerSettings.HTTP_TLS,
+              "false",
+              "leave it out while require_tls is on"));
+    }
     String roles = parameters.get(ServerSettings.ROLES);
     if (roles != null && mode != NodeMode.STANDALONE) {
       RoleNames.refusal(roles, input.instance())

@@ -69,7 +69,7 @@ public final class DynamicSettings implements LiveParameters {
     Map<String, String> started = FlatFile.read(files.serverSettings());
     var changes = new ArrayList<ParameterChange>();
     for (ParameterChange change :
-        changesBetween(ElasticsearchConfig.read(before), ElasticsearchConfig.read(after))) {
+        changesBetween(ElasticsearchConfig.readAll(before), ElasticsearchConfig.readAll(after))) {
       changes.add(
           new ParameterChange(change.name(), change.before(), change.after(), Impact.DYNAMIC));
       if (!dynamic.test(change.name())
@@ -92,6 +92,7 @@ public final class DynamicSettings implements LiveParameters {
     Map<String, String> desired = FlatFile.read(files.run(DESIRED));
     changes.forEach(change -> desired.put(change.name(), change.after()));
     desired.values().removeIf(String::isEmpty);
+    desired.remove(ElasticsearchConfig.REQUIRE_TLS);
     try {
       submitChanges(files, desired);
     } catch (PluginException e) {

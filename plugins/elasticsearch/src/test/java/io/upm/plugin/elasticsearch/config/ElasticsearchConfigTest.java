@@ -3,12 +3,16 @@ package io.upm.plugin.elasticsearch.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.elasticsearch.SampleNode;
+import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +64,35 @@ class ElasticsearchConfigTest {
         .singleElement()
         .asString()
         .contains(name, advice);
+  }
+
+  @Test
+  void requireTlsRefusesToTurnTlsOff() {
+    var input =
+        new ConfigInput(
+            SampleNode.at(ROOT, "cluster", Map.of()),
+            Map.of("require-tls", "yes", ServerSettings.HTTP_TLS, "false"));
+
+    assertThat(new ElasticsearchConfig().check(input))
+        .singleElement()
+        .asString()
+        .contains(ServerSettings.HTTP_TLS, "require_tls is on");
+  }
+
+  @Test
+  void requireTlsNeverReachesTheServer(@TempDir Path folder) throws IOException {
+    var config = new ElasticsearchConfig();
+    assertThat(config.check(input("require_tls", "on"))).isEmpty();
+    ConfigFile file = config.render(input("require_tls", "on")).getFirst();
+    Files.writeString(folder.resolve(file.path()), file.content());
+
+    assertThat(ElasticsearchConfig.read(folder)).isEmpty();
+  }
+
+  @Test
+  void loggersOfInnerClassesCanBeSet() {
+    assertThat(new ElasticsearchConfig().check(input("logger.org.example.Outer$Inner", "DEBUG")))
+        .isEmpty();
   }
 
   @Test
