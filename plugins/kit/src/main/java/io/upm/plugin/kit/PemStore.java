@@ -75,10 +75,15 @@ public final class PemStore {
    * Returns the expiry time of the certificate that was written last, or empty if there is none.
    */
   public static Optional<Instant> ends(Instance instance) {
+    return certificate(instance).map(certificate -> certificate.getNotAfter().toInstant());
+  }
+
+  /** Returns the certificate that was written last, or empty if there is none. */
+  public static Optional<X509Certificate> certificate(Instance instance) {
     try {
       String chain =
           Files.readString(instance.layout().run().resolve(KEYS)).split("END PRIVATE KEY-+", 2)[1];
-      return Optional.of(firstCertificate(chain).getNotAfter().toInstant());
+      return Optional.of(firstCertificate(chain));
     } catch (IOException | GeneralSecurityException e) {
       return Optional.empty();
     }

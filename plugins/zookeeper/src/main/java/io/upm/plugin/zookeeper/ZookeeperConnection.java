@@ -15,8 +15,15 @@ final class ZookeeperConnection {
     return new ConnectionProfile(
         "zookeeper",
         request.port(port),
-        Map.of("connect-string", request.address(port), "ssl", Boolean.toString(tls)),
-        /* requiresLogin= */ false,
+        // A connect string has no scheme, and no place for credentials.
+        Map.of(
+            ConnectionProfile.URI,
+            request.address(port),
+            "connect-string",
+            request.address(port),
+            "ssl",
+            Boolean.toString(tls)),
+        request.isEnabled("require_sasl"),
         request.isEnabled("require_tls"));
   }
 }

@@ -58,7 +58,7 @@ public final class AdminSession implements AutoCloseable {
             credential,
             server.timeout(),
             (password, _) -> {
-              var session = new AdminSession(server.connect());
+              var session = new AdminSession(server.connectForLogin());
               try {
                 session.logIn(credential.user(), password);
                 return session;

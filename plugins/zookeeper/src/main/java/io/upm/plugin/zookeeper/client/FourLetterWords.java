@@ -7,6 +7,7 @@ import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -14,15 +15,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Sends four-letter-word commands, which need no authentication, to a server. */
-public record FourLetterWords(String host, int port, Duration timeout) {
+/**
+ * Sends four-letter-word commands, which need no authentication, to a server.
+ *
+ * @param tlsOnly the server's port if it is known to run with {@code require_tls}
+ */
+public record FourLetterWords(
+    String host, int port, Optional<TlsOnlyPort> tlsOnly, Duration timeout) {
   /** A reply may list every session or watch. */
   private static final int MAX_REPLY_BYTES = 1 << 20;
+
+  private static final String LOOPBACK = "127.0.0.1";
+
+  /** Creates a client for a server that is not known to require TLS. */
+  public FourLetterWords(String host, int port, Duration timeout) {
+    this(host, port, Optional.empty(), timeout);
+  }
 
   /** The server in the agent's Pod. */
   public static FourLetterWords local(Instance instance, Duration timeout) {
     return new FourLetterWords(
-        "127.0.0.1", ZookeeperEngine.port(instance, ZookeeperEngine.CLIENT), timeout);
+        LOOPBACK, ZookeeperEngine.port(instance, ZookeeperEngine.CLIENT), timeout);
   }
 
   /** Describes a connection failure for users. */
@@ -63,11 +76,37 @@ public record FourLetterWords(String host, int port, Duration timeout) {
             Collectors.toMap(parts -> parts[0], parts -> parts[1].strip(), (first, _) -> first));
   }
 
-  Socket connect() throws IOException {
+  /** Opens a connection for a login. It never uses TLS with an unverified certificate. */
+  Socket connectForLogin() throws IOException {
+    return tlsOnly.isPresent()
+        ? ServerTrust.pinnedTo(tlsOnly.get()).startTls(connectTo(tlsOnly.get().number()), host)
+        : connectTo(port);
+  }
+
+  private Socket connect() throws IOException {
+    if (tlsOnly.isPresent()) {
+      return connectWithTls(tlsOnly.get().number());
+    }
+    try {
+      return connectTo(port);
+    } catch (ConnectException refused) {
+      if (host.equals(LOOPBACK)) {
+        throw refused;
+      }
+      // The server may require TLS although its agent hasn't reported that yet.
+      return connectWithTls(ZookeeperEngine.CLIENT_TLS.number());
+    }
+  }
+
+  private Socket connectWithTls(int number) throws IOException {
+    return ServerTrust.ANY_CERTIFICATE.startTls(connectTo(number), host);
+  }
+
+  private Socket connectTo(int number) throws IOException {
     var socket = new Socket();
     try {
       socket.setSoTimeout((int) timeout.toMillis());
-      socket.connect(new InetSocketAddress(host, port), (int) timeout.toMillis());
+      socket.connect(new InetSocketAddress(host, number), (int) timeout.toMillis());
       return socket;
     } catch (IOException e) {
       socket.close();

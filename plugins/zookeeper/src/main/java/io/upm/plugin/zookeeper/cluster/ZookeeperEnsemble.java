@@ -8,6 +8,7 @@ import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.client.AdminSession;
 import io.upm.plugin.zookeeper.client.FourLetterWords;
 import io.upm.plugin.zookeeper.client.ServingMember;
+import io.upm.plugin.zookeeper.client.TlsOnlyPort;
 import io.upm.plugin.zookeeper.engine.StoredData;
 import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState;
 import io.upm.spi.PluginException;
@@ -185,7 +186,11 @@ public final class ZookeeperEnsemble implements TopologyManager<EnsembleSpec, En
   private static <T> T query(Node node, Duration timeout, Query<T> question) {
     try {
       return question.run(
-          new FourLetterWords(node.endpoint().host(), node.endpoint().port(), timeout));
+          new FourLetterWords(
+              node.endpoint().host(),
+              node.endpoint().port(),
+              TlsOnlyPort.reportedBy(node),
+              timeout));
     } catch (IOException e) {
       throw PluginException.retryable(FourLetterWords.describe(e), e);
     }

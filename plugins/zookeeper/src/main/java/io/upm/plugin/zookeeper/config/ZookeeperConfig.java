@@ -18,6 +18,7 @@ import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Layout;
 import io.upm.spi.instance.ProcessSpec;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +32,12 @@ import java.util.TreeMap;
  */
 public final class ZookeeperConfig implements ConfigRenderer {
   public static final String MAIN = "zoo.cfg";
+  public static final String REQUIRE_TLS = "require_tls";
+
+  /** The connection factory that {@code require_tls} selects. The plugin supplies it at a start. */
+  public static final String LOOPBACK_FACTORY =
+      "org.apache.zookeeper.server.UpmLoopbackCnxnFactory";
+
   public static final ParameterCatalog PARAMETERS =
       ParameterCatalog.of(ParameterTable.read(ZookeeperConfig.class));
 
@@ -38,8 +45,9 @@ public final class ZookeeperConfig implements ConfigRenderer {
   static final List<String> FILES = List.of(MAIN, JVM, "java.security", "logback.xml");
   private static final String MIN_SESSION_TIMEOUT = "min_session_timeout";
   private static final String MAX_SESSION_TIMEOUT = "max_session_timeout";
-  private static final String MANAGED_BY_UPM =
-      "(server\\..*|data(Log)?Dir|(secureC|c)lientPort.*|reconfigEnabled|standaloneEnabled|dynamicConfigFile|admin\\..*|metricsProvider\\..*)";
+  private static final String CLIENT_AUTH = "ssl.clientAuth";
+  private static final String NEEDS_CERTIFICATE =
+      "off, unless the set has a certificate: set spec.tls.enabled, spec.certificateSecret or spec.certificateProfile";
   private static final long HEAP_WITHOUT_LIMIT_MIB = 1024;
 
   /** A session id contains the server id in one byte, and the two highest values are reserved. */
@@ -49,12 +57,12 @@ public final class ZookeeperConfig implements ConfigRenderer {
 
   /** Advises what to write instead of a name from {@code zoo.cfg}. */
   public static Optional<String> insteadOf(String name) {
-    return PARAMETERS.all().stream()
-        .filter(parameter -> parameter.description().contains("(" + name + ")"))
-        .map(parameter -> "write " + parameter.name())
-        .findFirst()
-        .or(() ->
-            Optional.of("leave it out, as UPM sets it").filter(_ -> name.matches(MANAGED_BY_UPM)));
+    return ReservedSettings.hint(PARAMETERS, name);
+  }
+
+  /** Returns the folder on the server's class path for classes that the plugin supplies. */
+  public static Path classes(Instance instance) {
+    return instance.layout().run().resolve("classes");
   }
 
   /** The command for a ZooKeeper program with the server's heap size and settings. */
@@ -62,7 +70,11 @@ public final class ZookeeperConfig implements ConfigRenderer {
     Layout layout = instance.layout();
     var command =
         new ArrayList<>(
-            List.of("java", "@" + layout.config().resolve(JVM), "-cp", home(instance) + "/lib/*"));
+            List.of(
+                "java",
+                "@" + layout.config().resolve(JVM),
+                "-cp",
+                home(instance) + "/lib/*:" + classes(instance)));
     command.addAll(List.of(arguments));
     return new ProcessSpec(command, Map.of(), layout.run());
   }
@@ -119,6 +131,8 @@ public final class ZookeeperConfig implements ConfigRenderer {
     ConfigCheck check =
         new ConfigCheck(input, ZookeeperEngine.DESCRIPTOR.minimum())
             .parameters(PARAMETERS, _ -> List.of())
+            .then(() -> NativeSettings.of(input.parameters()).problems())
+            .then(() -> checkRequireTls(instance, values(input)))
             .then(() -> checkSessionTimeouts(values(input)))
             .then(() -> checkQuorumTls(instance, String.valueOf(values(input).get("quorum_tls"))))
             .require(
@@ -143,10 +157,36 @@ public final class ZookeeperConfig implements ConfigRenderer {
   }
 
   private static List<Problem> checkQuorumTls(Instance instance, String tls) {
-    String allowed = "off, unless spec.certificateSecret or spec.certificateProfile is set";
-    return tls.equals("off") || instance.layout().volumes().containsKey("certificate")
+    return tls.equals("off") || hasCertificate(instance)
         ? List.of()
-        : List.of(new Problem("spec.parameters.quorum_tls", tls, allowed));
+        : List.of(new Problem("spec.parameters.quorum_tls", tls, NEEDS_CERTIFICATE));
+  }
+
+  private static List<Problem> checkRequireTls(Instance instance, Map<String, Object> values) {
+    String required = String.valueOf(values.get(REQUIRE_TLS));
+    if (!NativeSettings.isTrue(required)) {
+      return List.of();
+    }
+    if (!hasCertificate(instance)) {
+      return List.of(new Problem("spec.parameters." + REQUIRE_TLS, required, NEEDS_CERTIFICATE));
+    }
+    String clientAuth = String.valueOf(values.get(CLIENT_AUTH));
+    return clientAuth.equalsIgnoreCase("need")
+        ? List.of(
+            new Problem(
+                "spec.parameters." + CLIENT_AUTH,
+                clientAuth,
+                "none or want while require_tls is on, because UPM has no client certificate"))
+        : List.of();
+  }
+
+  private static boolean hasCertificate(Instance instance) {
+    return instance.layout().volumes().containsKey("certificate");
+  }
+
+  @Override
+  public List<String> warnings(ConfigInput input, long dataVolumeBytes) {
+    return NativeSettings.of(input.parameters()).warnings();
   }
 
   private static List<Problem> checkSessionTimeouts(Map<String, Object> values) {
@@ -173,8 +213,19 @@ public final class ZookeeperConfig implements ConfigRenderer {
     values.put("admin", instance.user(ZookeeperEngine.ADMIN));
     values.put("config", instance.layout().config().toString());
     values.put("run", instance.layout().run().toString());
+    NativeSettings settings = NativeSettings.of(input.parameters());
+    String factory =
+        NativeSettings.isTrue(String.valueOf(values.get(REQUIRE_TLS)))
+            ? "serverCnxnFactory=" + LOOPBACK_FACTORY + "\n"
+            : "";
+    Map<String, String> appended =
+        Map.of(MAIN, settings.properties() + factory, JVM, settings.jvmOptions());
     return FILES.stream()
-        .map(name -> new ConfigFile(name, templates.render(name + ".peb", values), false))
+        .map(name ->
+            new ConfigFile(
+                name,
+                templates.render(name + ".peb", values) + appended.getOrDefault(name, ""),
+                false))
         .toList();
   }
 

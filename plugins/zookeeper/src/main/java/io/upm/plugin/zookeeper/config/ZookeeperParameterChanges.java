@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 
 /** Names the parameters that wait for a restart. ZooKeeper can't change any while it runs. */
 public final class ZookeeperParameterChanges implements LiveParameters {
-  private static final Pattern GIVEN = Pattern.compile("(?m)^# spec\\.parameters\\.(\\w+): (.*)$");
+  private static final Pattern GIVEN =
+      Pattern.compile("(?m)^# spec\\.parameters\\.([\\w.-]+): (.*)$");
 
   /** Names the changed files if no parameter has changed, as after an upgrade of the plugin. */
   @Override

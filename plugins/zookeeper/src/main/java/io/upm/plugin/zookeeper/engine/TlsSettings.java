@@ -4,9 +4,13 @@ import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
+import io.upm.plugin.zookeeper.client.TlsOnlyPort;
+import io.upm.plugin.zookeeper.config.ZookeeperConfig;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,12 +25,16 @@ final class TlsSettings {
    * Writes the certificate files for a start, and returns the lines to append to the rendered
    * {@code zoo.cfg}.
    */
-  static String settings(Instance instance, String rendered) {
+  static String settings(Instance instance, String rendered) throws IOException {
+    List<String> lines = rendered.lines().toList();
+    boolean required = lines.contains("serverCnxnFactory=" + ZookeeperConfig.LOOPBACK_FACTORY);
+    LoopbackFactoryClass.uninstall(instance);
     Optional<CertificateFiles> files = LastGoodCertificate.of(instance);
     if (files.isEmpty()) {
-      if (rendered.contains("sslQuorum=true") || rendered.contains("portUnification=true")) {
+      if (required || lines.contains("sslQuorum=true") || lines.contains("portUnification=true")) {
         throw PluginException.user(
-            "spec.parameters.quorum_tls needs tls.crt and tls.key in the certificate's Secret");
+            "spec.parameters.%s needs tls.crt and tls.key in the certificate's Secret"
+                .formatted(required ? ZookeeperConfig.REQUIRE_TLS : "quorum_tls"));
       }
       return "";
     }
@@ -34,24 +42,42 @@ final class TlsSettings {
         .ifPresent(reason -> {
           throw PluginException.retryable(reason, null);
         });
+    String defaults = "";
+    if (required) {
+      LoopbackFactoryClass.install(instance);
+    } else {
+      defaults += "serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory\n";
+    }
+    if (lines.stream().noneMatch(line -> line.startsWith("ssl.clientAuth="))) {
+      defaults += "ssl.clientAuth=none\n";
+    }
     Path run = instance.layout().run();
     // Members authenticate with their password, so the certificate doesn't need their host names.
-    return """
-    secureClientPort=%1$s
-    serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
-    client.certReload=true
-    ssl.keyStore.location=%2$s
-    ssl.trustStore.location=%3$s
-    ssl.clientAuth=none
-    sslQuorumReloadCertFiles=true
-    ssl.quorum.keyStore.location=%2$s
-    ssl.quorum.trustStore.location=%3$s
-    ssl.quorum.clientAuth=none
-    ssl.quorum.hostnameVerification=false
-    """
-        .formatted(
-            ZookeeperEngine.port(instance, ZookeeperEngine.CLIENT_TLS),
-            run.resolve(PemStore.KEYS),
-            run.resolve(PemStore.TRUSTED));
+    return defaults
+        + """
+        secureClientPort=%1$s
+        client.certReload=true
+        ssl.keyStore.location=%2$s
+        ssl.trustStore.location=%3$s
+        sslQuorumReloadCertFiles=true
+        ssl.quorum.keyStore.location=%2$s
+        ssl.quorum.trustStore.location=%3$s
+        ssl.quorum.clientAuth=none
+        ssl.quorum.hostnameVerification=false
+        """
+            .formatted(
+                ZookeeperEngine.port(instance, ZookeeperEngine.CLIENT_TLS),
+                run.resolve(PemStore.KEYS),
+                run.resolve(PemStore.TRUSTED));
+  }
+
+  /** Returns empty unless the server was last started with {@code require_tls}. */
+  static Optional<TlsOnlyPort> tlsOnlyPort(Instance instance) {
+    if (!LoopbackFactoryClass.isInstalled(instance)) {
+      return Optional.empty();
+    }
+    int port = ZookeeperEngine.port(instance, ZookeeperEngine.CLIENT_TLS);
+    return PemStore.certificate(instance)
+        .map(certificate -> new TlsOnlyPort(port, TlsOnlyPort.fingerprintOf(certificate)));
   }
 }

@@ -9,6 +9,7 @@ import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.client.FourLetterWords;
 import io.upm.plugin.zookeeper.client.Membership;
 import io.upm.plugin.zookeeper.client.ServingMember;
+import io.upm.plugin.zookeeper.client.TlsOnlyPort;
 import io.upm.plugin.zookeeper.config.ZookeeperConfig;
 import io.upm.plugin.zookeeper.config.ZookeeperParameterChanges;
 import io.upm.plugin.zookeeper.engine.ZookeeperVolumeState.Status;
@@ -191,12 +192,18 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
   public Health probe(Instance instance) {
     Health health = queryHealth(instance);
     Optional<String> refused = health.alive() ? renewal.refresh(instance) : Optional.empty();
-    return withVolumeState(
+    Health advised =
         refused
             .map(reason ->
                 LastGoodCertificate.advise(instance, health.withFact("certificate", reason)))
-            .orElse(health),
-        instance);
+            .orElse(health);
+    return withVolumeState(withTlsOnlyPort(advised, instance), instance);
+  }
+
+  private static Health withTlsOnlyPort(Health health, Instance instance) {
+    return TlsSettings.tlsOnlyPort(instance)
+        .map(port -> health.withFact(TlsOnlyPort.FACT, port.text()))
+        .orElse(health);
   }
 
   private static Health withVolumeState(Health health, Instance instance) {

@@ -177,7 +177,7 @@ class LocalChecksTest {
         .singleElement()
         .extracting(Problem::sentence)
         .isEqualTo(
-            "spec.parameters.quorum_tls: \"accept\" is not allowed: off, unless spec.certificateSecret or spec.certificateProfile is set");
+            "spec.parameters.quorum_tls: \"accept\" is not allowed: off, unless the set has a certificate: set spec.tls.enabled, spec.certificateSecret or spec.certificateProfile");
   }
 
   @Test

@@ -1,0 +1,65 @@
+package io.upm.plugin.zookeeper.client;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+
+/** Decides which certificate a server may present, and starts TLS on a connection. */
+final class ServerTrust implements X509TrustManager {
+  /**
+   * Only for four-letter commands, which contain no secret and are otherwise sent in plaintext.
+   * Their replies decide the Services' endpoints, so they must also work while an agent is
+   * unreachable, and between a renewal and the agent's report of it.
+   */
+  static final ServerTrust ANY_CERTIFICATE = new ServerTrust(_ -> true);
+
+  private final Predicate<X509Certificate> accepts;
+  private final SSLSocketFactory sockets;
+
+  private ServerTrust(Predicate<X509Certificate> accepts) {
+    this.accepts = accepts;
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, new TrustManager[] {this}, null);
+      sockets = context.getSocketFactory();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("This Java runtime doesn't support TLS.", e);
+    }
+  }
+
+  /** Accepts only the key that the server's agent has reported. */
+  static ServerTrust pinnedTo(TlsOnlyPort port) {
+    return new ServerTrust(
+        certificate -> TlsOnlyPort.fingerprintOf(certificate).equals(port.fingerprint()));
+  }
+
+  /** The handshake takes place before the first byte is sent. */
+  Socket startTls(Socket connected, String host) throws IOException {
+    return sockets.createSocket(connected, host, connected.getPort(), /* autoClose= */ true);
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+    if (!accepts.test(chain[0])) {
+      throw new CertificateException(
+          "the server's certificate is not the one that its agent has installed");
+    }
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+    throw new CertificateException("this side is not a server");
+  }
+
+  @Override
+  public X509Certificate[] getAcceptedIssuers() {
+    return new X509Certificate[0];
+  }
+}
