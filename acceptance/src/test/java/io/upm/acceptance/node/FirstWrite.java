@@ -87,7 +87,9 @@ abstract class FirstWrite {
         throw new UncheckedIOException(e);
       }
     });
-    try (OutputStream keys = terminal.getOutputStream()) {
+    // destroy() closes this stream. Closing it here would fail to flush the last Ctrl-D.
+    OutputStream keys = terminal.getOutputStream();
+    try {
       awaitOnScreen(cluster, terminal, screen, statements.prompt());
       keys.write((statements.read() + "\r").getBytes(StandardCharsets.UTF_8));
       keys.flush();
