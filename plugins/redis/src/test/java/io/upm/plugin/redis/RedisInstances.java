@@ -18,6 +18,7 @@ public final class RedisInstances {
   private Map<String, String> settings = Map.of();
   private int port = 6379;
   private String portName = "redis";
+  private int tlsPort = RedisEngine.TLS.number();
   private int ordinal;
   private String host = "db-0.db-headless-svc.apps.svc";
 
@@ -65,6 +66,11 @@ public final class RedisInstances {
     return this;
   }
 
+  public RedisInstances tlsPort(int value) {
+    tlsPort = value;
+    return this;
+  }
+
   public RedisInstances ordinal(int value) {
     ordinal = value;
     return this;
@@ -84,7 +90,13 @@ public final class RedisInstances {
             Map.of("data", data, "certificate", root.resolve("CERT_MOUNT"))),
         settings,
         // Several may share an address.
-        Map.of(portName, port, "redis-bus", port < 50_000 ? port + 10_000 : port - 10_000),
+        Map.of(
+            portName,
+            port,
+            RedisEngine.TLS.name(),
+            tlsPort,
+            "redis-bus",
+            port < 50_000 ? port + 10_000 : port - 10_000),
         List.of(new Peer("db-" + ordinal, ordinal, host)));
   }
 }

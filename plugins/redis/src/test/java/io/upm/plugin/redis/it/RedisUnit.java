@@ -115,7 +115,7 @@ final class RedisUnit implements AutoCloseable {
         Optional.of(new Attendant("db", SentinelEngine.NAME, instance.settings(), parameters)));
   }
 
-  private static RedisUnit make(String image, RedisInstances wanted, EnginePlugin plugin) {
+  static RedisUnit make(String image, RedisInstances wanted, EnginePlugin plugin) {
     var box = new EngineBox(image, "redis-server", 512, 0);
     Instance instance =
         wanted
@@ -272,7 +272,7 @@ final class RedisUnit implements AutoCloseable {
             box.port(),
             user,
             Password.of(password),
-            TlsAccess.possibleAt(RedisEngine.TLS.number())),
+            TlsAccess.possibleAt(RedisEngine.tlsPort(instance))),
         limit);
   }
 

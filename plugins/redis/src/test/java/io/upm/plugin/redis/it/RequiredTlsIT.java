@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.RedisInstances;
+import io.upm.plugin.redis.RedisPlugin;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.client.RedisSession;
@@ -17,6 +19,7 @@ import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Node;
 import io.upm.testkit.engine.LocalImages;
 import io.upm.testkit.engine.TestCertificate;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +37,7 @@ final class RequiredTlsIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final List<RedisUnit> units = new ArrayList<>();
+  private final List<LoopbackPort> ports = new ArrayList<>();
   @TempDir private Path folder;
 
   static List<String> images() {
@@ -41,8 +45,11 @@ final class RequiredTlsIT {
   }
 
   @AfterEach
-  void close() {
+  void close() throws IOException {
     units.forEach(RedisUnit::close);
+    for (LoopbackPort port : ports) {
+      port.close();
+    }
   }
 
   @ParameterizedTest
@@ -112,6 +119,7 @@ final class RequiredTlsIT {
         .atMost(RedisUnit.PATIENCE)
         .until(() -> !first.sentinel("SENTINEL", "MASTERS").contains("failover_in_progress"));
     String run = first.probe().facts().get("runId");
+    ports.add(new LoopbackPort(first.box().address(), port));
     TestCertificate renewed = TestCertificate.make(folder);
     renewed.write(first.certificates());
     assertThat(first.probe().facts()).doesNotContainKey("certificate");
@@ -149,8 +157,15 @@ final class RequiredTlsIT {
       TestCertificate certificate)
       throws Exception {
     for (int index = 0; index < count; index++) {
-      RedisUnit unit = RedisUnit.make(image, mode, units.size());
+      // The units share the loopback address, so each needs a TLS port of its own.
+      int tlsPort = RedisEngine.TLS.number() + units.size();
+      RedisUnit unit =
+          RedisUnit.make(
+              image,
+              RedisInstances.anInstance().mode(mode).ordinal(units.size()).tlsPort(tlsPort),
+              new RedisPlugin());
       units.add(unit);
+      ports.add(new LoopbackPort(unit.box().address(), tlsPort));
       certificate.write(unit.certificates());
       unit.configure(parameters);
       unit.lifecycle().initialize(unit.instance());
@@ -172,7 +187,7 @@ final class RequiredTlsIT {
     for (RedisUnit unit : units) {
       assertThatThrownBy(() -> plainSession(unit, unit.box().port()))
           .hasMessage(RedisFailure.CONNECTION_REFUSED);
-      assertThatThrownBy(() -> plainSession(unit, RedisEngine.TLS.number()))
+      assertThatThrownBy(() -> plainSession(unit, RedisEngine.tlsPort(unit.instance())))
           .isInstanceOf(RedisFailure.class);
     }
   }
