@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Follows the manual's page on disaster recovery, with its manifests and commands. Row 1 is in a
  * backup, row 2 only in the logs before the target time, and rows 3 and 4 are later, with another
- * backup between them.
+ * backup between them. Row 5 is only in the logs after the last backup.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -102,13 +102,37 @@ abstract class DisasterRecovery {
     write("INSERT INTO t VALUES (3)");
     backUp();
     write("INSERT INTO t VALUES (4)");
-    awaitArchived();
 
     assertThat(upm("restore", "orders").expect(1).err()).contains("already exists");
   }
 
+  /** The update is not archived yet, and no transaction follows it. */
   @Test
   @Order(2)
+  void aRunningSetIsRestoredToAMomentAgo() {
+    write("UPDATE t SET n = 40 WHERE n = 4");
+    String aMomentAgo = Instant.now().toString();
+
+    Tool.Result result = upm("restore", "orders-copy", "--from", "orders", "--until", aMomentAgo);
+
+    assertThat(result.expect(0).err()).doesNotContain("Warning");
+    assertThat(sql("orders-copy", "orders-copy-admin-connection", "SELECT sum(n) FROM t"))
+        .isEqualTo("46");
+    cluster.delete("UnitSet", "orders-copy");
+    write("UPDATE t SET n = 4 WHERE n = 40");
+  }
+
+  @Test
+  @Order(3)
+  void aTestRestoreOfAShortManifestPasses() {
+    assertThat(upm("backup", "orders", "--verify").expect(0).out())
+        .contains("restored and verified");
+    write("INSERT INTO t VALUES (5)");
+    awaitArchived();
+  }
+
+  @Test
+  @Order(4)
   void deletingTheSetKeepsItsBackups() {
     cluster.delete("UnitSet", "orders");
     cluster.await(
@@ -123,7 +147,7 @@ abstract class DisasterRecovery {
   }
 
   @Test
-  @Order(3)
+  @Order(5)
   void anotherNamespaceRestoresToATime() {
     lostNamespace = cluster.namespace;
     cluster.close();
@@ -141,13 +165,13 @@ abstract class DisasterRecovery {
   }
 
   @Test
-  @Order(5)
+  @Order(7)
   void theLatestStateIsRestoredWithNewPasswords() {
     follow("upm restore orders -f");
     follow("kubectl apply -f shop.yaml");
 
-    awaitOwner("SELECT sum(n) FROM t", "10");
-    write("INSERT INTO t VALUES (5)");
+    awaitOwner("SELECT sum(n) FROM t", "15");
+    write("INSERT INTO t VALUES (6)");
     awaitFirstBackup();
   }
 
@@ -189,6 +213,7 @@ abstract class DisasterRecovery {
   }
 
   private void awaitFirstBackup() {
+    cluster.await("the schedule exists", () -> !cluster.list("BackupSchedule").isEmpty());
     cluster.await(
         "the first backup",
         () -> cluster.is("BackupSchedule", "orders-backup", "LastBackupSucceeded"));

@@ -56,7 +56,7 @@ class PostgresDisasterRecoveryIT extends DisasterRecovery {
 
   /** The next test runs the command again, as its message advises. */
   @Test
-  @Order(4)
+  @Order(6)
   void aTimeAfterTheArchivesEndFailsAndLeavesTheSetEmpty() {
     Tool.Result result =
         upm(
@@ -73,7 +73,7 @@ class PostgresDisasterRecoveryIT extends DisasterRecovery {
 
   /** The last step runs in a database's Pod, only because that has PostgreSQL's programs. */
   @Test
-  @Order(6)
+  @Order(8)
   void standardToolsRestoreWithoutUpm() throws IOException {
     assumeTrue(
         shell(

@@ -57,6 +57,21 @@ public record RestoreChoice(StoredBackup base, String until) {
     return new RestoreChoice(bases.getLast(), target);
   }
 
+  /**
+   * Whether the target may be in logs that the set hasn't archived yet. Takes the arguments of
+   * {@link #of}.
+   */
+  public static boolean needsNewestLogs(StoredSet set, String id, String until, Instant now) {
+    String target = until.strip();
+    if (target.isEmpty()) {
+      return id.isBlank();
+    }
+    return parseTime(target)
+        .map(time ->
+            !time.isAfter(now) && set.logsUntil().filter(end -> !end.isBefore(time)).isEmpty())
+        .orElse(target.equalsIgnoreCase(LATEST) || !id.isBlank());
+  }
+
   private static List<StoredBackup> bases(StoredSet set, String id) {
     List<StoredBackup> bases =
         set.backups().stream()

@@ -11,13 +11,18 @@ import java.util.List;
 
 /** Builds the manifest of a UnitSet that starts from a backup. Has no side effects. */
 public final class RestoreManifest {
-  /** The fields that data may depend on, or that a restore needs to reach the bucket. */
+  /**
+   * The fields that data may depend on, and those that a Pod needs to run and to reach the bucket.
+   */
   private static final List<String> INHERITED =
       List.of(
           "edition",
           "image",
           "imagePullSecrets",
           "serviceAccountName",
+          "tolerations",
+          "nodeSelector",
+          "nodeAffinityPreset",
           "resources",
           "parameters",
           "storageSize",

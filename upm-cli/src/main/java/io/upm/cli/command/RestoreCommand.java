@@ -26,6 +26,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -150,7 +151,8 @@ public final class RestoreCommand implements Callable<Integer> {
       if (waiting.waits()) {
         out.println(
             new RestoreWait(client, set, spec.commandLine().getErr()).await(waiting.timeout()));
-        out.printf("UnitSet %s is ready%n", name);
+        out.printf(
+            "UnitSet %1$s is ready. To connect, run: upm connect %1$s -n %2$s%n", name, namespace);
       }
       if (set.getSpec().backup() == null) {
         out.printf(
@@ -174,6 +176,7 @@ public final class RestoreCommand implements Callable<Integer> {
     Optional<UnitSet> existing = StoreOptions.liveSet(client, namespace, name);
     if (existing.isPresent()) {
       if (existing.get().isMarkedForDeletion()
+          || hasReadyUnits(existing.get())
           || new RestoreWait(client, existing.get(), spec.commandLine().getErr())
               .failedCall()
               .isEmpty()) {
@@ -199,13 +202,26 @@ public final class RestoreCommand implements Callable<Integer> {
     return Optional.empty();
   }
 
-  private ObjectNode manifest(KubernetesClient client, String namespace) {
+  private static boolean hasReadyUnits(UnitSet set) {
+    return set.getStatus() != null && set.getStatus().readyUnits() > 0;
+  }
+
+  private ObjectNode manifest(KubernetesClient client, String namespace)
+      throws InterruptedException {
     Optional<ObjectNode> given = Optional.ofNullable(file).map(RestoreCommand::readUnitSet);
     String selector = from == null ? name : from.strip();
     Optional<UnitSet> original = StoreOptions.liveSet(client, namespace, selector);
     BackupStore store = stores.find(client, namespace, original);
     PrintWriter err = spec.commandLine().getErr();
     StoredSet source = source(stores.read(client, store, selector, err), store, selector);
+    if (!dryRun
+        && original.isPresent()
+        && source.namespace().equals(namespace)
+        && RestoreChoice.needsNewestLogs(source, backup, until, Instant.now())
+        && new LogFlush(client, original.get(), err)
+            .flushTo(store.getMetadata().getName(), source)) {
+      source = source(stores.read(client, store, selector, err), store, selector);
+    }
     RestoreChoice choice = RestoreChoice.of(source, backup, until, Instant.now());
     err.printf("restoring %s from %s%n", source.path(), choice.description());
     err.flush();
@@ -228,7 +244,10 @@ public final class RestoreCommand implements Callable<Integer> {
       fields.put("units", units);
     }
     if (storageSize != null) {
-      fields.put("storageSize", storageSize).remove("storages");
+      if (!fields.has("storageSize")) {
+        fields.remove("storages");
+      }
+      fields.put("storageSize", storageSize);
     }
     if (continueBackups) {
       fields.withObjectProperty("backup").put("store", store);
@@ -282,10 +301,23 @@ public final class RestoreCommand implements Callable<Integer> {
     return client.getKubernetesSerialization().convertValue(created, UnitSet.class);
   }
 
-  /** Only the source and the version change. A unit restores again when its failed call is gone. */
+  /**
+   * Changes the source, the version and what the options name. A unit restores again when its
+   * failed call is gone.
+   */
   private UnitSet retry(KubernetesClient client, UnitSet failed, ObjectNode manifest) {
+    var paths = new ArrayList<>(List.of("/spec/restoreFrom", "/spec/version"));
+    if (units != null) {
+      paths.add("/spec/units");
+    }
+    if (storageSize != null) {
+      paths.add("/spec/storageSize");
+    }
+    if (continueBackups) {
+      paths.add("/spec/backup");
+    }
     ArrayNode patch = JSON.createArrayNode();
-    for (String path : List.of("/spec/restoreFrom", "/spec/version")) {
+    for (String path : paths) {
       patch.addObject().put("op", "add").put("path", path).set("value", manifest.at(path));
     }
     UnitSet set = client.resource(failed).patch(PatchContext.of(PatchType.JSON), patch.toString());

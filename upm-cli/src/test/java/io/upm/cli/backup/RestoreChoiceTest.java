@@ -83,6 +83,25 @@ class RestoreChoiceTest {
         .hasMessageContaining(message);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "wal | '' | '' | true",
+        "wal | night | '' | false",
+        "wal | night | xid:750 | true",
+        "wal | '' | yesterday | false",
+        "wal | '' | 2026-11-22T19:59:00Z | true",
+        "wal | '' | 2026-11-23T00:00:00Z | false",
+        "logs | '' | 2026-11-22T15:00:00Z | false",
+        "logs | '' | 2026-11-22T15:00:01Z | true"
+      })
+  void aRunningSetIsAskedForItsLogsOnlyIfTheTargetMayNeedThem(
+      String set, String id, String until, boolean needed) {
+    assertThat(RestoreChoice.needsNewestLogs(Objects.requireNonNull(SETS.get(set)), id, until, NOW))
+        .isEqualTo(needed);
+  }
+
   @Test
   void theManifestIsShortAndKeepsWhatTheUserWrote() {
     var source = new StoredSet("shop", "orders", BACKUPS, true);

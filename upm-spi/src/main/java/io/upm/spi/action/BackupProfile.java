@@ -20,6 +20,12 @@ public record BackupProfile(String action, String logAction, Map<String, String>
   /** The key of the setting that gets the folder in which the store's Secret is mounted. */
   public static final String SECRET_MOUNT = "secretMount";
 
+  /**
+   * The name of an action without parameters that an engine with {@link #archiveSettings} may have.
+   * It returns once the primary has archived all its logs. {@code upm restore} runs it first.
+   */
+  public static final String FLUSH_ACTION = "flush-log-archive";
+
   public BackupProfile {
     Objects.requireNonNull(action, "action");
     Objects.requireNonNull(logAction, "logAction");

@@ -2,6 +2,7 @@ package io.upm.view.operation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.ClaimRetentionSpec;
+import io.upm.api.Owners;
 import io.upm.api.ProxySpec;
 import io.upm.api.SecretSpec;
 import io.upm.api.UnitSet;
@@ -54,7 +55,11 @@ public record SetDeletion(List<String> deleted, List<String> kept) {
           .add("The passwords, in Secret %s.".formatted(secret.name()));
     }
     RelatedObjects related = snapshot.related();
-    Stream.of(related.backups(), related.schedules(), related.databases(), related.users())
+    if (spec.backup() != null) {
+      deleted.add("The schedules of spec.backup. Its backups stay in the bucket.");
+    }
+    var schedules = related.schedules().stream().filter(one -> !Owners.controls(set, one)).toList();
+    Stream.of(related.backups(), schedules, related.databases(), related.users())
         .filter(objects -> !objects.isEmpty())
         .map(SetDeletion::describe)
         .forEach(kept::add);

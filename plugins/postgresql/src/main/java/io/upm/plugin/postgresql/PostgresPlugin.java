@@ -10,6 +10,7 @@ import io.upm.plugin.postgresql.backup.CheckRelations;
 import io.upm.plugin.postgresql.backup.DatabaseDump;
 import io.upm.plugin.postgresql.backup.DiscardBase;
 import io.upm.plugin.postgresql.backup.DumpRestore;
+import io.upm.plugin.postgresql.backup.FlushWal;
 import io.upm.plugin.postgresql.backup.PostgresRestore;
 import io.upm.plugin.postgresql.backup.VerifyBase;
 import io.upm.plugin.postgresql.config.PostgresConfig;
@@ -133,6 +134,7 @@ public final class PostgresPlugin implements EnginePlugin {
             new PostgresRestore(context.clock(), instance -> initialize(instance, context)),
             new DumpRestore(),
             new VerifyBase(),
+            new FlushWal(),
             new CheckRelations(),
             new DiscardBase(context.clock()),
             new ApplyPostgresDatabase(),

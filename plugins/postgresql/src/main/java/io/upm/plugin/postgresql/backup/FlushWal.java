@@ -1,0 +1,79 @@
+package io.upm.plugin.postgresql.backup;
+
+import io.upm.plugin.postgresql.archive.ArchiveSettings;
+import io.upm.plugin.postgresql.archive.ReadyWal;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionContext.Progress;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionDescriptor.Engine;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * Archives the primary's current WAL file, so that any time up to now can be restored. It first
+ * commits an empty transaction, because a recovery reaches a time only at a later commit.
+ */
+public final class FlushWal implements AgentAction<FlushWal.Parameters> {
+  /** Equals {@code BackupProfile.FLUSH_ACTION}, which older agents lack. */
+  static final String NAME = "flush-log-archive";
+
+  private static final Duration SQL_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration ARCHIVE_TIMEOUT = Duration.ofMinutes(1);
+
+  /** The action has no parameters. */
+  public record Parameters() {}
+
+  @Override
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>(NAME, Parameters.class, false, Engine.RUNNING, true);
+  }
+
+  @Override
+  public String description() {
+    return "Archives the primary's current WAL file, so that any time up to now can be restored.";
+  }
+
+  @Override
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    if (!new ArchiveSettings(context.instance()).isEnabled()) {
+      throw PluginException.user(
+          "this unit doesn't archive its WAL: set spec.backup of its UnitSet");
+    }
+    String file = completeCurrentFile(context);
+    context.progress(new Progress(0, 0, "archiving the WAL file " + file));
+    ReadyWal ready = ReadyWal.of(context.instance());
+    long deadline = System.nanoTime() + ARCHIVE_TIMEOUT.toNanos();
+    while (ready.names().stream().anyMatch(name -> name.compareTo(file) <= 0)) {
+      if (context.cancelled() || System.nanoTime() > deadline) {
+        throw PluginException.user(
+            "the WAL file %s is not archived yet; upm status shows whether archiving fails"
+                .formatted(file));
+      }
+      PrivateRecovery.pause();
+    }
+    return new ActionResult("the WAL is archived up to the file " + file, Map.of("walFile", file));
+  }
+
+  /** Returns the name of the file. */
+  private static String completeCurrentFile(ActionContext context) {
+    try (PostgresSession session =
+        PostgresSession.openLocal(context.instance(), context.accounts(), SQL_TIMEOUT)) {
+      if (session.inRecovery()) {
+        throw PluginException.user("this unit is a standby: run %s on the primary".formatted(NAME));
+      }
+      // The commit has no data, so it need not wait for standbys that may be down.
+      session.run("SET synchronous_commit = local");
+      session.run("SELECT pg_current_xact_id()");
+      return session.value("SELECT pg_walfile_name(pg_switch_wal() - 1)");
+    } catch (SQLException e) {
+      throw PluginException.user(
+          "the WAL file was not completed: " + PostgresFailure.message(e), e);
+    }
+  }
+}

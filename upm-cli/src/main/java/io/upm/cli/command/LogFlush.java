@@ -1,0 +1,177 @@
+package io.upm.cli.command;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.api.Backup;
+import io.upm.api.BackupSchedule;
+import io.upm.api.BackupSpec;
+import io.upm.api.BackupStatus;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallSpec;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.Names;
+import io.upm.api.SetBackupSpec;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetStatus;
+import io.upm.cli.backup.StoredSet;
+import io.upm.spi.action.BackupProfile;
+import io.upm.view.operation.Poller;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Makes a running set archive its newest logs before a restore reads them. Most restores follow a
+ * mistake of the last minutes, which the archive doesn't have yet. A failure is only reported,
+ * because the set may be broken, and that may be the reason for the restore.
+ */
+record LogFlush(KubernetesClient client, UnitSet set, PrintWriter progress) {
+  private static final int DEADLINE_SECONDS = 90;
+  private static final int KEEP_CALL_SECONDS = 3600;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  /**
+   * Flushes the logs if the set runs and archives them in this store.
+   *
+   * @return whether the bucket may have changed
+   */
+  boolean flushTo(String store, StoredSet stored) throws InterruptedException {
+    SetBackupSpec backup = set.getSpec().backup();
+    UnitSetStatus status = set.getStatus();
+    if (backup == null
+        || !backup.archivesLogs()
+        || !backup.store().equals(store)
+        || status == null
+        || status.readyUnits() == 0) {
+      return false;
+    }
+    String primary =
+        status.primary() == null || status.primary().isEmpty()
+            ? Names.unit(name(), 0)
+            : status.primary();
+    try {
+      if (stored.logArchive()) {
+        await(startFlush(primary));
+        return false;
+      }
+      BackupSchedule schedule =
+          client
+              .resources(BackupSchedule.class)
+              .inNamespace(namespace())
+              .withName(Names.logSchedule(name()))
+              .get();
+      if (schedule != null) {
+        await(startLogBackup(schedule, primary));
+      }
+      return schedule != null;
+    } catch (KubernetesClientException e) {
+      warn(e.getStatus() == null ? String.valueOf(e.getMessage()) : e.getStatus().getMessage());
+      return false;
+    }
+  }
+
+  /** Returns the check of the call. Its value is the failure; empty after a success. */
+  private Supplier<Poller.Result<Optional<String>>> startFlush(String primary) {
+    var call = new GrpcCall();
+    call.setMetadata(
+        new ObjectMetaBuilder()
+            .withGenerateName(primary + "-flush-")
+            .withNamespace(namespace())
+            .build());
+    call.setSpec(
+        new GrpcCallSpec(
+            primary,
+            set.getSpec().type(),
+            BackupProfile.FLUSH_ACTION,
+            JsonNodeFactory.instance.objectNode(),
+            /* secretRef= */ null,
+            KEEP_CALL_SECONDS,
+            DEADLINE_SECONDS,
+            /* retries= */ null,
+            /* cancel= */ null));
+    GrpcCall created = client.resource(call).create();
+    return () -> {
+      GrpcCallStatus status =
+          Optional.ofNullable(client.resource(created).get()).map(GrpcCall::getStatus).orElse(null);
+      return status == null || !status.ended()
+          ? running()
+          : ended(
+              Optional.of(String.valueOf(status.message()))
+                  .filter(_ -> status.phase() != GrpcCallStatus.Phase.SUCCEEDED));
+    };
+  }
+
+  /** A replica may lag, so the primary takes it. It expires with the scheduled log backups. */
+  private Supplier<Poller.Result<Optional<String>>> startLogBackup(
+      BackupSchedule schedule, String primary) {
+    BackupSpec scheduled = schedule.getSpec().backup();
+    String scheduleName = schedule.getMetadata().getName();
+    var backup = new Backup();
+    backup.setMetadata(
+        new ObjectMetaBuilder()
+            .withGenerateName(scheduleName + "-")
+            .withNamespace(namespace())
+            .withLabels(Map.of(Names.LABEL_BACKUP_SCHEDULE, scheduleName))
+            .build());
+    backup.setSpec(
+        new BackupSpec(
+            /* unitSet= */ null,
+            primary,
+            scheduled.type(),
+            scheduled.action(),
+            scheduled.store(),
+            /* parameters= */ null,
+            /* secretRef= */ null,
+            DEADLINE_SECONDS,
+            /* retries= */ null,
+            /* verify= */ null,
+            /* discard= */ null));
+    Backup created = client.resource(backup).create();
+    return () -> {
+      BackupStatus status =
+          Optional.ofNullable(client.resource(created).get()).map(Backup::getStatus).orElse(null);
+      return status == null || !status.finished()
+          ? running()
+          : ended(
+              Optional.of(String.valueOf(status.message()))
+                  .filter(_ -> status.phase() != BackupStatus.Phase.SUCCEEDED));
+    };
+  }
+
+  private Poller.Result<Optional<String>> running() {
+    return new Poller.Result<>(
+        Optional.of("it took more than %d s".formatted(DEADLINE_SECONDS)),
+        false,
+        name() + " is archiving its newest logs");
+  }
+
+  private static Poller.Result<Optional<String>> ended(Optional<String> failure) {
+    return new Poller.Result<>(failure, true, "");
+  }
+
+  private void await(Supplier<Poller.Result<Optional<String>>> check) throws InterruptedException {
+    new Poller(() -> Thread.sleep(POLL_INTERVAL), progress)
+        .pollUntilDone(Duration.ofSeconds(DEADLINE_SECONDS), check)
+        .value()
+        .ifPresent(this::warn);
+  }
+
+  private void warn(String cause) {
+    progress.printf(
+        "Warning: the restore may lack the last changes, because %s couldn't archive its newest logs: %s%n",
+        name(), cause);
+    progress.flush();
+  }
+
+  private String name() {
+    return set.getMetadata().getName();
+  }
+
+  private String namespace() {
+    return set.getMetadata().getNamespace();
+  }
+}
