@@ -11,6 +11,7 @@ import io.upm.spi.instance.ProcessSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +46,9 @@ public record PostgresPrograms(Instance instance, Path folder) {
       return new PostgresPrograms(instance, Path.of(configured));
     }
     PostgresPrograms debian = of(instance, PostgresEngine.majorVersion(instance));
-    return Files.notExists(debian.folder) && Files.exists(ALPINE_FOLDER.resolve("postgres"))
+    // A link there may lead to the programs of another major version.
+    return Files.notExists(debian.folder)
+            && Files.isRegularFile(ALPINE_FOLDER.resolve("postgres"), LinkOption.NOFOLLOW_LINKS)
         ? new PostgresPrograms(instance, ALPINE_FOLDER)
         : debian;
   }
