@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,8 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Pa
               "The user's privileges, as a list of databases with privileges. Privileges"
                   + " that are no longer declared are revoked.")
           List<Grant> grants,
-      @JsonPropertyDescription("Any of roles, actsAs, connectionLimit, usernameKey.")
+      @JsonPropertyDescription(
+              "Any of roles, actsAs, connectionLimit, usernameKey, createdb, replication.")
           @Nullable Options options,
       @JsonPropertyDescription("Whether to disable the user's previous login names.")
           @Nullable Boolean discardFormer) {}
@@ -66,7 +68,14 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Pa
       @JsonPropertyDescription(
               "Key in the Secret with the name that clients log in with. When the name"
                   + " changes with the password, the previous pair stays valid for a while.")
-          @Nullable String usernameKey) {}
+          @Nullable String usernameKey,
+      @JsonPropertyDescription("Whether the user may create databases.")
+          @Pattern(regexp = RoleAttribute.VALUE, message = RoleAttribute.VALUE_WORDS)
+          @Nullable String createdb,
+      @JsonPropertyDescription(
+              "Whether the user may use replication connections and slots, and so read all data.")
+          @Pattern(regexp = RoleAttribute.VALUE, message = RoleAttribute.VALUE_WORDS)
+          @Nullable String replication) {}
 
   @Override
   public ActionDescriptor<Parameters> descriptor() {
@@ -88,7 +97,8 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Pa
     String name = DeclaredNames.requireFits("name", declared.name());
     Password password = DeclaredUsers.password(declared.passwordKey(), context);
     Options options =
-        Objects.requireNonNullElse(declared.options(), new Options(null, null, null, null));
+        Objects.requireNonNullElse(
+            declared.options(), new Options(null, null, null, null, null, null));
     if (declared.passwordKey().equals(options.usernameKey())) {
       throw DeclaredNames.notAllowed(
           "options.usernameKey", declared.passwordKey(), "a key other than the password's");
@@ -103,9 +113,13 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Pa
           var logins = new UserLogins(server, name);
           logins.refuseTaken(loginName);
           server.refusePrivileged(name);
+          if (options.replication() == null) {
+            server.refuseManualReplication(name);
+          }
           var login = new DeclaredLogin(server, name);
           boolean passwordUnchanged = loginName.equals(name) && login.setPassword(password);
           login.setConnectionLimit(options.connectionLimit());
+          login.setAttributes(options);
           for (String role : roles) {
             server.ensureUnprivilegedRole(
                 options.actsAs() == null ? "options.roles" : "options.actsAs", role);
@@ -152,6 +166,14 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Pa
           "options.actsAs",
           actsAs,
           "only without grants and roles, because that role's privileges apply");
+    }
+    if (actsAs != null
+        && Stream.of(RoleAttribute.values())
+            .anyMatch(attribute -> attribute.declaredIn(options).orElse(false))) {
+      throw DeclaredNames.notAllowed(
+          "options.actsAs",
+          actsAs,
+          "only without createdb and replication, because that role's attributes apply");
     }
     return actsAs == null ? roles : List.of(actsAs);
   }

@@ -5,9 +5,11 @@ import io.upm.plugin.postgresql.client.SystemRoles;
 import io.upm.spi.Password;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the changes to one user, and applies them in one transaction. */
@@ -16,6 +18,7 @@ final class DeclaredLogin {
   private final String name;
   private final Map<String, String> existing;
   private final List<String> changes = new ArrayList<>();
+  private final Map<RoleAttribute, Boolean> attributes = new EnumMap<>(RoleAttribute.class);
 
   DeclaredLogin(PostgresProvisioning server, String name) throws SQLException {
     this.server = server;
@@ -52,14 +55,34 @@ final class DeclaredLogin {
     }
   }
 
+  /** Gives or revokes the declared attributes. Call it before {@link #setMemberships}. */
+  void setAttributes(ApplyPostgresUser.Options options) {
+    for (RoleAttribute attribute : RoleAttribute.values()) {
+      attribute.declaredIn(options).ifPresent(value -> attributes.put(attribute, value));
+    }
+  }
+
   /** Keeps the role, but without a login. */
   void disableLogin() {
     alter("NOLOGIN PASSWORD NULL");
   }
 
-  /** Makes the role a member of exactly these {@link GrantRoles}. */
-  void setMemberships(Set<String> grantRoles, @Nullable String actsAs) throws SQLException {
+  /**
+   * Makes the role a member of exactly these {@link GrantRoles}, and of those for its attributes.
+   */
+  void setMemberships(Set<String> declared, @Nullable String actsAs) throws SQLException {
     Set<String> current = server.memberships(name);
+    var grantRoles = new TreeSet<>(declared);
+    for (RoleAttribute attribute : RoleAttribute.values()) {
+      String grantRole = GrantRoles.of(attribute);
+      boolean has = "t".equals(existing.get(attribute.column()));
+      if (attributes.getOrDefault(attribute, has && !current.contains(grantRole)) != has) {
+        alter((has ? "NO" : "") + attribute);
+      }
+      if (attributes.getOrDefault(attribute, false)) {
+        grantRoles.add(grantRole);
+      }
+    }
     for (String grantRole : grantRoles) {
       if (!current.contains(grantRole)) {
         server.ensureRole(grantRole);

@@ -68,6 +68,10 @@ final class GrantRoles {
     return name(privilege.name(), database);
   }
 
+  static String of(RoleAttribute attribute) {
+    return name("ATTRIBUTE", attribute.name());
+  }
+
   static String ofRole(String role) {
     return name("ROLE", role);
   }

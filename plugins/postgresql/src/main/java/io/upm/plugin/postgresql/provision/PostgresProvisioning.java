@@ -35,7 +35,7 @@ final class PostgresProvisioning {
 
   private static final String ROLE =
       """
-      SELECT rolpassword, rolcanlogin, rolconnlimit, (SELECT substr(one, 6) FROM pg_db_role_setting,
+      SELECT rolpassword, rolcanlogin, rolconnlimit, rolcreatedb, rolreplication, (SELECT substr(one, 6) FROM pg_db_role_setting,
         unnest(setconfig) one WHERE setrole = a.oid AND setdatabase = 0 AND one LIKE 'role=%') AS acts
       FROM pg_authid a WHERE rolname = ?\
       """;
@@ -44,7 +44,9 @@ final class PostgresProvisioning {
   private static final String PRIVILEGED =
       """
       SELECT 1 FROM pg_roles asked, pg_roles r WHERE asked.rolname = ?
-        AND (r.rolsuper OR r.rolreplication OR r.rolname ~ '^pg_.*_server_(files|program)$')
+        AND (r.rolsuper OR r.rolname ~ '^pg_.*_server_(files|program)$'
+          OR r.rolreplication AND NOT EXISTS (SELECT FROM pg_auth_members
+            WHERE member = r.oid AND pg_get_userbyid(roleid) = 'upm:ATTRIBUTE:REPLICATION'))
         AND pg_has_role(asked.oid, r.oid, 'MEMBER')\
       """;
 
@@ -133,7 +135,7 @@ final class PostgresProvisioning {
    * GrantRoles} are exempt, because UPM revokes them.
    */
   void refusePrivileged(String user) throws SQLException {
-    String own = "SELECT 1 FROM pg_roles WHERE rolname = ? AND (rolsuper OR rolreplication)";
+    String own = "SELECT 1 FROM pg_roles WHERE rolname = ? AND rolsuper";
     boolean privileged = !session.rows(own, user).isEmpty();
     for (String role : memberships(user)) {
       privileged |=
@@ -143,8 +145,19 @@ final class PostgresProvisioning {
       throw DeclaredNames.notAllowed(
           "name",
           user,
-          "a new name, or a role that is not a superuser, has no REPLICATION"
-              + " attribute and can't access the server's files");
+          "a new name, or a role that is not a superuser and can't access the server's files");
+    }
+  }
+
+  /**
+   * A role that was given REPLICATION manually is adopted only if the declaration mentions that.
+   */
+  void refuseManualReplication(String user) throws SQLException {
+    if (role(user).filter(role -> "t".equals(role.get("rolreplication"))).isPresent()
+        && !memberships(user).contains(GrantRoles.of(RoleAttribute.REPLICATION))) {
+      throw PluginException.user(
+          "role \"%s\" has the REPLICATION attribute. Set spec.options.replication to \"true\" to keep it, or to \"false\" to revoke it"
+              .formatted(user));
     }
   }
 

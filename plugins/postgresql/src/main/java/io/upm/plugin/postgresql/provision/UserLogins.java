@@ -70,6 +70,7 @@ record UserLogins(PostgresProvisioning server, String user) {
     var login = new DeclaredLogin(server, name);
     boolean unchanged = login.setPassword(password);
     login.setConnectionLimit(options.connectionLimit());
+    login.setAttributes(options);
     login.setMemberships(Set.of(grantRole), options.actsAs() == null ? user : options.actsAs());
     login.commit();
     return unchanged;

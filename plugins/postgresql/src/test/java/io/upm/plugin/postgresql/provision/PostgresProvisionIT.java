@@ -104,7 +104,7 @@ class PostgresProvisionIT {
     apply(
         "ann",
         PASSWORD,
-        new ApplyPostgresUser.Options("pg_monitor, staff", null, null, null),
+        new ApplyPostgresUser.Options("pg_monitor, staff", null, null, null, null, null),
         new Grant("old", List.of(SELECT)));
     as("ann", "old", "TABLE public.a");
     String roles =
@@ -158,7 +158,7 @@ class PostgresProvisionIT {
 
   @Test
   void twoLoginsOfOneRoleChangeItsPasswordWithoutARefusal() throws SQLException {
-    var asOwner = new ApplyPostgresUser.Options(null, "books", "5", null);
+    var asOwner = new ApplyPostgresUser.Options(null, "books", "5", null, null, null);
     database("books", "books", null, null);
     apply("books-1", PASSWORD, asOwner);
     as("books-1", "books", "CREATE TABLE public.titles (x int)");
@@ -244,7 +244,7 @@ class PostgresProvisionIT {
             return Optional.of(Password.of(secret.get(key.equals("username") ? 0 : 1)));
           }
         };
-    var options = new ApplyPostgresUser.Options(null, null, null, "username");
+    var options = new ApplyPostgresUser.Options(null, null, null, "username", null, null);
     List<Grant> grants = List.of(new Grant("till", List.of(ALL)));
     return unit.run(
         "apply-user",
@@ -318,8 +318,11 @@ class PostgresProvisionIT {
     assertThatThrownBy(() -> dropUser("postgres"))
         .hasMessageContaining("a system account of the UnitSet");
     unit.sql("CREATE ROLE admins IN ROLE pg_read_server_files");
-    assertThatThrownBy(
-            () -> apply("eve", PASSWORD, new ApplyPostgresUser.Options("admins", null, null, null)))
+    assertThatThrownBy(() ->
+            apply(
+                "eve",
+                PASSWORD,
+                new ApplyPostgresUser.Options("admins", null, null, null, null, null)))
         .hasMessageStartingWith("spec.options.roles: \"admins\" is not allowed");
     unit.sql("CREATE ROLE chief SUPERUSER", "CREATE ROLE deputy IN ROLE admins");
     for (String name : List.of("chief", "admins", "deputy")) {
@@ -332,6 +335,25 @@ class PostgresProvisionIT {
             unit.value(
                 "SELECT concat(to_regrole('eve'), (SELECT oid FROM pg_database WHERE datname = 'maps'))"))
         .isEmpty();
+  }
+
+  @Test
+  void givesAndRevokesDeclaredAttributesAndKeepsManualOnes() throws SQLException {
+    String attributes =
+        "SELECT concat(rolcreatedb, rolreplication) FROM pg_roles WHERE rolname = 'feed'";
+    var both = new ApplyPostgresUser.Options(null, null, null, null, " True", "yes");
+    apply("feed", PASSWORD, both);
+    assertThat(apply("feed", PASSWORD, both)).endsWith("is up to date");
+    assertThat(database("feeds", "feed", null, null)).endsWith("was created");
+    as("feed", "postgres", "CREATE DATABASE test_feeds");
+    as("feed", "postgres", "SELECT pg_create_physical_replication_slot('feed')");
+    user("feed");
+    assertThat(unit.value(attributes)).isEqualTo("ff");
+
+    unit.sql("ALTER ROLE feed CREATEDB REPLICATION");
+    assertThatThrownBy(() -> user("feed")).hasMessageContaining("Set spec.options.replication");
+    apply("feed", PASSWORD, new ApplyPostgresUser.Options(null, null, null, null, null, "false"));
+    assertThat(unit.value(attributes)).isEqualTo("tf");
   }
 
   private static String database(
