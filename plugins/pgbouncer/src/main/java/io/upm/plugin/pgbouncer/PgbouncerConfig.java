@@ -2,6 +2,7 @@ package io.upm.plugin.pgbouncer;
 
 import io.upm.plugin.kit.ParameterTable;
 import io.upm.plugin.kit.config.ConfigCheck;
+import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.plugin.kit.config.PlainSettings;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigFile;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renders the settings that users can change. {@link PoolerFiles} adds those that UPM owns. Pure.
@@ -29,6 +31,11 @@ final class PgbouncerConfig implements ConfigRenderer {
   /** Names the database of a standalone unit, as in manifests for unit-operator. */
   static final String SERVICE_VARIABLE = "POSTGRESQL_SERVICE_NAME";
 
+  /** UPM's parameter, which PgBouncer gets as {@link #CLIENT_TLS_MODE}. */
+  static final String REQUIRE_TLS = "require_tls";
+
+  static final String CLIENT_TLS_MODE = "client_tls_sslmode";
+
   private static final List<Parameter> PARAMETERS = ParameterTable.read(PgbouncerConfig.class);
 
   static ParameterCatalog catalog(EngineVersion version) {
@@ -36,26 +43,34 @@ final class PgbouncerConfig implements ConfigRenderer {
         PARAMETERS.stream().filter(one -> one.served().by(version)).toList());
   }
 
-  static Optional<String> insteadOf(String name) {
-    String setting = name.strip().toLowerCase(Locale.ROOT).replace('-', '_');
+  static Optional<String> insteadOf(String name, EngineVersion version) {
+    String setting = OpenParameters.comparableName(name);
+    if (setting.matches(
+        "pool_size|reserve_pool|connect_query|load_balance_hosts|host|port|dbname|password")) {
+      return Optional.of(
+          "use a setting of the section [pgbouncer], such as default_pool_size, because UPM writes [databases]");
+    }
     if (setting.matches("client_tls_(cert|key)_file")) {
       return Optional.of("set certificateSecret instead");
     }
-    if (setting.matches("auth_(type|file|user|query|dbname|hba_file|ident_file)|admin_users")) {
+    if (setting.matches(
+        "auth_(type|file|user|query|dbname|hba_file|ident_file|ldap_options)|admin_users")) {
       return Optional.of(
           "leave it out, because UPM has PgBouncer verify logins against PostgreSQL by SCRAM");
     }
     return setting.matches(
             "listen_(addr|port)|unix_socket_\\w+|(pid|log|conf)file|user|syslog\\w*|(job|service)_name|peer_id|so_reuseport|disable_pqexec")
         ? Optional.of("leave it out, because the agent depends on it to run and manage PgBouncer")
-        : Optional.empty();
+        : OpenParameters.hintForOtherVersion(PARAMETERS, name, version);
   }
 
   @Override
   public List<Problem> check(ConfigInput input) {
     String service = input.instance().settings().getOrDefault(SERVICE_VARIABLE, "");
     return new ConfigCheck(input, PgbouncerPlugin.MINIMUM)
-        .parameters(catalog(input.instance().version()), PlainSettings::check)
+        .parameters(catalog(input.instance().version()), _ -> List.of())
+        .then(() -> PlainSettings.check(input.parameters()))
+        .then(() -> requireTlsProblem(input).stream().toList())
         .then(() -> tlsProblems(input))
         .require(
             service.matches("([a-z][a-z0-9-]{0,40})?"),
@@ -63,6 +78,48 @@ final class PgbouncerConfig implements ConfigRenderer {
             service,
             "the name of a PostgreSQL UnitSet in the same namespace")
         .problems();
+  }
+
+  /** Whether the values of a set make PgBouncer refuse clients without TLS. */
+  static boolean requiresTls(Map<String, String> normalized) {
+    return isOn(normalized.get(REQUIRE_TLS))
+        || normalized.getOrDefault(CLIENT_TLS_MODE, "").matches("(?i)require|verify-.*");
+  }
+
+  private static boolean isOn(@Nullable String value) {
+    return value != null && value.matches("(?i)on|true|1");
+  }
+
+  private static Optional<Problem> requireTlsProblem(ConfigInput input) {
+    Map<String, String> given = catalog(input.instance().version()).normalize(input.parameters());
+    if (!isOn(given.get(REQUIRE_TLS))) {
+      return Optional.empty();
+    }
+    if (!hasCertificate(input.instance())) {
+      return Optional.of(
+          new Problem(
+              "spec.parameters." + REQUIRE_TLS,
+              "on",
+              "off, because the UnitSet has no certificate"));
+    }
+    return Optional.ofNullable(given.get(CLIENT_TLS_MODE))
+        .filter(mode -> !requiresTls(Map.of(CLIENT_TLS_MODE, mode)))
+        .map(mode ->
+            new Problem(
+                "spec.parameters." + CLIENT_TLS_MODE,
+                mode,
+                "require, verify-ca or verify-full, because require_tls is on"));
+  }
+
+  @Override
+  public List<String> warnings(ConfigInput input, long dataVolumeBytes) {
+    return OpenParameters.unlisted(catalog(input.instance().version()), input.parameters())
+        .keySet()
+        .stream()
+        .map(
+            "spec.parameters.%s is not a setting that UPM knows. If PgBouncer doesn't have it either, running units refuse it and new ones don't start."
+                ::formatted)
+        .toList();
   }
 
   private static List<Problem> tlsProblems(ConfigInput input) {
@@ -88,7 +145,10 @@ final class PgbouncerConfig implements ConfigRenderer {
 
   @Override
   public List<ConfigFile> render(ConfigInput input) {
-    return List.of(new ConfigFile(FILE, PlainSettings.render(settings(input)), false));
+    String requireTls =
+        catalog(input.instance().version()).normalize(input.parameters()).get(REQUIRE_TLS);
+    String comment = requireTls == null ? "" : "; %s is %s\n".formatted(REQUIRE_TLS, requireTls);
+    return List.of(new ConfigFile(FILE, comment + PlainSettings.render(settings(input)), false));
   }
 
   @Override
@@ -103,16 +163,26 @@ final class PgbouncerConfig implements ConfigRenderer {
   private static Map<String, String> settings(ConfigInput input) {
     ParameterCatalog catalog = catalog(input.instance().version());
     Map<String, String> given = new HashMap<>(catalog.normalize(input.parameters()));
-    given.putIfAbsent(
-        "client_tls_sslmode", hasCertificate(input.instance()) ? "prefer" : "disable");
+    if (isOn(given.remove(REQUIRE_TLS))) {
+      given.putIfAbsent(CLIENT_TLS_MODE, "require");
+    }
+    given.putIfAbsent(CLIENT_TLS_MODE, hasCertificate(input.instance()) ? "prefer" : "disable");
     var settings = new TreeMap<String, String>();
-    for (Parameter parameter : catalog.all()) {
+    OpenParameters.unlisted(catalog, given)
+        .forEach((name, value) ->
+            settings.put(OpenParameters.comparableName(name), spellUnlisted(value.strip())));
+    settings.values().removeIf(String::isEmpty);
+    for (Parameter parameter : OpenParameters.listed(catalog)) {
       String value = given.getOrDefault(parameter.name(), parameter.defaultValue()).strip();
       if (!value.isEmpty() || !parameter.defaultValue().isEmpty()) {
         settings.put(parameter.name(), spell(parameter, value));
       }
     }
     return settings;
+  }
+
+  private static String spellUnlisted(String value) {
+    return value.equals("true") ? "1" : value.equals("false") ? "0" : value;
   }
 
   /** PgBouncer has no words for booleans, and reads a leading zero as octal. */

@@ -41,24 +41,32 @@ record PgbouncerLiveSettings(PoolerControl control) implements LiveParameters {
                     .filter(known -> known.defaultValue().isEmpty())
                     .isPresent());
     Map<String, String> previous = PlainSettings.read(files.settings());
+    List<ParameterChange> values =
+        changes.stream().filter(one -> settings.containsKey(one.name())).toList();
     try {
+      // RELOAD fails as a whole if the file has a name that PgBouncer doesn't know.
+      set(instance, values.stream().filter(one -> !catalog.lists(one.name())).toList(), previous);
       load(instance, settings);
-      for (ParameterChange change :
-          changes.stream().filter(one -> settings.containsKey(one.name())).toList()) {
-        try {
-          control
-              .console(instance, Pooler.READ_WRITE)
-              .run("SET %s = '%s'".formatted(change.name(), change.after().replace("'", "''")));
-        } catch (ConsoleSession.RefusedException e) {
-          load(instance, previous);
-          throw PluginException.user(
-              "PgBouncer refuses %s = \"%s\": %s"
-                  .formatted(change.name(), change.after(), e.getMessage()),
-              e);
-        }
-      }
+      set(instance, values, previous);
     } catch (IOException e) {
       throw PluginException.retryable("PgBouncer doesn't answer: " + e.getMessage(), e);
+    }
+  }
+
+  private void set(Instance instance, List<ParameterChange> changes, Map<String, String> previous)
+      throws IOException {
+    for (ParameterChange change : changes) {
+      try {
+        control
+            .console(instance, Pooler.READ_WRITE)
+            .run("SET %s = '%s'".formatted(change.name(), change.after().replace("'", "''")));
+      } catch (ConsoleSession.RefusedException e) {
+        load(instance, previous);
+        throw PluginException.user(
+            "PgBouncer refuses %s = \"%s\": %s"
+                .formatted(change.name(), change.after(), e.getMessage()),
+            e);
+      }
     }
   }
 

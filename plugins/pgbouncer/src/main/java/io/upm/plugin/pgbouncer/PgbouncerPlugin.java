@@ -5,6 +5,8 @@ import io.upm.spi.RuntimeContext;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.Account;
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineSeries;
 import io.upm.spi.engine.EngineVersion;
@@ -78,7 +80,12 @@ public final class PgbouncerPlugin implements EnginePlugin {
 
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
-    return PgbouncerConfig.insteadOf(name);
+    return PgbouncerConfig.insteadOf(name, version);
+  }
+
+  @Override
+  public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
+    return Optional.of(PgbouncerConnection.profile(request));
   }
 
   @Override

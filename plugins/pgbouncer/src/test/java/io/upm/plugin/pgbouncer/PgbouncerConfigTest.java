@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.spi.Password;
 import io.upm.spi.config.ConfigInput;
+import io.upm.spi.engine.ConnectionProfile;
+import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.instance.Instance;
@@ -72,5 +74,77 @@ class PgbouncerConfigTest {
     assertThat(Files.readAllLines(files.ini(Pooler.READ_WRITE)))
         .contains("* = host=orders-replication-readwrite port=5432", "auth_user = postgres");
     assertThat(files.directory().resolve("userlist.txt")).hasContent("\"postgres\" \"a\"\" b\"");
+  }
+
+  @Test
+  void passesUnlistedSettingsOnWithAWarningAndReservesItsOwn() {
+    ConfigInput input = input("Newer-Feature", "true");
+    assertThat(config.check(input)).isEmpty();
+    assertThat(config.render(input).getFirst().content().lines())
+        .contains("newer_feature = 1")
+        .noneMatch(line -> line.startsWith("*"));
+    assertThat(config.warnings(input, 0)).singleElement().asString().contains("Newer-Feature");
+    EngineVersion version = input.instance().version();
+    for (String name : List.of("auth.type", "Listen-Port", "pool_size", "transaction_timeout")) {
+      assertThat(PgbouncerConfig.insteadOf(name, version)).as(name).isPresent();
+    }
+  }
+
+  @Test
+  void requireTlsSetsTheClientsModeUnlessThatContradictsIt() {
+    Instance plain = instance(Path.of("/data"), Map.of());
+    var secured =
+        new Instance(
+            plain.identity(),
+            plain.version(),
+            "",
+            Limits.NONE,
+            new Layout(
+                Path.of("/d"),
+                Path.of("/d"),
+                Path.of("/d"),
+                Map.of("certificate", Path.of("/tls"))),
+            Map.of(),
+            Map.of(),
+            List.of());
+    var required = new ConfigInput(secured, Map.of("require_tls", "yes"));
+    assertThat(config.check(required)).isEmpty();
+    assertThat(config.render(required).getFirst().content())
+        .contains("client_tls_sslmode = require\n")
+        .doesNotContain("require_tls =");
+    assertThat(
+            config.check(
+                new ConfigInput(
+                    secured, Map.of("require_tls", "on", "client_tls_sslmode", "prefer"))))
+        .singleElement()
+        .asString()
+        .contains("because require_tls is on");
+    assertThat(config.check(input("require_tls", "on")))
+        .singleElement()
+        .asString()
+        .contains("no certificate");
+  }
+
+  @Test
+  void clientsConnectToTheReadWritePoolAndTheAdministratorToTheConsole() {
+    ConnectionProfile app =
+        PgbouncerConnection.profile(
+            new ConnectionRequest(
+                "pool", Map.of(), "proxy", Map.of("require_tls", "ON"), true, "app", "my shop"));
+    assertThat(app.entries())
+        .containsEntry("uri", "postgresql://pool:6432/my%20shop?sslmode=require");
+    assertThat(app.requiresTls()).isTrue();
+    ConnectionProfile admin =
+        PgbouncerConnection.profile(
+            new ConnectionRequest(
+                "pool",
+                Map.of(),
+                "proxy",
+                Map.of("client_tls_sslmode", "disable"),
+                true,
+                "pgbouncer_admin",
+                ""));
+    assertThat(admin.entries()).containsEntry("jdbc-url", "jdbc:postgresql://pool:6432/pgbouncer");
+    assertThat(admin.requiresTls()).isFalse();
   }
 }

@@ -66,7 +66,7 @@ public final class PostgresPlugin implements EnginePlugin {
 
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
-    return PostgresParameters.insteadOf(name);
+    return PostgresParameters.insteadOf(name, version);
   }
 
   @Override

@@ -59,7 +59,7 @@ final class BackupSource {
       if (standby.isEmpty()) {
         return standby;
       }
-      if (StandbyStart.EMPTY.equals(standby.get().get("standing"))) {
+      if (StandbyStart.isEmptyMarker(standby.get().getOrDefault("standing", ""))) {
         throw refusal(context, "has not been cloned from the primary yet");
       }
       if ("t".equals(standby.get().get("paused"))) {

@@ -3,14 +3,31 @@ package io.upm.plugin.postgresql.client;
 import io.upm.plugin.kit.client.NetworkFailure;
 import io.upm.spi.PluginException;
 import java.sql.SQLException;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Classifies the driver's exceptions. The codes are those of appendix A of PostgreSQL's manual. */
 public final class PostgresFailure {
+  private static final Pattern REJECTION =
+      Pattern.compile("pg_hba\\.conf rejects connection for host \"([^\"]+)\"");
+
   private PostgresFailure() {}
 
   /** Also true for a role that doesn't exist, because the server doesn't distinguish the two. */
   public static boolean isWrongPassword(SQLException failure) {
     return "28P01".equals(failure.getSQLState());
+  }
+
+  /**
+   * Returns the client's address as the server saw it, if a {@code reject} rule refused the login.
+   * Only the message has it, and UPM's servers report in English.
+   */
+  public static Optional<String> rejectedAddress(SQLException failure) {
+    Matcher rejection = REJECTION.matcher(String.valueOf(failure.getMessage()));
+    return "28000".equals(failure.getSQLState()) && rejection.find()
+        ? Optional.of(rejection.group(1))
+        : Optional.empty();
   }
 
   /** Whether the server is starting, recovering or shutting down. */

@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.locks.LockSupport;
 import org.postgresql.Driver;
 
 /**
@@ -35,6 +36,8 @@ public final class PostgresSession extends SqlSession {
 
   /** The same settings as {@code PGOPTIONS}, for a program that logs in as the superuser. */
   static final String SUPERUSER_OPTIONS = OPTIONS + NO_LIBRARIES;
+
+  private static final Duration FIRST_ADMISSION_PAUSE = Duration.ofMillis(20);
 
   private static final Driver DRIVER = createUnregisteredDriver();
 
@@ -123,6 +126,27 @@ public final class PostgresSession extends SqlSession {
     } catch (SQLException e) {
       session.close();
       throw e;
+    }
+  }
+
+  /**
+   * Logs in like {@link #open}, but retries while the server rejects this address. With {@code
+   * superuser_networks}, a server learns the address of a new Pod only after a moment.
+   */
+  public static PostgresSession openOnceAdmitted(PostgresLogin login, Duration timeout)
+      throws SQLException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    for (Duration pause = FIRST_ADMISSION_PAUSE; ; pause = pause.multipliedBy(3).dividedBy(2)) {
+      try {
+        return open(login, Duration.ofNanos(deadline - System.nanoTime()));
+      } catch (SQLException e) {
+        if (PostgresFailure.rejectedAddress(e).isEmpty()
+            || deadline - System.nanoTime() < pause.multipliedBy(2).toNanos()
+            || Thread.currentThread().isInterrupted()) {
+          throw e;
+        }
+        LockSupport.parkNanos(pause.toNanos());
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.config;
 
 import io.upm.plugin.kit.config.ConfigCheck;
+import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
@@ -12,6 +13,7 @@ import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.Account;
 import io.upm.spi.instance.Instance;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,7 +44,7 @@ public final class PostgresConfig implements ConfigRenderer {
     ParameterCatalog catalog = PostgresParameters.of(instance.version());
     ConfigCheck check =
         new ConfigCheck(input, PostgresEngine.DESCRIPTOR.minimum())
-            .parameters(catalog, values -> PostgresValues.check(catalog, values))
+            .parameters(catalog, values -> PostgresValues.check(instance, values))
             .then(() -> new SettingRules(instance, catalog, configurableSettings(input)).problems())
             .then(new ArchiveSettings(instance)::problems)
             .socket(PostgresLayout.of(instance).sockets().resolve(".s.PGSQL.65535"));
@@ -60,8 +62,21 @@ public final class PostgresConfig implements ConfigRenderer {
   @Override
   public List<String> warnings(ConfigInput input, long dataVolumeBytes) {
     ParameterCatalog catalog = PostgresParameters.of(input.instance().version());
-    return new SettingRules(input.instance(), catalog, configurableSettings(input))
-        .warnings(PostgresValues.normalize(catalog, input.parameters()).keySet(), dataVolumeBytes);
+    Map<String, String> settings = configurableSettings(input);
+    var warnings =
+        new ArrayList<>(
+            new SettingRules(input.instance(), catalog, settings)
+                .warnings(
+                    PostgresValues.normalize(catalog, input.parameters()).keySet(),
+                    dataVolumeBytes));
+    warnings.addAll(HostRule.warnings(input.instance(), settings));
+    OpenParameters.unlisted(catalog, input.parameters()).keySet().stream()
+        .filter(name -> !name.contains("."))
+        .map(
+            "spec.parameters.%s is not a setting that UPM knows. If the server doesn't have it either, the units refuse the configuration."
+                ::formatted)
+        .forEach(warnings::add);
+    return warnings;
   }
 
   private static Map<String, String> configurableSettings(ConfigInput input) {

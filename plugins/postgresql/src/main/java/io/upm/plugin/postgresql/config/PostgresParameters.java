@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.config;
 
 import io.upm.plugin.kit.ParameterTable;
+import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineVersion;
@@ -17,9 +18,21 @@ import java.util.regex.Pattern;
 public final class PostgresParameters {
   public static final String NETWORKS = "client_networks";
   public static final String REQUIRE_TLS = "require_tls";
+  public static final String SUPERUSER_NETWORKS = "superuser_networks";
+  public static final String HOST_RULES = "pg_hba";
+  public static final String INIT_SQL = "init_sql";
 
   private static final Set<String> UPM_PARAMETERS =
-      Set.of(NETWORKS, REQUIRE_TLS, "encoding", "locale", "locale_provider", "data_checksums");
+      Set.of(
+          NETWORKS,
+          REQUIRE_TLS,
+          SUPERUSER_NETWORKS,
+          HOST_RULES,
+          INIT_SQL,
+          "encoding",
+          "locale",
+          "locale_provider",
+          "data_checksums");
 
   /**
    * The settings that UPM reserves, because files, replication, backups or logins depend on them.
@@ -33,7 +46,8 @@ public final class PostgresParameters {
               + "|archive_(mode|command|library|cleanup_command)|restore_command|recovery_(target.*|end_command|min_apply_delay)"
               + "|primary_(conninfo|slot_name)|synchronous_standby_names|synchronized_standby_slots|sync_replication_slots"
               + "|wal_receiver_create_temp_slot|summarize_wal|allow_alter_system|default_transaction_read_only"
-              + "|transaction_(isolation|read_only|deferrable)|application_name|client_encoding|exit_on_error");
+              + "|transaction_(isolation|read_only|deferrable)|application_name|client_encoding|exit_on_error"
+              + "|include(_dir|_if_exists)?|upm\\..*|role|session_authorization|(pre|post)_auth_delay");
 
   private static final List<Parameter> ALL = ParameterTable.read(PostgresParameters.class);
 
@@ -44,9 +58,18 @@ public final class PostgresParameters {
         ALL.stream().filter(parameter -> parameter.served().by(version)).toList());
   }
 
-  public static Optional<String> insteadOf(String name) {
-    return Optional.of("leave it out, because UPM sets it")
-        .filter(_ -> RESERVED.matcher(name.toLowerCase(Locale.ROOT)).matches());
+  /** Returns what to do instead of setting a name that UPM reserves or this version lacks. */
+  public static Optional<String> insteadOf(String name, EngineVersion version) {
+    if (name.equalsIgnoreCase("hba_file")) {
+      return Optional.of("put your rules into the parameter " + HOST_RULES);
+    }
+    return isReserved(name)
+        ? Optional.of("leave it out, because UPM sets it")
+        : OpenParameters.hintForOtherVersion(ALL, name, version);
+  }
+
+  public static boolean isReserved(String name) {
+    return RESERVED.matcher(name.toLowerCase(Locale.ROOT).replace('-', '_')).matches();
   }
 
   /** Whether UPM interprets the parameter, and it is not a setting of the server. */

@@ -1,10 +1,12 @@
 package io.upm.plugin.postgresql.config;
 
 import io.upm.plugin.kit.config.NormalValues;
+import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.spi.Problem;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.config.ParameterType;
+import io.upm.spi.instance.Instance;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -42,24 +44,50 @@ public final class PostgresValues {
           "d",
           86_400_000_000L);
 
+  /** The names that the server's parser accepts in a configuration file. */
+  private static final Pattern SETTING_NAME = Pattern.compile("[A-Za-z_]\\w*(\\.[A-Za-z_]\\w*)?");
+
   private PostgresValues() {}
 
-  /** Returns the problems of values that the catalog accepts. */
-  public static List<Problem> check(ParameterCatalog catalog, Map<String, String> values) {
+  /** Returns the problems of names and values that the catalog accepts. */
+  public static List<Problem> check(Instance instance, Map<String, String> values) {
+    ParameterCatalog catalog = PostgresParameters.of(instance.version());
     var problems = new ArrayList<Problem>();
     new TreeMap<>(values)
         .forEach((name, value) ->
-            catalog
-                .find(name)
-                .flatMap(definition -> allowed(definition, value))
-                .ifPresent(allowed ->
-                    problems.add(new Problem("spec.parameters." + name, value, allowed))));
+            OpenParameters.findListed(catalog, name)
+                .map(parameter -> checkListed(instance, parameter, name, value))
+                .orElseGet(() -> checkUnlisted(instance, name))
+                .ifPresent(problems::add));
     return problems;
+  }
+
+  private static Optional<Problem> checkListed(
+      Instance instance, Parameter parameter, String name, String value) {
+    return parameter.name().equals(PostgresParameters.HOST_RULES)
+        ? HostRule.check(instance, value)
+        : allowed(parameter, value)
+            .map(allowed -> new Problem("spec.parameters." + name, value, allowed));
+  }
+
+  private static Optional<Problem> checkUnlisted(Instance instance, String name) {
+    return PostgresParameters.insteadOf(name, instance.version())
+        .or(() ->
+            Optional.of(
+                    "use a setting of the server, such as work_mem, or one with a single dot, such as"
+                        + " pgaudit.log. Names have no dashes")
+                .filter(_ -> !SETTING_NAME.matcher(name).matches()))
+        .map(allowed -> new Problem("spec.parameters", name, allowed));
   }
 
   private static Optional<String> allowed(Parameter parameter, String value) {
     if (parameter.name().equals(PostgresParameters.NETWORKS) && !HostRules.areNetworks(value)) {
       return Optional.of("all, or comma-separated networks, such as 10.0.0.0/8, fd00::/8");
+    }
+    if (parameter.name().equals(PostgresParameters.SUPERUSER_NETWORKS)
+        && !value.strip().equalsIgnoreCase(HostRules.NONE)
+        && !HostRules.areNetworks(value)) {
+      return Optional.of("all, none, or comma-separated networks, such as 10.0.0.0/8, fd00::/8");
     }
     Parameter.Range range = parameter.range();
     if (units(parameter).isEmpty()
@@ -81,7 +109,11 @@ public final class PostgresValues {
       ParameterCatalog catalog, Map<String, String> values) {
     var normalized = new TreeMap<String, String>();
     values.forEach((name, value) -> {
-      Parameter parameter = catalog.find(name).orElseThrow();
+      Parameter parameter = OpenParameters.findListed(catalog, name).orElse(null);
+      if (parameter == null) {
+        normalized.put(name.toLowerCase(Locale.ROOT), value);
+        return;
+      }
       Matcher amount = AMOUNT.matcher(value);
       normalized.put(
           parameter.name(),
@@ -93,6 +125,9 @@ public final class PostgresValues {
   }
 
   private static String canonicalWord(Parameter parameter, String value) {
+    if (parameter.unit().equals(Parameter.LINES)) {
+      return String.join("\n", value.lines().toList()).strip();
+    }
     if (parameter.type() == ParameterType.BOOLEAN) {
       return value.matches("(?i)on|true|yes|1") ? "on" : "off";
     }

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.config;
 
+import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.spi.Problem;
 import io.upm.spi.config.Parameter;
@@ -71,6 +72,10 @@ record SettingRules(Instance instance, ParameterCatalog catalog, Map<String, Str
 
   private Stream<Rule> otherRules() {
     return Stream.of(
+        new Rule(
+            !HostRules.limitsSuperuser(settings) || hostRelaysControlRequests(),
+            PostgresParameters.SUPERUSER_NETWORKS,
+            "all until the unit's agent is upgraded, because UPM couldn't log in otherwise"),
         new Rule(!value("wal_level").equals("minimal"), "wal_level", "replica or logical"),
         new Rule(
             !syncsSlots(instance, settings) || value("hot_standby_feedback").equals("on"),
@@ -147,6 +152,11 @@ record SettingRules(Instance instance, ParameterCatalog catalog, Map<String, Str
     return warnings;
   }
 
+  /** Control requests came with the same SPI version as wildcards in the catalog. */
+  private boolean hostRelaysControlRequests() {
+    return catalog.find("any.extension").isPresent();
+  }
+
   private int standbys() {
     return PostgresEngine.isReplicated(instance.mode())
         ? Math.max(0, instance.peers().size() - 1)
@@ -154,7 +164,8 @@ record SettingRules(Instance instance, ParameterCatalog catalog, Map<String, Str
   }
 
   private String value(String name) {
-    return settings.getOrDefault(name, catalog.find(name).map(Parameter::defaultValue).orElse("0"));
+    return settings.getOrDefault(
+        name, OpenParameters.findListed(catalog, name).map(Parameter::defaultValue).orElse("0"));
   }
 
   private long number(String name) {

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.config;
 
+import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
@@ -43,9 +44,13 @@ public record SettingsDrift(Instance instance, Map<String, String> declared) {
     var messages = new ArrayList<String>();
     actual.forEach((name, value) -> {
       boolean setByAlterSystem = altered.keySet().stream().anyMatch(name::equalsIgnoreCase);
-      Optional<Parameter> known = catalog.find(name);
+      Optional<Parameter> known = OpenParameters.findListed(catalog, name);
       if (known.isEmpty()) {
-        reservedSettingDrift(name.toLowerCase(Locale.ROOT), value).ifPresent(messages::add);
+        String setting = name.toLowerCase(Locale.ROOT);
+        (PostgresParameters.isReserved(setting)
+                ? reservedSettingDrift(setting, value)
+                : unlistedSettingDrift(setting, value, setByAlterSystem))
+            .ifPresent(messages::add);
         return;
       }
       String expected = declared.getOrDefault(known.get().name(), known.get().defaultValue());
@@ -75,7 +80,7 @@ public record SettingsDrift(Instance instance, Map<String, String> declared) {
 
   /** Only on and off are quoted, because a value such as archive_command may contain a password. */
   private Optional<String> reservedSettingDrift(String name, String value) {
-    if (PostgresParameters.insteadOf(name).isEmpty() || SET_BY_TOPOLOGY.contains(name)) {
+    if (SET_BY_TOPOLOGY.contains(name) || name.startsWith("upm.")) {
       return Optional.empty();
     }
     String actual = normalized(value);
@@ -90,6 +95,23 @@ public record SettingsDrift(Instance instance, Map<String, String> declared) {
                 actual.matches("on|off") && !value.isEmpty() ? "turned " + actual : "changed",
                 PROTECT_DATA.contains(name) ? ", and a crash can now lose or corrupt data" : "",
                 name));
+  }
+
+  /**
+   * An extension's setting that the UnitSet doesn't declare is left to ALTER SYSTEM. No value is
+   * quoted, because it may be a key.
+   */
+  private Optional<String> unlistedSettingDrift(
+      String name, String value, boolean setByAlterSystem) {
+    String expected = declared.get(name);
+    if (expected == null ? setByAlterSystem : normalized(expected).equals(normalized(value))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s differs from spec.parameters: %s reverts it"
+            .formatted(
+                name,
+                setByAlterSystem ? "ALTER SYSTEM RESET " + name : "set-variable, or a restart,"));
   }
 
   private static String normalized(String value) {

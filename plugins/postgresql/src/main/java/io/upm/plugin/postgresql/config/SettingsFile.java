@@ -6,6 +6,7 @@ import io.upm.plugin.postgresql.client.Quoted;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,7 +17,12 @@ public final class SettingsFile {
   /** The server accepts settings with a dot as custom options, and otherwise ignores them. */
   private static final String UPM_PREFIX = "upm.";
 
-  private static final Pattern LINE = Pattern.compile("([\\w.]+) = '(.*)'");
+  /** Every user can read a custom option with SHOW, so these are written as comments. */
+  private static final Set<String> HIDDEN =
+      Set.of(PostgresParameters.HOST_RULES, PostgresParameters.INIT_SQL);
+
+  private static final Pattern LINE =
+      Pattern.compile("(?:#(?=upm\\.))?([\\w.]+) = '(.*)'", Pattern.DOTALL);
   private static final Pattern ESCAPE = Pattern.compile("\\\\(.)|'(')");
 
   private SettingsFile() {}
@@ -25,7 +31,8 @@ public final class SettingsFile {
   public static String text(Map<String, String> settings) {
     return settings.entrySet().stream()
         .map(entry ->
-            (PostgresParameters.isUpmParameter(entry.getKey()) ? UPM_PREFIX : "")
+            (HIDDEN.contains(entry.getKey()) ? "#" : "")
+                + (PostgresParameters.isUpmParameter(entry.getKey()) ? UPM_PREFIX : "")
                 + entry.getKey()
                 + " = "
                 + Quoted.setting(entry.getValue())

@@ -7,6 +7,7 @@ import io.upm.plugin.postgresql.account.RolePasswords;
 import io.upm.plugin.postgresql.archive.SummarizerWatch;
 import io.upm.plugin.postgresql.archive.WalArchiver;
 import io.upm.plugin.postgresql.live.PostgresLiveSettings;
+import io.upm.plugin.postgresql.live.UpmAddresses;
 import io.upm.plugin.postgresql.metric.PostgresMetrics;
 import io.upm.plugin.postgresql.upgrade.DataCompatibility;
 import io.upm.plugin.postgresql.upgrade.RebuildIndexes;
@@ -35,6 +36,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   private final PostgresMetrics metrics;
   private final ServerMaintenance upkeep;
   private final RolePasswords passwords;
+  private final UpmAddresses addresses;
 
   public PostgresLifecycle(AgentContext context) {
     this.context = context;
@@ -44,6 +46,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
     this.metrics = new PostgresMetrics(context, archiver::metricValues);
     this.upkeep = new ServerMaintenance(context.accounts(), metrics);
     this.passwords = new RolePasswords(context.accounts());
+    this.addresses = new UpmAddresses(context.processes());
   }
 
   @Override
@@ -56,12 +59,12 @@ public final class PostgresLifecycle implements EngineLifecycle {
   @Override
   public void initialize(Instance instance) {
     if (!isInitialized(instance)) {
-      createDataDirectory(instance);
+      createDataDirectory(instance, InitSql.dueFor(instance, context));
     }
   }
 
   /** Existing data is moved aside. */
-  private void createDataDirectory(Instance instance) {
+  private void createDataDirectory(Instance instance, Optional<InitSql> initSql) {
     PostgresLayout.of(instance)
         .exchange()
         .replace(
@@ -70,9 +73,13 @@ public final class PostgresLifecycle implements EngineLifecycle {
             context.clock(),
             (directory, _) -> {
               Initdb.create(instance, context.processes(), context.accounts(), directory);
+              if (initSql.isPresent()) {
+                initSql.get().run(directory);
+              }
               DataCompatibility.recordCollationVersions(instance, context, directory);
               if (PostgresEngine.isReplicated(instance.mode())) {
-                StandbyStart.markData(directory, StandbyStart.EMPTY);
+                StandbyStart.markData(
+                    directory, initSql.isPresent() ? StandbyStart.SCRIPTED : StandbyStart.EMPTY);
               }
               return new ActionResult("initialised", Map.of());
             });
@@ -87,7 +94,8 @@ public final class PostgresLifecycle implements EngineLifecycle {
       // The server exits at once, and logs the reason.
       return server;
     }
-    new DataCompatibility(instance, context, () -> createDataDirectory(instance)).run();
+    new DataCompatibility(instance, context, () -> createDataDirectory(instance, Optional.empty()))
+        .run();
     return new StandbyStart(instance, context.processes()).prepareStart(server);
   }
 
@@ -106,6 +114,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
 
   @Override
   public Health probe(Instance instance) {
+    addresses.refreshInBackground(instance);
     archiver.update(instance);
     Health health =
         upkeep.report(instance, new UpgradePreparation(instance).report(probe.run(instance)));
@@ -115,6 +124,11 @@ public final class PostgresLifecycle implements EngineLifecycle {
   @Override
   public Optional<ProcessSpec> checkConfig(Instance instance, Path candidate) {
     return Optional.of(new CandidateCheck(instance, context.processes()).prepare(candidate));
+  }
+
+  @Override
+  public Map<String, String> control(Instance instance, Map<String, String> request) {
+    return addresses.admitRuntime(instance, request);
   }
 
   @Override
@@ -134,6 +148,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
 
   @Override
   public void close() {
+    addresses.close();
     archiver.close();
     summarizer.close();
     metrics.close();

@@ -50,6 +50,11 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
   public static final String EMPTY = "blank";
 
   /**
+   * Like {@link #EMPTY}, but {@code init_sql} has run on the data. Its server is the first primary.
+   */
+  public static final String SCRIPTED = "blank+init_sql";
+
+  /**
    * Marks data that was cloned from another server, and may lack commits that this server has
    * acknowledged.
    */
@@ -132,6 +137,11 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
     return "whole:" + server;
   }
 
+  /** Whether a marker says that no client has written to the data. */
+  public static boolean isEmptyMarker(String marker) {
+    return marker.equals(EMPTY) || marker.equals(SCRIPTED);
+  }
+
   /** Returns the marker file that exists while a rewind changes the data. */
   public static Path rewindMarker(PostgresLayout layout) {
     return layout.rewindMarker();
@@ -174,7 +184,7 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
   ProcessSpec prepareStart(ProcessSpec server) {
     PostgresLayout layout = PostgresLayout.of(instance);
     var command = new ArrayList<>(server.command());
-    boolean isEmpty = EMPTY.equals(readAutoConf(layout.data()).get(DATA_MARKER));
+    boolean isEmpty = isEmptyMarker(readAutoConf(layout.data()).getOrDefault(DATA_MARKER, ""));
     if (PostgresEngine.isReplicated(instance.mode())) {
       if (isEmpty) {
         applyLoweredSettings();

@@ -6,6 +6,7 @@ import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.config.HostRules;
 import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
@@ -51,6 +52,13 @@ public final class DerivedSettings {
       changed |= copyIfChanged(files.get().key(), key);
       settings.putAll(
           Map.of("ssl", "on", "ssl_cert_file", chain.toString(), "ssl_key_file", key.toString()));
+      Optional<Path> authority = files.get().authority();
+      // With a CA file the server asks every client for a certificate, so it is set only if needed.
+      if (authority.isPresent()
+          && HostRules.verifiesClientCertificates(PostgresLiveSettings.currentSettings(instance))) {
+        changed |= copyIfChanged(authority.get(), file.resolveSibling("ca.crt"));
+        settings.put("ssl_ca_file", file.resolveSibling("ca.crt").toString());
+      }
     }
     if (!settings.equals(SettingsFile.read(file))) {
       SettingsFile.write(file, settings);
@@ -81,10 +89,14 @@ public final class DerivedSettings {
     return true;
   }
 
-  /** Makes a running server reload these settings when they change. Open sessions stay open. */
+  /**
+   * Makes a running server reload when these settings or the rendered file change. Open sessions
+   * stay open.
+   */
   public static final class Reloader {
     private final Accounts accounts;
     private boolean reloadNeeded = true;
+    private String rendered = "";
 
     public Reloader(Accounts accounts) {
       this.accounts = accounts;
@@ -93,7 +105,9 @@ public final class DerivedSettings {
     /** Returns why the server doesn't have the current settings, or empty if it has them. */
     public synchronized Optional<String> refresh(Instance instance) {
       try {
-        reloadNeeded |= write(instance);
+        String current = Files.readString(PostgresLayout.of(instance).configuration());
+        reloadNeeded |= write(instance) || !current.equals(rendered);
+        rendered = current;
         if (reloadNeeded) {
           try (var session = PostgresSession.openLocal(instance, accounts, RELOAD_TIMEOUT)) {
             session.value("SELECT pg_reload_conf()");

@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.live;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.plugin.kit.config.SettingChanges;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresFailure;
@@ -16,6 +17,7 @@ import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.spi.PluginException;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
+import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.config.ParameterChange;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
@@ -64,11 +66,23 @@ public final class PostgresLiveSettings implements LiveParameters {
 
   @Override
   public List<ParameterChange> changes(Instance instance, Path before, Path after) {
+    ParameterCatalog catalog = PostgresParameters.of(instance.version());
+    Set<String> startOnly = StartOnlySettings.read(instance);
     return SettingChanges.between(
-        PostgresParameters.of(instance.version()),
+        catalog,
         readSettings(before),
         readSettings(after),
-        PostgresLiveSettings::impact);
+        (parameter, one, other) ->
+            OpenParameters.findListed(catalog, parameter.name()).isPresent()
+                ? impact(parameter, one, other)
+                : Optional.of(unlistedImpact(parameter.name(), startOnly)));
+  }
+
+  /** An unlisted setting counts as dynamic until {@link #apply} has learned otherwise. */
+  private static Impact unlistedImpact(String name, Set<String> startOnly) {
+    return PostgresParameters.isReserved(name) || startOnly.contains(name)
+        ? Impact.RESTART
+        : Impact.DYNAMIC;
   }
 
   private static Optional<Impact> impact(
@@ -90,14 +104,16 @@ public final class PostgresLiveSettings implements LiveParameters {
 
   @Override
   public void apply(Instance instance, List<ParameterChange> changes) {
+    ParameterCatalog catalog = PostgresParameters.of(instance.version());
     var values = new TreeMap<String, String>();
-    changes.forEach(entry ->
-        values.put(
-            entry.name(),
-            entry.after().isEmpty() ? effectiveDefault(instance, entry.name()) : entry.after()));
+    changes.forEach(change -> values.put(change.name(), change.after()));
+    Set<String> unlisted = OpenParameters.unlisted(catalog, values).keySet();
+    values.replaceAll((name, value) ->
+        value.isEmpty() && !unlisted.contains(name) ? effectiveDefault(instance, name) : value);
     synchronized (PostgresLiveSettings.class) {
-      try {
-        applyInSession(instance, values);
+      try (var session = PostgresSession.openLocal(instance, accounts, TIMEOUT)) {
+        values.keySet().removeAll(StartOnlySettings.record(instance, session, unlisted));
+        applyInSession(instance, session, values);
       } catch (SQLException e) {
         if (!PostgresFailure.isServerError(e) || PostgresFailure.isTemporary(e)) {
           throw PostgresFailure.queryFailed(e);
@@ -112,44 +128,70 @@ public final class PostgresLiveSettings implements LiveParameters {
     // Actions run concurrently with the lifecycle.
     synchronized (PostgresLiveSettings.class) {
       if (values.keySet().stream().anyMatch(TlsCheck::isTlsSetting)) {
-        Map<String, String> next = currentSettings(PostgresLayout.of(instance));
+        Map<String, String> next = currentSettings(instance);
         next.putAll(values);
         new TlsCheck(instance, processes).refuseUnusable(next);
       }
-      try {
-        applyInSession(instance, values);
+      try (var session = PostgresSession.openLocal(instance, accounts, TIMEOUT)) {
+        applyInSession(instance, session, values);
       } catch (SQLException e) {
         throw PostgresFailure.queryFailed(e);
       }
     }
   }
 
-  private void applyInSession(Instance instance, Map<String, String> values) throws SQLException {
-    PostgresLayout layout = PostgresLayout.of(instance);
-    try (var session = PostgresSession.openLocal(instance, accounts, TIMEOUT)) {
-      Map<String, String> previous = SettingsFile.read(layout.liveSettings());
-      var next = new TreeMap<>(previous);
-      next.putAll(values);
-      if (!Collections.disjoint(values.keySet(), LIBRARY_DEFAULTS.keySet())) {
-        refuseBrokenLibraries(instance, next);
-      }
-      SettingsFile.write(layout.liveSettings(), next);
-      // The view parses the current files without applying them.
-      List<String> refused =
-          session
-              .rows(
-                  "SELECT name, setting FROM pg_file_settings WHERE error IS NOT NULL AND sourcefile = ?",
-                  layout.liveSettings().toString())
-              .stream()
-              .map(row -> "%s \"%s\"".formatted(row.get("name"), row.get("setting")))
-              .toList();
-      if (!refused.isEmpty()) {
-        SettingsFile.write(layout.liveSettings(), previous);
-        throw PluginException.user("the server rejects " + String.join(", ", refused));
-      }
-      writeHostRules(instance);
-      session.value("SELECT pg_reload_conf()");
+  private void applyInSession(
+      Instance instance, PostgresSession session, Map<String, String> values) throws SQLException {
+    Path file = PostgresLayout.of(instance).liveSettings();
+    Map<String, String> previous = SettingsFile.read(file);
+    Map<String, String> next = merge(instance, previous, values);
+    if (!Collections.disjoint(values.keySet(), LIBRARY_DEFAULTS.keySet())) {
+      refuseBrokenLibraries(instance, next);
     }
+    SettingsFile.write(file, next);
+    // Both views parse the current files without applying them.
+    List<String> refused =
+        session
+            .rows(
+                "SELECT name, setting FROM pg_file_settings WHERE error IS NOT NULL AND sourcefile = ?",
+                file.toString())
+            .stream()
+            .map(row -> "%s \"%s\"".formatted(row.get("name"), row.get("setting")))
+            .toList();
+    if (refused.isEmpty()) {
+      writeHostRules(instance);
+      refused =
+          values.containsKey(PostgresParameters.HOST_RULES) ? refusedHostRules(session) : List.of();
+    }
+    if (!refused.isEmpty()) {
+      SettingsFile.write(file, previous);
+      writeHostRules(instance);
+      throw PluginException.user("the server rejects " + String.join(", ", refused));
+    }
+    session.value("SELECT pg_reload_conf()");
+  }
+
+  private static List<String> refusedHostRules(PostgresSession session) throws SQLException {
+    // A hostssl rule without a certificate has an error too, but the server loads it.
+    return session
+        .rows("SELECT error FROM pg_hba_file_rules WHERE error IS NOT NULL AND type IS NULL")
+        .stream()
+        .map(row -> "a rule of pg_hba: " + row.get("error"))
+        .toList();
+  }
+
+  /**
+   * The default of an unlisted setting is unknown, so an empty value removes its line. The server
+   * then follows the rendered file, which {@link DerivedSettings.Reloader} makes it reread.
+   */
+  private static Map<String, String> merge(
+      Instance instance, Map<String, String> live, Map<String, String> values) {
+    var next = new TreeMap<>(live);
+    next.putAll(values);
+    OpenParameters.unlisted(PostgresParameters.of(instance.version()), values)
+        .keySet()
+        .forEach(name -> next.remove(name, ""));
+    return next;
   }
 
   /**
@@ -185,9 +227,7 @@ public final class PostgresLiveSettings implements LiveParameters {
    */
   private void applyWithoutSession(Instance instance, Map<String, String> values) {
     Path file = PostgresLayout.of(instance).liveSettings();
-    var next = new TreeMap<>(SettingsFile.read(file));
-    next.putAll(values);
-    SettingsFile.write(file, next);
+    SettingsFile.write(file, merge(instance, SettingsFile.read(file), values));
     writeHostRules(instance);
     PostgresPrograms.of(instance).reload(processes);
   }
@@ -195,15 +235,16 @@ public final class PostgresLiveSettings implements LiveParameters {
   /** Writes {@code pg_hba.conf} for the current settings. */
   public static void writeHostRules(Instance instance) {
     PostgresLayout layout = PostgresLayout.of(instance);
-    Map<String, String> settings = currentSettings(layout);
+    List<String> lines =
+        HostRules.lines(instance, currentSettings(instance), UpmAddresses.read(instance));
     FileWork.run(
         "pg_hba.conf can't be written",
-        () ->
-            Directories.write(
-                layout.hba(), String.join("\n", HostRules.lines(instance, settings)) + "\n"));
+        () -> Directories.write(layout.hba(), String.join("\n", lines) + "\n"));
   }
 
-  private static Map<String, String> currentSettings(PostgresLayout layout) {
+  /** Returns the rendered settings, with the changes since the server started. */
+  static Map<String, String> currentSettings(Instance instance) {
+    PostgresLayout layout = PostgresLayout.of(instance);
     var settings = new TreeMap<>(SettingsFile.read(layout.configuration()));
     settings.putAll(SettingsFile.read(layout.liveSettings()));
     return settings;
@@ -232,6 +273,9 @@ public final class PostgresLiveSettings implements LiveParameters {
   }
 
   private static Map<String, String> readSettings(Path configuration) {
-    return SettingsFile.read(configuration.resolve(PostgresLayout.MAIN));
+    var settings = new TreeMap<>(SettingsFile.read(configuration.resolve(PostgresLayout.MAIN)));
+    // It has no effect on existing data.
+    settings.remove(PostgresParameters.INIT_SQL);
+    return settings;
   }
 }

@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.live;
 
 import io.upm.plugin.kit.action.VariableParameters;
+import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.plugin.postgresql.config.PostgresConfig;
 import io.upm.plugin.postgresql.config.PostgresParameters;
 import io.upm.plugin.postgresql.config.PostgresValues;
@@ -42,9 +43,10 @@ public final class PostgresSetVariable implements AgentAction<VariableParameters
     // The check saw the default instead of the UnitSet's value, which is higher in a large set.
     problems.removeIf(item -> item.field().endsWith(".max_replication_slots"));
     for (String name : requested.keySet()) {
-      if (catalog
-          .find(name)
-          .filter(parameter -> parameter.impact() != Impact.DYNAMIC)
+      if (OpenParameters.findListed(catalog, name)
+          .filter(parameter ->
+              parameter.impact() != Impact.DYNAMIC
+                  || parameter.name().equals(PostgresParameters.INIT_SQL))
           .isPresent()) {
         problems.add(
             new Problem(

@@ -1,11 +1,14 @@
 package io.upm.plugin.postgresql.replication;
 
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PendingPasswords;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.SystemRoles;
+import io.upm.plugin.postgresql.config.HostRules;
+import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.spi.Password;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.engine.Account;
@@ -32,6 +35,7 @@ final class DonorLogin {
 
   /** Returns the same context, but with the passwords that the donor accepts. */
   static ActionContext withAcceptedPasswords(ActionContext context, PostgresLogin donor) {
+    awaitAdmission(context, donor);
     var accepted = new HashMap<String, Password>();
     newerPasswords(context)
         .forEach((user, password) -> {
@@ -60,6 +64,19 @@ final class DonorLogin {
           .ifPresent(desired -> newer.put(user, desired));
     }
     return newer;
+  }
+
+  /** A donor that limits its superuser may not know this Pod's address yet. */
+  private static void awaitAdmission(ActionContext context, PostgresLogin donor) {
+    if (!HostRules.limitsSuperuser(
+        SettingsFile.read(PostgresLayout.of(context.instance()).configuration()))) {
+      return;
+    }
+    try {
+      PostgresSession.openOnceAdmitted(donor, LOGIN_TIMEOUT).close();
+    } catch (SQLException ignored) {
+      // The clone's own login reports it.
+    }
   }
 
   private static boolean rejectsPassword(PostgresLogin login) {

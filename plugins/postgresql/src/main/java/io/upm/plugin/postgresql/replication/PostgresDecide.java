@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.replication;
 
 import io.upm.plugin.kit.topology.SourceWish;
+import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Nothing;
@@ -135,6 +136,9 @@ record PostgresDecide(PostgresSituation situation) {
                     .thenComparing(ReachableServer::isPrimary)
                     .thenComparing(ReachableServer::wal, WalPosition.ORDER)
                     .thenComparing(preferred::equals))
+            .or(() ->
+                situation.first(server ->
+                    server.belongs() && server.state().dataMarker().equals(StandbyStart.SCRIPTED)))
             .orElse(preferred);
     Optional<ReachableServer> conflicting =
         withData.stream()

@@ -196,7 +196,9 @@ final class PostgresReader {
                 credential,
                 all,
                 (password, left) ->
-                    PostgresSession.open(
+                    RuntimeLogin.open(
+                        nodes,
+                        node,
                         new PostgresLogin(
                             endpoint.host(), endpoint.port(), credential.user(), password),
                         left)));

@@ -62,7 +62,7 @@ final class PostgresSituation
     }
 
     boolean isMarkedEmpty() {
-      return state.dataMarker().equals(StandbyStart.EMPTY);
+      return StandbyStart.isEmptyMarker(state.dataMarker());
     }
 
     /**

@@ -139,6 +139,12 @@ record StandbyMaintenance(PostgresSituation situation, ReachableServer primary) 
     if (!situation.isConfiguredToFollow(server)) {
       return redirect(server);
     }
+    // Following also sets whether commits are blocked after a manual promotion, which depends on
+    // the mode.
+    if (situation.spec().isSynchronous()
+        == server.state().commits().synchronousStandbyNames().isEmpty()) {
+      return Optional.of(situation.steps().follow(server, primary.name()));
+    }
     return !server.isMarkedInSync() && situation.isCaughtUp(server, primary)
         ? Optional.of(situation.steps().markInSync(server))
         : Optional.empty();

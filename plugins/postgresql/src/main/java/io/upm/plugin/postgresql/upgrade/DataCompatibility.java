@@ -4,6 +4,7 @@ import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
@@ -239,9 +240,16 @@ public final class DataCompatibility {
         .filter(peer -> peer.ordinal() != instance.identity().ordinal())
         .map(peer -> new PostgresLogin(peer.host(), own.port(), own.user(), own.password()))
         .flatMap(login -> {
-          try (PostgresSession session = PostgresSession.open(login, PEER_TIMEOUT)) {
+          try (PostgresSession session = PostgresSession.openOnceAdmitted(login, PEER_TIMEOUT)) {
             return query.run(login, session).stream();
           } catch (SQLException e) {
+            if (PostgresFailure.rejectedAddress(e).isPresent()) {
+              // That unit is running, and may be the primary.
+              throw PluginException.retryable(
+                  "%s has not admitted this Pod's address yet. If this persists, check the cluster's DNS"
+                      .formatted(login.host()),
+                  e);
+            }
             return Stream.empty();
           }
         })

@@ -120,17 +120,19 @@ class PostgresConfigTest {
 
   @Test
   void knowsEachSeriesOwnSettings() {
-    assertThat(PostgresParameters.of(EngineVersion.parse("18.6")).find("io_method")).isPresent();
-    assertThat(PostgresParameters.of(EngineVersion.parse("17.10")).find("io_method")).isEmpty();
-    assertThat(PostgresParameters.of(EngineVersion.parse("17.10")).find("fsync")).isEmpty();
-    assertThat(PostgresParameters.insteadOf("fsync")).isPresent();
+    EngineVersion older = EngineVersion.parse("17.10");
+    assertThat(PostgresParameters.of(EngineVersion.parse("18.6")).lists("io_method")).isTrue();
+    assertThat(PostgresParameters.insteadOf("io_method", older).orElseThrow())
+        .contains("needs version 18");
+    assertThat(PostgresParameters.of(older).lists("fsync")).isFalse();
+    assertThat(PostgresParameters.insteadOf("fsync", older)).isPresent();
   }
 
   @Test
   void letsClientsInFromTheirNetworksOnly() {
     var settings = Map.of("client_networks", "10.0.0.0/8, fd00::1", "require_tls", "on");
 
-    assertThat(HostRules.lines(instance("17.10", 1024), settings))
+    assertThat(HostRules.lines(instance("17.10", 1024), settings, List.of()))
         .allMatch(line -> line.endsWith(" scram-sha-256"))
         .endsWith(
             "hostssl all,replication \"my-admin\",\"replication\" all scram-sha-256",
@@ -218,5 +220,125 @@ class PostgresConfigTest {
             "/more/b, c.so",
             "/lib/d.so",
             "/lib/plugins/e.so");
+  }
+
+  @Test
+  void quotesTheSettingsOfExtensionsAndWarnsOnlyAboutOtherUnlistedNames() {
+    var given = Map.of("Cron.Database_Name", "it's \\ # x", "backtrace_functions", "f");
+    assertThat(rendered(1024, given))
+        .containsEntry("cron.database_name", "it's \\ # x")
+        .containsEntry("backtrace_functions", "f");
+    assertThat(new PostgresConfig().warnings(new ConfigInput(instance("15.18", 1024), given), 0))
+        .singleElement()
+        .asString()
+        .contains("backtrace_functions");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "FSYNC, UPM sets it", "include_dir, UPM sets it", "upm.epoch, UPM sets it",
+        "primary-conninfo, UPM sets it",
+    "hba_file, pg_hba", "my-app.tenant, single dot", "a.b.c, single dot",
+        "shared_bufers, write shared_buffers"
+  })
+  void refusesReservedAndMalformedNames(String name, String advice) {
+    assertThat(
+            new PostgresConfig().check(new ConfigInput(instance("17.10", 1024), Map.of(name, "1"))))
+        .singleElement()
+        .extracting(Problem::sentence)
+        .asString()
+        .contains(name, advice);
+  }
+
+  @Test
+  void reportsDriftOfDeclaredExtensionSettingsWithoutTheirValues() {
+    var drift = new SettingsDrift(instance("17.10", 512), Map.of("app.key", "declared"));
+    assertThat(drift.messages(Map.of("app.key", "declared"), Map.of("app.other", "1"))).isEmpty();
+    assertThat(drift.messages(Map.of(), Map.of("app.key", "hidden")))
+        .singleElement()
+        .asString()
+        .contains("ALTER SYSTEM RESET app.key")
+        .doesNotContain("hidden");
+  }
+
+  @Test
+  void writesScriptsAndRulesAsCommentsThatNoClientCanRead() {
+    var given =
+        Map.of("init_sql", "SELECT '\\n';\r\nfsync = 'off'\n", "pg_hba", "host all all all md5");
+    String file =
+        new PostgresConfig()
+            .render(new ConfigInput(instance("17.10", 1024), given))
+            .getFirst()
+            .content();
+    assertThat(file.lines().filter(line -> line.contains("fsync") || line.contains("md5")))
+        .hasSize(2)
+        .allMatch(line -> line.startsWith("#"));
+    assertThat(rendered(1024, given)).containsEntry("init_sql", "SELECT '\\n';\nfsync = 'off'");
+  }
+
+  @Test
+  void putsTheUsersRulesAfterUpmsOwnAndBeforeTheNetworks() {
+    var settings =
+        Map.of(
+            "require_tls", "on",
+            "superuser_networks", "10.1.0.0/16",
+            "pg_hba",
+                "# reports\n\n  HOST \"a #b\", c  +staff 10.0.0.7 MD5 # why\nhost all all 10.0.0.0 255.0.0.0 reject");
+    assertThat(HostRule.check(instance("17.10", 1024), settings.get("pg_hba"))).isEmpty();
+    assertThat(HostRules.lines(instance("17.10", 1024), settings, List.of("10.9.9.9")))
+        .endsWith(
+            "hostssl all,replication \"replication\" all scram-sha-256",
+            "hostssl all,replication \"my-admin\" 10.9.9.9/32 scram-sha-256",
+            "hostssl all,replication \"my-admin\" 10.1.0.0/16 scram-sha-256",
+            "host all,replication \"my-admin\" all reject",
+            "hostnossl all,replication all all reject",
+            "host \"a #b\", c +staff 10.0.0.7/32 md5",
+            "host all all 10.0.0.0 255.0.0.0 reject",
+            "hostssl all,replication all all scram-sha-256");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          host all all md5 | TYPE DATABASE USER ADDRESS METHOD
+          host "all all all md5 | TYPE DATABASE USER ADDRESS METHOD
+          host all all all md5 \\ | TYPE DATABASE USER ADDRESS METHOD
+          include /etc/rules | TYPE DATABASE USER ADDRESS METHOD
+          local all all peer | always use SCRAM
+          host all app,"my-admin" all reject | superuser_networks
+          host all replication all reject | the rule for standbys
+          host @names all all md5 | can't refer to a file
+          host all all 10.0.0.0/33 md5 | as the address
+          host all all 10.0.0 md5 | as the address
+          host all all all scram | one of the methods
+          host all all all cert | the type hostssl
+          host all all all md5 ldapport=1 | not a supported option
+          host all all all ldap ldapserver=a | add the option ldapbasedn or
+          """)
+  void refusesRulesThatTheServerCouldNotLoadOrWouldIgnore(String rule, String advice) {
+    var input =
+        new ConfigInput(instance("17.10", 1024), Map.of("pg_hba", "host a b all md5\n" + rule));
+    assertThat(new PostgresConfig().check(input))
+        .singleElement()
+        .extracting(Problem::sentence)
+        .asString()
+        .contains("pg_hba", advice)
+        .doesNotContain("host a b");
+  }
+
+  @Test
+  void warnsAboutRulesWithoutAPasswordOrACertificate() {
+    var input =
+        new ConfigInput(
+            instance("17.10", 1024),
+            Map.of("pg_hba", "host a b all trust\nhostssl app app 10.0.0.0/8 cert"));
+    assertThat(new PostgresConfig().check(input)).isEmpty();
+    assertThat(new PostgresConfig().warnings(input, 0))
+        .satisfiesExactly(
+            one -> assertThat(one).contains("without a password"),
+            one -> assertThat(one).contains("no certificate"));
   }
 }

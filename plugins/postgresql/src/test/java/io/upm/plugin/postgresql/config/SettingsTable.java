@@ -26,6 +26,10 @@ public final class SettingsTable {
       # name | type | unit | range | default | impact | served | description
       client_networks | STRING |  | - | all | DYNAMIC | - | The networks that clients may log in from: all, or a comma-separated list.
       require_tls | BOOLEAN |  | - | off | DYNAMIC | - | Refuses logins without TLS from other hosts.
+      superuser_networks | STRING |  | - | all | DYNAMIC | - | The networks that the superuser may log in from, besides its own Pod and UPM: all, none, or a comma-separated list.
+      pg_hba | STRING | lines | - |  | DYNAMIC | - | Your own rules for pg_hba.conf. They come after those for UPM's accounts, and before those for client_networks.
+      init_sql | STRING | lines | - |  | DYNAMIC | - | A psql script that the superuser runs once, when the set's data is created. Later changes have no effect.
+      * | STRING |  | - |  | RESTART | - | Any other setting of the server or of an extension. If the server can reload it, it applies at once.
       encoding | STRING |  | - | UTF8 | IMMUTABLE | - | Encoding of new databases. It must match the locale.
       locale | STRING |  | - | C.UTF-8 | IMMUTABLE | - | Locale of new databases, which determines collation and character classification.
       locale_provider | ENUMERATION |  | libc icu builtin | libc | IMMUTABLE | - | Locale provider of new databases. builtin needs PostgreSQL 17 or later.
@@ -52,7 +56,7 @@ public final class SettingsTable {
   public void add(int major, PostgresSession session) throws SQLException {
     for (Map<String, String> row : session.rows(QUERY)) {
       String name = cell(row, "name");
-      if (PostgresParameters.insteadOf(name).isEmpty()) {
+      if (!PostgresParameters.isReserved(name)) {
         String about = cell(row, "short_desc").replace('|', '/').replaceFirst("\\.?$", ".");
         lines
             .computeIfAbsent(name, _ -> new LinkedHashMap<>())

@@ -16,6 +16,7 @@ import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.SetView;
+import io.upm.testkit.ForwardingNodes;
 import io.upm.testkit.engine.DecisionLoop;
 import io.upm.testkit.engine.LiveNodes;
 import java.util.ArrayList;
@@ -68,13 +69,27 @@ public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
     var login =
         PostgresLogin.administrator(
             units.getFirst().instance(), units.getFirst().agent().accounts());
-    return new LiveNodes(
-        endpoints.stream().map(at -> node(unit(at.name()))).toList(),
-        Map.of(PostgresReplicationSpec.MANAGEMENT, new Credential(login.user(), login.password())),
-        name -> {
-          unit(name).kill();
-          unit(name).start();
-        });
+    var live =
+        new LiveNodes(
+            endpoints.stream().map(at -> node(unit(at.name()))).toList(),
+            Map.of(
+                PostgresReplicationSpec.MANAGEMENT, new Credential(login.user(), login.password())),
+            name -> {
+              unit(name).kill();
+              unit(name).start();
+            });
+    return new ForwardingNodes() {
+      @Override
+      public Nodes own() {
+        return live;
+      }
+
+      @Override
+      public Map<String, String> control(Node node, Map<String, String> request) {
+        PostgresUnit unit = unit(node.name());
+        return unit.lifecycle().control(unit.instance(), request);
+      }
+    };
   }
 
   /** A unit without a mode stands for a host outside of Kubernetes, which has no agent. */

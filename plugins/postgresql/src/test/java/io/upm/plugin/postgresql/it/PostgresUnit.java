@@ -16,6 +16,8 @@ import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
+import io.upm.spi.config.Impact;
+import io.upm.spi.config.ParameterChange;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.instance.Accounts;
@@ -24,6 +26,7 @@ import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Layout;
+import io.upm.spi.instance.LiveParameters;
 import io.upm.spi.instance.Peer;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoreLocation;
@@ -122,6 +125,41 @@ public final class PostgresUnit implements AutoCloseable {
             instance.ports(),
             peers);
     return this;
+  }
+
+  /** Changes the mode, as a running agent learns it. */
+  public void changeMode(String mode) {
+    instance =
+        new Instance(
+            instance.identity(),
+            instance.version(),
+            mode,
+            instance.limits(),
+            instance.layout(),
+            instance.settings(),
+            instance.ports(),
+            instance.peers());
+  }
+
+  /**
+   * Applies the present parameters to the running server, and returns those that need a restart.
+   */
+  public List<String> applyParameters() {
+    LiveParameters live = lifecycle.live().orElseThrow();
+    Path active = instance.layout().config();
+    Path next = configure(box.root().resolve("next"));
+    live.apply(
+        instance,
+        live.changes(instance, active, next).stream()
+            .filter(change -> change.impact() == Impact.DYNAMIC)
+            .toList());
+    List<String> pending =
+        live.changes(instance, active, next).stream()
+            .filter(change -> change.impact() != Impact.DYNAMIC)
+            .map(ParameterChange::name)
+            .toList();
+    configure();
+    return pending;
   }
 
   /** Starts the server, and waits until it is ready. */

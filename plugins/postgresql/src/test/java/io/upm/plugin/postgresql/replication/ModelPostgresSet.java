@@ -201,6 +201,7 @@ final class ModelPostgresSet
       server.upstream =
           new PostgresSteps(spec(), 0)
               .primaryConninfo(server.name, new ListedServer(primary, primary, 1));
+      server.awaited = spec().isSynchronous() ? CommitQuorum.BLOCK_ALL_COMMITS : "";
     }
   }
 

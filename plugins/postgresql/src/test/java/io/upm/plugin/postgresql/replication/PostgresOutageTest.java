@@ -49,6 +49,7 @@ class PostgresOutageTest {
       standby.copy(a);
       standby.replayed = 1;
       standby.received = true;
+      standby.awaited = CommitQuorum.BLOCK_ALL_COMMITS;
       standby.upstream =
           new PostgresSteps(spec(), 0).primaryConninfo(standby.name, spec().members().getFirst());
       a.flushed.put("upm_" + standby.name, 1);

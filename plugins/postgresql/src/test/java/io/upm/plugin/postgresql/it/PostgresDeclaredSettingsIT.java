@@ -1,0 +1,170 @@
+package io.upm.plugin.postgresql.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.ProcessRunner;
+import io.upm.testkit.engine.TestCertificate;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Settings of extensions, login rules and the script for the first start, at a real server. */
+class PostgresDeclaredSettingsIT {
+  private final String image = PostgresUnit.IMAGES.all().getLast();
+
+  @Test
+  void appliesAndRevertsTheSettingsOfExtensions() {
+    try (var unit = new PostgresUnit(image)) {
+      unit.parameters()
+          .putAll(
+              Map.of(
+                  "shared_preload_libraries",
+                  "pg_prewarm, pg_trgm",
+                  "pg_trgm.similarity_threshold",
+                  "0.4"));
+      assertThat(unit.start().value("SHOW pg_trgm.similarity_threshold")).isEqualTo("0.4");
+
+      unit.parameters()
+          .putAll(
+              Map.of(
+                  "app.tenant",
+                  "it's \\ # x",
+                  "pg_prewarm.autoprewarm",
+                  "false",
+                  "trace_sort",
+                  "true"));
+      assertThat(unit.applyParameters()).containsExactly("pg_prewarm.autoprewarm");
+      awaitValue(unit, "SELECT current_setting('app.tenant', true)", "it's \\ # x");
+      assertThat(unit.value("SHOW trace_sort")).isEqualTo("on");
+      assertThat(
+              unit.lifecycle()
+                  .live()
+                  .orElseThrow()
+                  .drift(unit.instance(), unit.instance().layout().config()))
+          .isEmpty();
+
+      for (String name : List.of("pg_trgm.word_similarity_threshold", "no_such_setting")) {
+        unit.parameters().put(name, "7");
+        assertThatThrownBy(unit::applyParameters)
+            .hasMessageContaining("the server rejects " + name);
+        unit.parameters().remove(name);
+      }
+
+      unit.parameters().keySet().removeAll(List.of("pg_trgm.similarity_threshold", "trace_sort"));
+      assertThat(unit.applyParameters()).isEmpty();
+      awaitValue(unit, "SHOW pg_trgm.similarity_threshold", "0.3");
+      assertThat(unit.value("SHOW trace_sort")).isEqualTo("off");
+    }
+  }
+
+  @Test
+  void appliesLoginRulesAndKeepsThePreviousOnesIfTheServerRejectsThem(@TempDir Path folder)
+      throws Exception {
+    try (var unit = new PostgresUnit(image)) {
+      TestCertificate.make(folder).write(Files.createDirectories(unit.certificate()));
+      Files.write(
+          unit.certificate().resolve("ca.crt"),
+          Files.readAllBytes(unit.certificate().resolve("tls.crt")));
+      unit.start()
+          .sql("CREATE ROLE app LOGIN PASSWORD 'app'", "CREATE ROLE other LOGIN PASSWORD 'app'");
+      String rules =
+          "hostssl all app all scram-sha-256 clientcert=verify-ca\nhost all all all reject";
+      unit.parameters().put("pg_hba", rules);
+      unit.applyParameters();
+      awaitValue(unit, "SELECT current_setting('ssl_ca_file') <> ''", "t");
+      String key =
+          "sslcert=%1$s/tls.crt sslkey=%1$s/tls.key".formatted(unit.instance().layout().run());
+      assertThat(login(unit, "user=app " + key).succeeded()).isTrue();
+      assertThat(login(unit, "user=app").output()).contains("requires a valid client certificate");
+      assertThat(login(unit, "user=other").output()).contains("rejects connection");
+      assertThat(unit.value("SELECT current_setting('upm.pg_hba', true)")).isEmpty();
+
+      unit.parameters().put("pg_hba", "host all \"/(\" all md5");
+      if (PostgresEngine.majorVersion(unit.instance()) >= 16) {
+        assertThatThrownBy(unit::applyParameters)
+            .hasMessageContainingAll("a rule of pg_hba", "regular expression");
+        assertThat(unit.layout().hba()).content().contains(rules);
+      }
+
+      unit.parameters().put("pg_hba", "host all all all md5");
+      unit.parameters().put("require_tls", "on");
+      unit.applyParameters();
+      await().until(() -> login(unit, "user=other sslmode=require").succeeded());
+      assertThat(login(unit, "user=other sslmode=disable").output()).contains("rejects connection");
+    }
+  }
+
+  @Test
+  void runsTheScriptOnceAfterAFailureAndACrash() {
+    String script =
+        """
+        CREATE DATABASE shop;
+        \\connect shop
+        CREATE TABLE runs (note text);
+        INSERT INTO runs VALUES ('größe ''1'' \\ $$');
+        ALTER ROLE postgres PASSWORD 'changed';
+        """;
+    try (var unit = new PostgresUnit(image)) {
+      unit.parameters().put("init_sql", script + "SELECT missing();");
+      assertThatThrownBy(unit::launch)
+          .hasMessageContainingAll("spec.parameters.init_sql failed: line 6", "missing()");
+      assertThat(unit.lifecycle().isInitialized(unit.instance())).isFalse();
+
+      Path reached = unit.instance().layout().run().resolve("reached");
+      unit.parameters()
+          .put("init_sql", script + "COPY runs TO '%s'; SELECT pg_sleep(600);".formatted(reached));
+      var crashed = CompletableFuture.runAsync(unit::launch);
+      await().atMost(PostgresUnit.PATIENCE).until(() -> Files.exists(reached));
+      unit.kill();
+      assertThatThrownBy(crashed::join).hasCauseInstanceOf(PluginException.class);
+
+      unit.parameters().put("init_sql", script);
+      unit.start().stop();
+      unit.parameters().put("init_sql", "DROP DATABASE shop");
+      unit.start();
+      assertThat(
+              PostgresPrograms.of(unit.instance())
+                  .run(
+                      unit.box(),
+                      "psql",
+                      List.of(
+                          "-XAtw",
+                          "host=127.0.0.1 port=%d user=postgres dbname=shop client_encoding=UTF8 passfile=%s"
+                              .formatted(unit.box().port(), unit.layout().passfile())),
+                      "TABLE runs",
+                      PostgresUnit.PATIENCE))
+          .isEqualTo("größe '1' \\ $$\n");
+    }
+  }
+
+  /** Logs in at the container's own address, to which the rules for loopback don't apply. */
+  private static ProcessRunner.Result login(PostgresUnit unit, String options) {
+    String target =
+        "host=%s port=%d dbname=postgres password=app %s"
+            .formatted(unit.box().address(), unit.box().port(), options);
+    return unit.box()
+        .run(
+            PostgresPrograms.of(unit.instance())
+                .spec("psql", List.of("-XAtw", target, "-c", "SELECT 1")),
+            new byte[0],
+            PostgresUnit.PATIENCE);
+  }
+
+  private static void awaitValue(PostgresUnit unit, String query, String expected) {
+    await()
+        .atMost(PostgresUnit.PATIENCE)
+        .untilAsserted(() -> {
+          unit.probe();
+          assertThat(unit.value(query)).isEqualTo(expected);
+        });
+  }
+}
