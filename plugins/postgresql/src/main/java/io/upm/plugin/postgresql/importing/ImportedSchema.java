@@ -18,6 +18,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Creates the target database with the source's roles and schema, and no rows. It is built under
@@ -70,6 +71,10 @@ final class ImportedSchema {
     createDatabase();
     copyDefinitions();
     try (SqlSession staging = servers.openLocal(servers.name())) {
+      Optional<DeclaredOwner> owner = DeclaredOwner.find(source, local, servers.targetDatabase());
+      if (owner.isPresent()) {
+        owner.get().adoptObjects(staging);
+      }
       ImportMarker.create(staging, servers.name());
       ImportRecord.create(staging, servers.name(), fingerprint);
       copySettings(staging);

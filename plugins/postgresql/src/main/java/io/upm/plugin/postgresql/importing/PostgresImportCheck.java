@@ -182,6 +182,8 @@ final class PostgresImportCheck {
   }
 
   private void listOmissions() throws SQLException {
+    DeclaredOwner.find(source, local, servers.targetDatabase())
+        .ifPresent(owner -> owner.report(findings));
     findings.omitFor(
         ImportedSchema.roles(source),
         "Roles come without their passwords, attributes and settings: %s. Declare a DatabaseUser for each one that logs in.");

@@ -55,6 +55,13 @@ class PostgresImportIT {
       GRANT USAGE ON SCHEMA sales TO app; GRANT ALL ON ALL TABLES IN SCHEMA public, sales TO app; SELECT lo_create(0)
       """;
 
+  private static final String MORE_OBJECTS =
+      """
+      ; CREATE SEQUENCE tickets; CREATE TYPE pair AS (a int, b int); CREATE DOMAIN amount AS int;
+      CREATE TYPE span AS RANGE (subtype = float8);
+      CREATE FUNCTION twice(n bigint) RETURNS bigint LANGUAGE sql AS 'SELECT 2 * n'
+      """;
+
   private PostgresUnit source;
   private PostgresUnit target;
   private String ca;
@@ -84,9 +91,10 @@ class PostgresImportIT {
   void losesNoRowUnderWritesAndARestart() throws Exception {
     createShop("shop");
     source.sql("ALTER DATABASE shop SET search_path = sales, public");
-    target.sql("CREATE DATABASE shop");
+    target.sql("CREATE DATABASE shop OWNER app");
     assertThat(run("check", "shop").get("omissions"))
-        .contains("owner", "public.cache", "Large objects", "public.report");
+        .contains(
+            "tables of these roles: owner.", "public.cache", "Large objects", "public.report");
     var writer = new PostgresImportWriter(app(source, "shop"), () -> app(target, "shop"));
     try (writer) {
       run("start", "shop");
@@ -204,6 +212,32 @@ class PostgresImportIT {
           .hasMessageContainingAll("open transactions", "accepts writes again");
     }
     sql(source, "risky", "UPDATE public.orders SET note = note WHERE id = 2");
+  }
+
+  @Test
+  void givesTheObjectsOfPostgresToTheDeclaredOwner() throws Exception {
+    source.sql("CREATE DATABASE managed");
+    sql(source, "managed", SHOP.replace("SET ROLE owner;", "") + MORE_OBJECTS);
+    target.sql("CREATE ROLE heir", "CREATE DATABASE managed OWNER heir");
+    source.sql("GRANT postgres TO admin");
+    try {
+      assertThat(run("check", "managed").get("omissions")).contains("Its objects go to heir");
+      run("start", "managed");
+      awaitFollowing(target, "managed");
+      run("cutover", "managed");
+    } finally {
+      source.sql("REVOKE postgres FROM admin");
+    }
+
+    sql(
+        target,
+        "managed",
+        """
+        SET ROLE heir; SET search_path = public;
+        INSERT INTO orders (note) VALUES (twice(nextval('tickets')));
+        DROP SCHEMA sales CASCADE; DROP MATERIALIZED VIEW report; DROP TABLE orders, "Odd 'name'?%s";
+        DROP FUNCTION twice; DROP SEQUENCE tickets; DROP TYPE mood, pair, span; DROP DOMAIN amount
+        """);
   }
 
   @Test
