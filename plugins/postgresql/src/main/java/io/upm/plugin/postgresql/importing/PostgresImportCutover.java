@@ -106,7 +106,7 @@ record PostgresImportCutover(PostgresImportServers servers, ImportRecord state, 
   private PluginException reopenSource(Exception failure) {
     String reason =
         failure instanceof SQLException sql
-            ? "The cutover failed: " + PostgresFailure.message(sql) + "."
+            ? "The cutover failed: " + PostgresFailure.message(sql).replaceFirst("\\.$", "") + "."
             : String.valueOf(failure.getMessage());
     try (SqlSession source = servers.openSource()) {
       new SourceWriteFence(source, servers.name()).open();

@@ -89,7 +89,7 @@ final class PostgresImportServers {
     try {
       if (session.inRecovery()) {
         throw PluginException.retryable(
-            "This unit is a standby. An import runs on the primary.", null);
+            "This unit is a standby, or is still starting. Wait until the UnitSet is ready, and try again.", null);
       }
       session.run(NO_LOGGING + ";" + SETTINGS);
       session.within(UNLIMITED);

@@ -24,7 +24,8 @@ import java.util.stream.Collectors;
  * Imports one database. pg_dump copies its schema, and a subscription copies and follows its rows.
  *
  * <p>The subscription is part of the target's data, so it continues after a restart or a failover.
- * An asynchronous standby may lack changes that the source has already discarded. The comparison
+ * A promoted standby may lack changes that the source has already discarded: if it is asynchronous,
+ * or if the apply worker outlived its postmaster, which ends its waits for standbys. The comparison
  * before the cutover finds those.
  */
 public final class PostgresImporter implements Importer {

@@ -155,6 +155,9 @@ class PostgresImportIT {
       try (writer) {
         run(first, "start", "moved", PASSWORD);
         awaitFollowing(first, "moved");
+        // All processes stop at once, as on a lost node. An apply worker without its postmaster
+        // would confirm changes that no standby has, and the cutover would be refused.
+        first.box().signal("STOP");
         first.kill();
         loop.until(_ -> !loop.primary().equals(first));
         first.start();
