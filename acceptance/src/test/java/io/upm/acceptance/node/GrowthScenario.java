@@ -37,6 +37,9 @@ abstract class GrowthScenario {
     return true;
   }
 
+  /** Waits for what the engine still does after the third unit has become ready. */
+  void awaitGrown(Cluster cluster, String host) {}
+
   static String secret(Cluster cluster, String name, String key) {
     return new String(
         Base64.getDecoder()
@@ -73,10 +76,12 @@ abstract class GrowthScenario {
       if (!writesToOneUnit()) {
         grow(cluster);
       }
-      Ledger client = client(cluster, cluster.service(SET + "-readwrite").getSpec().getClusterIP());
+      String host = cluster.service(SET + "-readwrite").getSpec().getClusterIP();
+      Ledger client = client(cluster, host);
       try (var writer = NumberedWriter.start(client, CLIENT_TIMEOUT_MILLIS)) {
         awaitMoreWrites(cluster, writer);
         grow(cluster);
+        awaitGrown(cluster, host);
         awaitMoreWrites(cluster, writer);
 
         cluster.edit("UnitSet", SET, spec -> spec.put("hibernate", true));

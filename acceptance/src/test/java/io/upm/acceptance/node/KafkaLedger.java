@@ -6,6 +6,7 @@ import io.upm.plugin.kafka.clients.KafkaClients;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -20,11 +21,19 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Writes numbers with {@code acks=all} to a topic that has one partition and three replicas. */
-record KafkaLedger(KafkaClients clients) implements Ledger {
+/**
+ * Writes numbers with {@code acks=all} to a topic that has one partition.
+ *
+ * @param replicas the topic's replication factor; empty for the cluster's default
+ */
+record KafkaLedger(KafkaClients clients, Optional<Short> replicas) implements Ledger {
   static final String TOPIC = "numbered";
   private static final short REPLICAS = 3;
   private static final Duration ADMIN_TIMEOUT = Duration.ofMinutes(2);
+
+  KafkaLedger(KafkaClients clients) {
+    this(clients, Optional.of(REPLICAS));
+  }
 
   @Override
   public void prepare() {
@@ -36,9 +45,9 @@ record KafkaLedger(KafkaClients clients) implements Ledger {
     }
   }
 
-  private static boolean createTopicIfAbsent(Admin admin) throws Exception {
+  private boolean createTopicIfAbsent(Admin admin) throws Exception {
     try {
-      admin.createTopics(List.of(new NewTopic(TOPIC, 1, REPLICAS))).all().get();
+      admin.createTopics(List.of(new NewTopic(TOPIC, Optional.of(1), replicas))).all().get();
     } catch (ExecutionException e) {
       if (!(e.getCause() instanceof TopicExistsException)) {
         throw e;
