@@ -8,11 +8,14 @@ import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.ServiceSpec;
+import io.upm.runtime.connection.ClientEndpoint;
 import io.upm.runtime.kube.PropagatedLabels;
+import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.Port;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -99,9 +102,22 @@ final class ServiceObjects {
             spec.externalTrafficPolicy() == null ? null : spec.externalTrafficPolicy().text())
         .withPublishNotReadyAddresses(publishNotReady)
         .withSelector(selector)
-        .withPorts(ports(plan.ports().stream().filter(Port::client).toList()))
+        .withPorts(ports(clientPorts(plan, spec)))
         .endSpec()
         .build();
+  }
+
+  private static List<Port> clientPorts(SetPlan plan, ServiceSpec spec) {
+    Set<String> hidden =
+        spec.typeOrDefault() == ServiceSpec.Type.CLUSTER_IP
+            ? Set.of()
+            : new ClientEndpoint(plan.set(), plan.engine(), plan.sharedPorts())
+                .profile(/* user= */ "", /* database= */ "")
+                .map(ConnectionProfile::internalPorts)
+                .orElse(Set.of());
+    return plan.ports().stream()
+        .filter(port -> port.client() && !hidden.contains(port.name()))
+        .toList();
   }
 
   /**

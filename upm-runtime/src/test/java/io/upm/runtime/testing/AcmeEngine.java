@@ -56,6 +56,13 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   private volatile boolean grouped;
   private volatile Optional<SetDefaults> defaults = Optional.empty();
   private volatile String clientPort = "acme";
+  private volatile Optional<Port> internalPort = Optional.empty();
+
+  /** Adds a client port that its connection profile keeps inside Kubernetes. */
+  public AcmeEngine withInternalPort(Port port) {
+    internalPort = Optional.of(port);
+    return this;
+  }
 
   /** Puts sets into the group that GROUP names, and gives the series 2.x an edition of its own. */
   public AcmeEngine withGroupsAndEditions() {
@@ -91,6 +98,16 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   @Override
   public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
     Port port = descriptor().clientPort();
+    if (internalPort.isPresent()) {
+      return Optional.of(
+          new ConnectionProfile(
+              "acme",
+              request.port(port),
+              Map.of(),
+              /* requiresLogin= */ true,
+              /* requiresTls= */ true,
+              Set.of(internalPort.get().name())));
+    }
     return defaults.map(_ ->
         new ConnectionProfile(
             "acme",
@@ -188,6 +205,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
             .mode(new Mode("quorum", 3, "AcmeQuorum", "a majority"))
             .userId(1999)
             .minimum(new Limits(256L << 20, 100));
+    internalPort.ifPresent(builder::port);
     defaults.ifPresent(
         _ -> builder.mode(new Mode("growing", 1, "AcmePair", "a primary that needs no replica")));
     return builder.build();

@@ -12,6 +12,7 @@ import io.upm.api.UnitSpec;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.unitset.SetDecision.TopologyStep;
+import io.upm.spi.engine.Port;
 import io.upm.spi.topology.Outside;
 import java.util.Map;
 import java.util.Optional;
@@ -185,6 +186,21 @@ class DecideUnitSetTest {
     assertThat(world.service("db-0-svc").getSpec().getType()).isEqualTo("NodePort");
     world.edit().run();
     assertThat(world.services.keySet()).containsExactly("db-headless-svc");
+  }
+
+  @Test
+  void keepsAnInternalPortOutOfExposedServices() {
+    var world =
+        new SetWorld("spec/externalService={type: ClusterIP}", "spec/unitService={type: NodePort}");
+    world.engine.withInternalPort(new Port("inside", 7002, true));
+    world.step();
+
+    assertThat(world.service("db-svc").getSpec().getPorts())
+        .extracting(port -> port.getName())
+        .containsExactly("acme", "inside");
+    assertThat(world.service("db-0-svc").getSpec().getPorts())
+        .extracting(port -> port.getName())
+        .containsExactly("acme");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.upm.spi.engine;
 
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * How a client connects to an engine. The host adds the credentials and the CA, and publishes it as
@@ -13,13 +14,16 @@ import java.util.Objects;
  *     #JDBC_URL}
  * @param requiresLogin whether the engine refuses clients that don't log in
  * @param requiresTls whether the engine refuses clients without TLS
+ * @param internalPorts the names of client ports that {@code unitService} and {@code
+ *     externalService} leave out if they are exposed outside Kubernetes. One must remain.
  */
 public record ConnectionProfile(
     String type,
     int port,
     Map<String, String> entries,
     boolean requiresLogin,
-    boolean requiresTls) {
+    boolean requiresTls,
+    Set<String> internalPorts) {
   public static final String DATABASE = "database";
 
   /**
@@ -34,5 +38,16 @@ public record ConnectionProfile(
   public ConnectionProfile {
     Objects.requireNonNull(type, "type");
     entries = Map.copyOf(entries);
+    internalPorts = Set.copyOf(internalPorts);
+  }
+
+  /** Creates a profile of an engine whose client ports may all be exposed. */
+  public ConnectionProfile(
+      String type,
+      int port,
+      Map<String, String> entries,
+      boolean requiresLogin,
+      boolean requiresTls) {
+    this(type, port, entries, requiresLogin, requiresTls, Set.of());
   }
 }

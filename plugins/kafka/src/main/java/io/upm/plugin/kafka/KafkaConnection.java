@@ -1,10 +1,14 @@
 package io.upm.plugin.kafka;
 
 import io.upm.plugin.kafka.config.KafkaSettings;
+import io.upm.plugin.kafka.config.SuperuserLimits;
 import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.Port;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /** Describes how clients connect to Kafka. */
 final class KafkaConnection {
@@ -37,6 +41,26 @@ final class KafkaConnection {
       entries.put(ConnectionProfile.DATABASE, request.database());
     }
     return new ConnectionProfile(
-        "kafka", request.port(port), entries, sasl, request.isEnabled(KafkaSettings.REQUIRE_TLS));
+        "kafka",
+        request.port(port),
+        entries,
+        sasl,
+        request.isEnabled(KafkaSettings.REQUIRE_TLS),
+        internalPorts(request));
+  }
+
+  /**
+   * A closed port would fail a load balancer's health check. A broker can tell an outside client
+   * only by its port, so a limited superuser needs the other ports to stay inside.
+   */
+  private static Set<String> internalPorts(ConnectionRequest request) {
+    var names = new HashSet<String>();
+    if (request.isEnabled(KafkaSettings.REQUIRE_TLS)) {
+      names.addAll(List.of(KafkaEngine.CLIENT.name(), KafkaEngine.OUTSIDE.name()));
+    }
+    if (!SuperuserLimits.of(request.parameters()).outside()) {
+      names.addAll(List.of(KafkaEngine.CLIENT.name(), KafkaEngine.TLS.name()));
+    }
+    return names;
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.ConnectionRequest;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class KafkaConnectionTest {
@@ -28,6 +29,21 @@ class KafkaConnectionTest {
         .containsEntry("user", "shop")
         .containsEntry("database", "orders");
     assertThat(profile.requiresTls() && profile.requiresLogin()).isTrue();
+  }
+
+  @Test
+  void exposedServicesHaveOnlyThePortsThatOutsideClientsMayUse() {
+    assertThat(internalPorts(Map.of())).isEmpty();
+    assertThat(internalPorts(Map.of("require_tls", "ON")))
+        .containsExactlyInAnyOrder("kafka", "outside");
+    assertThat(internalPorts(Map.of("superuser_from_outside", "OFF")))
+        .containsExactlyInAnyOrder("kafka", "kafka-tls");
+  }
+
+  private static Set<String> internalPorts(Map<String, String> parameters) {
+    return KafkaConnection.profile(
+            new ConnectionRequest("events", Map.of(), "combined", parameters, true, "admin", ""))
+        .internalPorts();
   }
 
   @Test

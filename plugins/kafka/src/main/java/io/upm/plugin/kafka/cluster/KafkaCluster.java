@@ -207,7 +207,9 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
       return Optional.empty();
     }
     List<KafkaMember> members =
-        set.units().stream().map(unit -> KafkaMember.of(unit, set)).toList();
+        set.units().stream()
+            .map(unit -> KafkaMember.of(unit, set, findMember(current, unit.name())))
+            .toList();
     Set<String> notLeaving = KafkaSituation.REMOVABLE.in(memory);
     members.forEach(member -> notLeaving.add(member.name()));
     Account node = KafkaEngine.NODE;
@@ -229,5 +231,12 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
                 .orElse(KafkaClusterSpec.DEFAULT_HOLD_SECONDS),
             current.flatMap(KafkaClusterSpec::acceptDataLoss),
             new ClientServices(set.serviceType())));
+  }
+
+  private static Optional<KafkaMember> findMember(Optional<KafkaClusterSpec> spec, String name) {
+    return spec.stream()
+        .flatMap(one -> one.all().stream())
+        .filter(member -> member.name().equals(name))
+        .findFirst();
   }
 }

@@ -37,7 +37,16 @@ public record KafkaMember(
       @JsonPropertyDescription("Port without TLS.") @Min(1) @Max(65535) int port,
       @JsonPropertyDescription("Port with TLS.") @Min(1) @Max(65535) int tlsPort) {}
 
-  static KafkaMember of(Endpoint unit, SetView set) {
+  /**
+   * With {@code require_tls}, the Service has no plaintext port. Its previous number is kept,
+   * because a new address would restart the broker before the user asks for it.
+   */
+  static KafkaMember of(Endpoint unit, SetView set, Optional<KafkaMember> previous) {
+    int plaintextPort =
+        previous
+            .flatMap(KafkaMember::outside)
+            .map(OutsidePorts::port)
+            .orElse(KafkaEngine.OUTSIDE.number());
     Optional<String> zone = Optional.ofNullable(set.zones().get(unit.name()));
     return new KafkaMember(
         unit.name(),
@@ -48,7 +57,7 @@ public record KafkaMember(
             .map(address ->
                 new OutsidePorts(
                     address.host(),
-                    port(address, KafkaEngine.OUTSIDE),
+                    address.ports().getOrDefault(KafkaEngine.OUTSIDE.name(), plaintextPort),
                     port(address, KafkaEngine.OUTSIDE_TLS))),
         zone.isEmpty());
   }
