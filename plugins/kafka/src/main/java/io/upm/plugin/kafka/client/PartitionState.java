@@ -30,6 +30,10 @@ public record PartitionState(
     List<Integer> inSync,
     List<Integer> adding,
     List<Integer> removing) {
+  /** Matches the names of the topics that Kafka creates for itself. */
+  public static final String INTERNAL_TOPICS =
+      "__(consumer_offsets|transaction_state|share_group_state|cluster_metadata|remote_log_metadata)";
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   /**

@@ -58,7 +58,7 @@ final class ReassignmentPlan {
                 topic,
                 to,
                 Math.max(
-                    topic.startsWith("__") ? INTERNAL_REPLICATION_FACTOR : 1,
+                    topic.matches(PartitionState.INTERNAL_TOPICS) ? INTERNAL_REPLICATION_FACTOR : 1,
                     minReplicas.applyAsInt(topic, to.size()))));
     if (moves.isEmpty() && balance) {
       moves = stage(this::balanceReplicas);

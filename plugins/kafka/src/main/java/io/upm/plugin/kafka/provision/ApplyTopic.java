@@ -39,7 +39,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicCon
  */
 public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
   static final String NAME =
-      "(?!__(consumer_offsets|transaction_state|share_group_state|cluster_metadata|remote_log_metadata|upm_.*)$)[A-Za-z0-9._-]{1,249}";
+      "(?!" + PartitionState.INTERNAL_TOPICS + "$|__upm_)[A-Za-z0-9._-]{1,249}";
   static final String NAME_REQUIREMENT =
       "up to 249 letters, digits, dots, dashes and underscores, but not the name of an internal topic";
 

@@ -64,6 +64,7 @@ class ReassignmentPlanTest {
         List.of(
             partition("by-hand", 0, List.of(0)),
             partition("by-hand", 1, List.of(0)),
+            partition("__debezium-heartbeat.shop", 0, List.of(0)),
             partition("__consumer_offsets", 0, List.of(0)));
 
     assertThat(new ReassignmentPlan(partitions, racks(4, 1)).moves((_, _) -> 1, false))
