@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the parameter {@code init_sql} on a new data directory, with a private server that no client
@@ -33,9 +35,11 @@ import java.util.TreeMap;
  * directory. Clones and restores don't create their data this way, and never run it.
  */
 record InitSql(Instance instance, AgentContext context, String script) {
+  private static final Logger LOG = LoggerFactory.getLogger(InitSql.class);
   private static final Duration SCRIPT_TIMEOUT = Duration.ofMinutes(30);
   private static final Duration SERVER_TIMEOUT = Duration.ofMinutes(5);
-  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(10);
   private static final String HAS_DATA =
       "SELECT NOT pg_is_in_recovery() OR NOT starts_with(coalesce(current_setting('%s', true), ''), '%s')"
           .formatted(StandbyStart.DATA_MARKER, StandbyStart.EMPTY);
@@ -75,6 +79,10 @@ record InitSql(Instance instance, AgentContext context, String script) {
     try (PostgresSession session = PostgresSession.open(login, PEER_TIMEOUT)) {
       return session.value(HAS_DATA).equals("t");
     } catch (SQLException e) {
+      LOG.info(
+          "{} is assumed to have no data, because it doesn't answer: {}",
+          peer.unit(),
+          e.getMessage());
       return false;
     }
   }
@@ -102,12 +110,21 @@ record InitSql(Instance instance, AgentContext context, String script) {
       if (!result.succeeded()) {
         throw failure("has made UPM's own roles unusable: " + errorIn(result.output()));
       }
-      programs().run(context.processes(), "pg_ctl", stop(data, "fast"), "", SERVER_TIMEOUT);
+      programs()
+          .run(
+              context.processes(),
+              "pg_ctl",
+              stop(data, "fast", SERVER_TIMEOUT),
+              "",
+              SERVER_TIMEOUT);
     } finally {
       if (Files.exists(data.resolve("postmaster.pid"))) {
         context
             .processes()
-            .run(programs().spec("pg_ctl", stop(data, "immediate")), new byte[0], SERVER_TIMEOUT);
+            .run(
+                programs().spec("pg_ctl", stop(data, "immediate", ABORT_TIMEOUT)),
+                new byte[0],
+                SERVER_TIMEOUT);
       }
       Directories.delete(scratch);
     }
@@ -177,9 +194,9 @@ record InitSql(Instance instance, AgentContext context, String script) {
             SCRIPT_TIMEOUT);
   }
 
-  private static List<String> stop(Path data, String mode) {
+  private static List<String> stop(Path data, String mode, Duration timeout) {
     return List.of(
-        "stop", "--pgdata=" + data, "--mode=" + mode, "--timeout=" + SERVER_TIMEOUT.toSeconds());
+        "stop", "--pgdata=" + data, "--mode=" + mode, "--timeout=" + timeout.toSeconds());
   }
 
   /** Notices may come before the error, and the server's shutdown after it. */

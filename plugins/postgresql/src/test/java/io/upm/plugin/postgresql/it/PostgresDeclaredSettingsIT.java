@@ -71,9 +71,6 @@ class PostgresDeclaredSettingsIT {
       throws Exception {
     try (var unit = new PostgresUnit(image)) {
       TestCertificate.make(folder).write(Files.createDirectories(unit.certificate()));
-      Files.write(
-          unit.certificate().resolve("ca.crt"),
-          Files.readAllBytes(unit.certificate().resolve("tls.crt")));
       unit.start()
           .sql("CREATE ROLE app LOGIN PASSWORD 'app'", "CREATE ROLE other LOGIN PASSWORD 'app'");
       String rules =
@@ -81,9 +78,14 @@ class PostgresDeclaredSettingsIT {
       unit.parameters().put("pg_hba", rules);
       unit.applyParameters();
       awaitValue(unit, "SELECT current_setting('ssl_ca_file') <> ''", "t");
+      // Unlike the agent, this process writes its files as another user than the server's.
+      unit.box().own();
+      unit.value("SELECT pg_reload_conf()");
       String key =
           "sslcert=%1$s/tls.crt sslkey=%1$s/tls.key".formatted(unit.instance().layout().run());
-      assertThat(login(unit, "user=app " + key).succeeded()).isTrue();
+      await()
+          .untilAsserted(
+              () -> assertThat(login(unit, "user=app " + key).output()).isEqualTo("1\n"));
       assertThat(login(unit, "user=app").output()).contains("requires a valid client certificate");
       assertThat(login(unit, "user=other").output()).contains("rejects connection");
       assertThat(unit.value("SELECT current_setting('upm.pg_hba', true)")).isEmpty();
@@ -122,7 +124,7 @@ class PostgresDeclaredSettingsIT {
       Path reached = unit.instance().layout().run().resolve("reached");
       unit.parameters()
           .put("init_sql", script + "COPY runs TO '%s'; SELECT pg_sleep(600);".formatted(reached));
-      var crashed = CompletableFuture.runAsync(unit::launch);
+      var crashed = CompletableFuture.runAsync(unit::launch, Thread::startVirtualThread);
       await().atMost(PostgresUnit.PATIENCE).until(() -> Files.exists(reached));
       unit.kill();
       assertThatThrownBy(crashed::join).hasCauseInstanceOf(PluginException.class);

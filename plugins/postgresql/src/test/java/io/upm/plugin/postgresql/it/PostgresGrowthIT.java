@@ -8,6 +8,7 @@ import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Peer;
 import io.upm.spi.instance.ProcessRunner;
 import java.sql.SQLException;
@@ -57,7 +58,8 @@ class PostgresGrowthIT {
       loop.follow(PostgresLoop.set(List.of(first)));
       loop.settle();
       var stop = new AtomicBoolean();
-      var written = CompletableFuture.supplyAsync(() -> writeUntil(stop, first));
+      var written =
+          CompletableFuture.supplyAsync(() -> writeUntil(stop, first), Thread::startVirtualThread);
 
       introduce(units);
       for (PostgresUnit added : units.subList(1, 3)) {
@@ -114,10 +116,16 @@ class PostgresGrowthIT {
       introduce(units);
       units.forEach(PostgresUnit::start);
       loop.settle();
-      assertThat(loop.primary()).as("the preferred primary, after a switchover").isEqualTo(second);
+      assertThat(loop.primary()).as("the unit that ran the script").isEqualTo(first);
       assertThat(second.value("SELECT count(*) FROM t")).isEqualTo("1");
+      loop.follow(PostgresLoop.set(units).withRestarting("pg-0"));
+      loop.settle();
+      loop.follow(PostgresLoop.set(units));
+      assertThat(loop.primary()).isEqualTo(second);
 
       first.loseVolume();
+      first.configure();
+      first.lifecycle().initialize(withPortOf(second, first.instance()));
       assertThat(first.start().value("SELECT to_regclass('t')"))
           .as("the script ran again")
           .isEmpty();
@@ -144,6 +152,19 @@ class PostgresGrowthIT {
       loop.settle();
       assertThat(first.value("SELECT count(*) FROM t")).isEqualTo("1");
     }
+  }
+
+  /** The units of a real set share one port, but each container here has its own. */
+  private static Instance withPortOf(PostgresUnit other, Instance own) {
+    return new Instance(
+        own.identity(),
+        own.version(),
+        own.mode(),
+        own.limits(),
+        own.layout(),
+        own.settings(),
+        other.instance().ports(),
+        own.peers());
   }
 
   private static ProcessRunner.Result loginAsSuperuser(PostgresUnit from, PostgresUnit to) {
