@@ -88,7 +88,7 @@ final class MysqlFirstSource {
       // replicas.
       return next instanceof Decision.Perform(Step step)
               && step.kind().equals(MysqlSteps.MAKE_WRITABLE)
-          ? adopt(situation, preferred)
+          ? cloneInitialData().orElseGet(() -> adopt(situation, preferred))
           : next;
     }
     if (otherWriters.size() == 1
@@ -108,6 +108,18 @@ final class MysqlFirstSource {
             .formatted(Respondent.names(writable, ", ")),
         "set super_read_only=ON on all but the server whose data you want to keep,"
             + " and name that server in spec.source");
+  }
+
+  /**
+   * Clones the result of {@code init_sql} to the replicas while the source is still read-only. A
+   * clone waits for pending commits, and those would wait for the replicas' acknowledgements.
+   */
+  private Optional<Decision> cloneInitialData() {
+    return situation.semiSync()
+            && preferred.state().isNewlyInitialized()
+            && !preferred.executed().isEmpty()
+        ? MysqlRebuild.next(situation, preferred)
+        : Optional.empty();
   }
 
   /** Whether a running cluster uses this server as its source, whatever the spec prefers. */

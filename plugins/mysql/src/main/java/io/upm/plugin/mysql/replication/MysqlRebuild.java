@@ -23,7 +23,7 @@ final class MysqlRebuild {
   }
 
   /**
-   * @param source the current source, which is writable
+   * @param source the current source, or the server that is about to become the first one
    */
   static Optional<Decision> next(MysqlSituation situation, ReachableServer source) {
     if (!CrashedServers.isTrusted(situation, source)) {

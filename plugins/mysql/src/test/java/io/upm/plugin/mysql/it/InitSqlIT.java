@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.spi.PluginException;
+import io.upm.spi.topology.Decision;
 import io.upm.testkit.engine.LocalImages;
 import java.sql.SQLException;
 import java.util.List;
@@ -68,6 +69,11 @@ record InitSqlIT(String image) {
       var loop = new MysqlLoop(MysqlLoop.spec(MysqlEngine.SEMI_SYNC, units), "repl secret");
       loop.use(new MysqlAgents(units));
 
+      loop.until(
+          decision -> decision instanceof Decision.Call call && call.action().equals("clone"));
+      assertThat(first.value("SELECT @@GLOBAL.super_read_only"))
+          .as("a pending commit would block the clone")
+          .isEqualTo("1");
       loop.settle();
 
       assertThat(second.value(NOTES)).isEqualTo("grüezi; # 漢");
