@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Declares a user inside an engine, with a password and privileges. */
@@ -51,6 +52,15 @@ import org.jspecify.annotations.Nullable;
 public final class DatabaseUser extends CustomResource<DatabaseUserSpec, ProvisionStatus>
     implements Namespaced {
   private static final long serialVersionUID = 1L;
+
+  /** Returns the declared Secret with the password, or else the one that UPM generates. */
+  public DatabaseUserSpec.PasswordReference passwordReference() {
+    return Objects.requireNonNullElseGet(
+        getSpec().secretRef(),
+        () ->
+            new DatabaseUserSpec.PasswordReference(
+                Names.userPasswordSecret(getMetadata().getName()), Names.KEY_PASSWORD));
+  }
 
   /**
    * Overridden because fabric8 would otherwise search for a constructor each time it reads an

@@ -1,6 +1,7 @@
 package io.upm.runtime;
 
 import static io.upm.runtime.ControllerScene.SOON;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -143,7 +144,7 @@ class ShortManifestIT extends WithControllers {
 
     assertThat(succeed("invite").path("grants").toString()).contains("app", "ALL");
     await().atMost(SOON).until(this::isReady);
-    assertThat(cluster.get(Database.class, "app").getStatus().binding().name())
+    assertThat(requireNonNull(cluster.get(Database.class, "app").getStatus().binding()).name())
         .isEqualTo("app-owner-connection");
     assertThat(values("app-owner-connection"))
         .containsEntry(

@@ -104,7 +104,7 @@ class ElasticsearchFaultsIT {
       set.awaitSettled(3);
       set.send(
           "PUT /ledger?wait_for_active_shards=all {'settings': {'number_of_shards': 3, 'number_of_replicas': 1}}");
-      try (var connection = new ElasticsearchConnection(set.login(), TIMEOUT_MILLIS);
+      try (var connection = new ElasticsearchSession(set.login(), TIMEOUT_MILLIS);
           var writer =
               NumberedWriter.start(new RetryingClient(connection.typed()), TIMEOUT_MILLIS)) {
         for (int round = 0; round < Integer.getInteger("upm.elasticsearch.rounds"); round++) {

@@ -6,16 +6,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Writes numbers as documents of an index that has a copy on each of up to three nodes. */
-record ElasticsearchLedger(ElasticsearchConnection.Login login, String index) implements Ledger {
+record ElasticsearchLedger(ElasticsearchSession.Login login, String index) implements Ledger {
   static final String INDEX = "ledger";
 
-  ElasticsearchLedger(ElasticsearchConnection.Login login) {
+  ElasticsearchLedger(ElasticsearchSession.Login login) {
     this(login, INDEX);
   }
 
   @Override
   public void prepare() throws IOException {
-    try (var connection = new ElasticsearchConnection(login, 60_000)) {
+    try (var connection = new ElasticsearchSession(login, 60_000)) {
       if (connection.send("GET /%s?ignore_unavailable=true".formatted(index)).isEmpty()) {
         connection.send("PUT /%s {'settings': {'auto_expand_replicas': '0-2'}}".formatted(index));
         connection.send("GET /_cluster/health/%s?wait_for_status=green".formatted(index));
@@ -25,10 +25,10 @@ record ElasticsearchLedger(ElasticsearchConnection.Login login, String index) im
 
   @Override
   public Page open(int connectMillis, int answerMillis) {
-    return new DocumentPage(new ElasticsearchConnection(login, answerMillis), index);
+    return new DocumentPage(new ElasticsearchSession(login, answerMillis), index);
   }
 
-  private record DocumentPage(ElasticsearchConnection connection, String index) implements Page {
+  private record DocumentPage(ElasticsearchSession connection, String index) implements Page {
     @Override
     public Answer write(long number) throws IOException {
       connection.send("PUT /%s/_doc/%d {'number': %d}".formatted(index, number, number));

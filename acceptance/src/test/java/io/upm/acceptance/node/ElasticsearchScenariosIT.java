@@ -92,7 +92,7 @@ class ElasticsearchScenariosIT extends NodeScenarios {
 
   @Override
   public Applicability<UnitOperation> tlsHandshake() {
-    return handshakeAtPort(ElasticsearchConnection.PORT);
+    return handshakeAtPort(ElasticsearchSession.PORT);
   }
 
   @Override
@@ -179,12 +179,12 @@ class ElasticsearchScenariosIT extends NodeScenarios {
   }
 
   /** The set of scenario 5b has the suite's own certificate. */
-  private static ElasticsearchConnection.Login login(ScenarioSet set, String address) {
+  private static ElasticsearchSession.Login login(ScenarioSet set, String address) {
     var login =
         set.name().startsWith("secure")
-            ? new ElasticsearchConnection.Login(
+            ? new ElasticsearchSession.Login(
                 "engine", address, set.secretValue("tls", "ca.crt"), "")
-            : new ElasticsearchConnection.Login(
+            : new ElasticsearchSession.Login(
                 set.name(), address, set.secretValue(set.name() + "-ca-cert", "ca.crt"));
     return login.as(ADMIN, set.password(ADMIN));
   }

@@ -63,10 +63,10 @@ record ElasticsearchSet(Cluster cluster, String name) {
     return "env: [{name: ES_CLUSTER, value: %s}]".formatted(name);
   }
 
-  ElasticsearchConnection.Login login() {
-    return new ElasticsearchConnection.Login(
+  ElasticsearchSession.Login login() {
+    return new ElasticsearchSession.Login(
             name,
-            DatabaseClient.addressOf(cluster, name + "-readwrite", ElasticsearchConnection.PORT),
+            DatabaseClient.addressOf(cluster, name + "-readwrite", ElasticsearchSession.PORT),
             secret(name + "-ca-cert", "ca.crt"))
         .as("elastic", secret("search-secret", "elastic"));
   }

@@ -80,7 +80,7 @@ class ElasticsearchVersionsIT {
     String published = set.send("GET /_nodes/http").findValue("publish_address").asText();
     assertThat(published).startsWith("search-0.");
     var login = set.login();
-    new ElasticsearchConnection.Login(
+    new ElasticsearchSession.Login(
             published.replaceFirst("/.*", ""),
             set.cluster().podAddress("search-0"),
             login.authority(),
@@ -253,7 +253,7 @@ class ElasticsearchVersionsIT {
         () -> assertThat(set.secret("search-cluster-tls", "tls.crt")).isNotEqualTo(old));
     set.refreshSecrets();
     var sockets =
-        ElasticsearchConnection.trusting(set.secret("search-cluster-tls", "tls.crt"))
+        ElasticsearchSession.trusting(set.secret("search-cluster-tls", "tls.crt"))
             .getSocketFactory();
     set.awaitPassing(
         "the server presents it",
@@ -264,7 +264,7 @@ class ElasticsearchVersionsIT {
                           (SSLSocket)
                               sockets.createSocket(
                                   set.cluster().podAddress("search-0"),
-                                  ElasticsearchConnection.PORT)) {
+                                  ElasticsearchSession.PORT)) {
                         socket.startHandshake();
                       }
                     })
@@ -309,7 +309,7 @@ class ElasticsearchVersionsIT {
               JsonNode settings = KibanaStart.settings(set, version);
               String host = URI.create(settings.at("/elasticsearch.hosts/0").asText()).getHost();
               var login =
-                  new ElasticsearchConnection.Login(
+                  new ElasticsearchSession.Login(
                       host,
                       set.cluster().podAddress("search-0"),
                       set.secret("kibana-cluster-tls", "ca.crt"),
@@ -320,7 +320,7 @@ class ElasticsearchVersionsIT {
         .doesNotThrowAnyException();
   }
 
-  private static void awaitRefused(ElasticsearchSet set, ElasticsearchConnection.Login login) {
+  private static void awaitRefused(ElasticsearchSet set, ElasticsearchSession.Login login) {
     set.awaitPassing(
         "the login is refused",
         () ->

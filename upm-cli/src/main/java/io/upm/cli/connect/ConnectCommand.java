@@ -220,7 +220,7 @@ public final class ConnectCommand implements Callable<Integer> {
             destination.login(
                 pod, document, instance.user(administrator), Optional.ofNullable(database)),
             run.resolve("connect-" + UUID.randomUUID()),
-            command == null && Terminal.isPresent(),
+            command == null && LocalTerminal.isPresent(),
             arguments);
     return new Described(request, engine.shell(request).orElseThrow(() -> noShell(engine)));
   }

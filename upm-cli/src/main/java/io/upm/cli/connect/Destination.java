@@ -198,11 +198,7 @@ final class Destination {
           /* administrator= */ true);
     }
     DatabaseUser declared = user.get();
-    DatabaseUserSpec.PasswordReference reference =
-        Objects.requireNonNullElse(
-            declared.getSpec().secretRef(),
-            new DatabaseUserSpec.PasswordReference(
-                Names.userPasswordSecret(declared.getMetadata().getName()), Names.KEY_PASSWORD));
+    DatabaseUserSpec.PasswordReference reference = declared.passwordReference();
     byte[] value = value(reference.name(), reference.key());
     return new ShellRequest.Login(
         nameInEngine(declared),

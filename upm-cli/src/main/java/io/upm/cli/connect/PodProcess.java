@@ -120,7 +120,7 @@ final class PodProcess implements AutoCloseable {
     send(CLOSE, new byte[] {INPUT});
   }
 
-  void resize(Terminal.Size size) {
+  void resize(LocalTerminal.Size size) {
     send(
         RESIZE,
         "{\"Width\":%d,\"Height\":%d}"

@@ -24,7 +24,7 @@ record ShellScripts(Path directory) {
    * must be passed as standard input. {@code printf} is built into the shell, so no process gets
    * the password as an argument.
    */
-  String prepare(ClientShell shell, Optional<Terminal.Size> terminal) {
+  String prepare(ClientShell shell, Optional<LocalTerminal.Size> terminal) {
     var files = new TreeMap<>(shell.files());
     files.put(CLIENT, shell.script());
     files.put(START, start(shell, terminal));
@@ -41,7 +41,7 @@ record ShellScripts(Path directory) {
   }
 
   /** Ctrl-C is for the client, so this script must survive it to delete the files. */
-  private String start(ClientShell shell, Optional<Terminal.Size> terminal) {
+  private String start(ClientShell shell, Optional<LocalTerminal.Size> terminal) {
     var lines = new ArrayList<String>();
     lines.add("export HOME=" + quote(directory.toString()));
     lines.add("trap 'cd / && rm -rf \"$HOME\"' EXIT");

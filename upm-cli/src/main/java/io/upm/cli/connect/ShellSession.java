@@ -40,9 +40,9 @@ final class ShellSession {
 
   /** Returns the client's exit code. */
   int run(InputStream input) throws InterruptedException, IOException {
-    Optional<Terminal.Size> size =
-        request.terminal() ? Optional.of(Terminal.size()) : Optional.empty();
-    Optional<Terminal> terminal = size.map(_ -> Terminal.enterRawMode());
+    Optional<LocalTerminal.Size> size =
+        request.terminal() ? Optional.of(LocalTerminal.size()) : Optional.empty();
+    Optional<LocalTerminal> terminal = size.map(_ -> LocalTerminal.enterRawMode());
     var onSignal = new Thread(() -> cleanUp(terminal));
     Runtime.getRuntime().addShutdownHook(onSignal);
     try {
@@ -90,7 +90,7 @@ final class ShellSession {
       prompt.awaitAnswered();
       for (int count = input.read(buffer); count >= 0; count = input.read(buffer)) {
         if (request.terminal() && System.nanoTime() - resized > RESIZE_INTERVAL.toNanos()) {
-          process.resize(Terminal.size());
+          process.resize(LocalTerminal.size());
           resized = System.nanoTime();
         }
         process.write(Arrays.copyOf(buffer, count));
@@ -118,8 +118,8 @@ final class ShellSession {
     }
   }
 
-  private synchronized void cleanUp(Optional<Terminal> terminal) {
-    terminal.ifPresent(Terminal::close);
+  private synchronized void cleanUp(Optional<LocalTerminal> terminal) {
+    terminal.ifPresent(LocalTerminal::close);
     if (cleanedUp.getAndSet(true)) {
       return;
     }

@@ -61,12 +61,7 @@ record Declaration(
     if (spec.host() != null) {
       identity.put(ProvisionDescriptor.HOST, spec.host());
     }
-    PasswordReference password =
-        Objects.requireNonNullElseGet(
-            spec.secretRef(),
-            () ->
-                new PasswordReference(
-                    Names.userPasswordSecret(object.getMetadata().getName()), Names.KEY_PASSWORD));
+    PasswordReference password = object.passwordReference();
     ObjectNode desired = JsonNodeFactory.instance.objectNode();
     desired.put(ProvisionDescriptor.PASSWORD_KEY, password.key());
     var grants = desired.putArray(ProvisionDescriptor.GRANTS);

@@ -27,7 +27,7 @@ record DeclaredPasswords(KubernetesClient client, String namespace) {
         String name =
             Objects.requireNonNullElse(user.getSpec().name(), user.getMetadata().getName());
         if (users.contains(name)) {
-          password(user.getSpec().secretRef())
+          password(user.passwordReference())
               .ifPresent(passwords.computeIfAbsent(name, _ -> new ArrayList<>())::add);
         }
       }

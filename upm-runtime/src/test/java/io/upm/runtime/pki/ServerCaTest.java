@@ -1,5 +1,6 @@
 package io.upm.runtime.pki;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -26,8 +27,8 @@ class ServerCaTest {
   @Test
   void theCertificateIsSignedByTheCaAndHasTheNames() throws GeneralSecurityException {
     Map<String, String> issued = after(0).issue("db", NAMES);
-    X509Certificate certificate = Pem.certificate(issued.get("tls.crt"));
-    certificate.verify(Pem.certificate(issued.get("ca.crt")).getPublicKey());
+    X509Certificate certificate = Pem.certificate(requireNonNull(issued.get("tls.crt")));
+    certificate.verify(Pem.certificate(requireNonNull(issued.get("ca.crt"))).getPublicKey());
     assertThat(certificate.getSubjectAlternativeNames())
         .contains(List.of(2, "db.example.com"), List.of(7, "10.0.0.7"));
     assertThat(ServerCa.hasNames(issued, NAMES)).isTrue();

@@ -1,5 +1,6 @@
 package io.upm.runtime.unitset;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -43,8 +44,9 @@ class SetDefaultingTest {
     assertThat(spec.version()).isEqualTo("1.2.3");
     assertThat(spec.storages())
         .containsExactly(new StorageSpec("data", "/DATA_MOUNT", "5Gi", null));
-    assertThat(spec.resources().limits()).isEqualTo(Map.of("memory", new Quantity("768Mi")));
-    assertThat(spec.secret().name()).isEqualTo("db-secret");
+    assertThat(requireNonNull(spec.resources()).limits())
+        .isEqualTo(Map.of("memory", new Quantity("768Mi")));
+    assertThat(requireNonNull(spec.secret()).name()).isEqualTo("db-secret");
     assertThat(volumes(world)).containsExactly("data", "secret", "certificate");
     assertThat(world.unit(0).getSpec().mode()).isEqualTo("growing");
     assertThat(world.topologyStep).isInstanceOf(SetDecision.TopologyStep.Apply.class);

@@ -68,7 +68,7 @@ public final class KafkaPlugin implements EnginePlugin {
   public Optional<ConnectionProfile> connectionProfile(ConnectionRequest request) {
     return request.mode().equals(KafkaEngine.CONTROLLERS)
         ? Optional.empty()
-        : Optional.of(KafkaConnection.profile(request));
+        : Optional.of(KafkaConnectionProfile.profile(request));
   }
 
   @Override

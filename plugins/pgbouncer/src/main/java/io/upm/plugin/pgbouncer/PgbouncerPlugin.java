@@ -34,7 +34,7 @@ public final class PgbouncerPlugin implements EnginePlugin {
           true,
           "Logs in to the admin console, which is the database pgbouncer.");
 
-  /** PgBouncer's makers publish no image. This one has glibc, which the agent needs. */
+  /** PgBouncer's makers publish no image. */
   private static final String IMAGE = "ghcr.io/cloudnative-pg/pgbouncer:{version}";
 
   private static final EngineDescriptor DESCRIPTOR =

@@ -54,7 +54,8 @@ class MysqlImportIT {
     loop = new MysqlLoop(MysqlLoop.spec(MysqlEngine.ASYNC, List.of(target)), "repl secret");
     loop.settle();
     Path folder = source.box().root().resolve("tls");
-    TestCertificate.makeFor(source.box().root(), List.of("ip:" + source.box().address())).write(folder);
+    TestCertificate.makeFor(source.box().root(), List.of("ip:" + source.box().address()))
+        .write(folder);
     source.box().own();
     ca = Files.readString(folder.resolve("tls.crt"));
     source.run(

@@ -89,7 +89,8 @@ final class PostgresImportServers {
     try {
       if (session.inRecovery()) {
         throw PluginException.retryable(
-            "This unit is a standby, or is still starting. Wait until the UnitSet is ready, and try again.", null);
+            "This unit is a standby, or is still starting. Wait until the UnitSet is ready, and try again.",
+            null);
       }
       session.run(NO_LOGGING + ";" + SETTINGS);
       session.within(UNLIMITED);

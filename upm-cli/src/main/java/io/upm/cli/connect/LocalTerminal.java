@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The user's terminal in raw mode, which passes every key to the remote shell. */
-final class Terminal implements AutoCloseable {
+final class LocalTerminal implements AutoCloseable {
   private static final Size DEFAULT_SIZE = new Size(24, 80);
   private static final Pattern SIZE = Pattern.compile("([1-9]\\d{0,3}) ([1-9]\\d{0,3})");
 
@@ -19,7 +19,7 @@ final class Terminal implements AutoCloseable {
 
   private final String previousSettings;
 
-  private Terminal(String previousSettings) {
+  private LocalTerminal(String previousSettings) {
     this.previousSettings = previousSettings;
   }
 
@@ -29,8 +29,8 @@ final class Terminal implements AutoCloseable {
     return console != null && console.isTerminal();
   }
 
-  static Terminal enterRawMode() {
-    var terminal = new Terminal(stty("-g"));
+  static LocalTerminal enterRawMode() {
+    var terminal = new LocalTerminal(stty("-g"));
     stty("raw", "-echo");
     return terminal;
   }

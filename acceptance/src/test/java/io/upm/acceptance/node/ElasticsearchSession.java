@@ -29,7 +29,7 @@ import org.apache.hc.core5.http.message.BasicHeader;
 import org.apache.hc.core5.util.Timeout;
 
 /** Elastic's Java client. It verifies the CA and the host name, as an application in a Pod does. */
-final class ElasticsearchConnection implements AutoCloseable {
+final class ElasticsearchSession implements AutoCloseable {
   static final int PORT = 9200;
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -56,7 +56,7 @@ final class ElasticsearchConnection implements AutoCloseable {
      * Sends one request, such as {@code PUT /logs {'settings': {}}}, and fails unless it succeeds.
      */
     JsonNode send(String request) {
-      try (var connection = new ElasticsearchConnection(this, 60_000)) {
+      try (var connection = new ElasticsearchSession(this, 60_000)) {
         return connection.send(request);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
@@ -64,7 +64,7 @@ final class ElasticsearchConnection implements AutoCloseable {
     }
   }
 
-  ElasticsearchConnection(Login login, int timeoutMillis) {
+  ElasticsearchSession(Login login, int timeoutMillis) {
     var resolver =
         new SystemDefaultDnsResolver() {
           @Override

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class KafkaConnectionTest {
+class KafkaConnectionProfileTest {
   @Test
   void aSetWithACertificateIsReachedWithTlsAndScram() {
     ConnectionProfile profile =
-        KafkaConnection.profile(
+        KafkaConnectionProfile.profile(
             new ConnectionRequest(
                 "events",
                 Map.of(),
@@ -41,7 +41,7 @@ class KafkaConnectionTest {
   }
 
   private static Set<String> internalPorts(Map<String, String> parameters) {
-    return KafkaConnection.profile(
+    return KafkaConnectionProfile.profile(
             new ConnectionRequest("events", Map.of(), "combined", parameters, true, "admin", ""))
         .internalPorts();
   }
@@ -49,7 +49,7 @@ class KafkaConnectionTest {
   @Test
   void aSetWithoutSaslNamesNoMechanism() {
     ConnectionProfile profile =
-        KafkaConnection.profile(
+        KafkaConnectionProfile.profile(
             new ConnectionRequest(
                 "events",
                 Map.of(),

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Set;
 
 /** Describes how clients connect to Kafka. */
-final class KafkaConnection {
+final class KafkaConnectionProfile {
   private static final String MECHANISM = "SCRAM-SHA-512";
 
-  private KafkaConnection() {}
+  private KafkaConnectionProfile() {}
 
   /**
    * Spring Cloud Bindings reads {@code bootstrap-servers}. Quarkus also reads {@code
