@@ -31,7 +31,7 @@ record PartitionReassignment(KafkaSituation situation, BrokersState state) {
    * Prefix of the name of a topic that is being reassigned. The value is its lowered {@code
    * min.insync.replicas}, a comma, and its original override.
    */
-  private static final String MOVING = "moving.";
+  static final String MOVING = "moving.";
 
   private static final String NOT_LOWERED = "-";
   private static final int BATCH_SIZE = 50;
@@ -56,6 +56,24 @@ record PartitionReassignment(KafkaSituation situation, BrokersState state) {
     if (!moving.isEmpty()) {
       return Optional.of(awaitProgress(moving, plan.size()));
     }
+    return awaitLeadersBeforeMinIsrChanges().or(() -> nextBatch(plan, balanced));
+  }
+
+  /**
+   * A change of min.insync.replicas makes Kafka forget the topic's eligible leader replicas. A
+   * partition that has no leader at that moment would get none when its broker returns.
+   */
+  private Optional<Decision> awaitLeadersBeforeMinIsrChanges() {
+    Map<String, String> recorded = recordedTopics();
+    return awaitLeaders(
+        state.partitions().stream()
+            .filter(one -> one.leader() < 0)
+            .filter(one -> !recorded.getOrDefault(one.topic(), NOT_LOWERED).equals(NOT_LOWERED))
+            .toList());
+  }
+
+  private Optional<Decision> nextBatch(List<ReassignmentPlan.Move> plan, boolean balanced) {
+    KafkaClusterSpec spec = situation.spec();
     Optional<Decision> blocker = blocker(plan, balanced);
     List<ReassignmentPlan.Move> batch =
         plan.stream()
@@ -92,7 +110,7 @@ record PartitionReassignment(KafkaSituation situation, BrokersState state) {
                   .formatted(KafkaSituation.abbreviate(List.copyOf(topics)))));
     }
     return blocker
-        .or(() -> awaitLeaders(plan))
+        .or(() -> awaitLeaders(plan.stream().map(ReassignmentPlan.Move::partition).toList()))
         .or(() ->
             Optional.<Decision>of(
                     new Decision.Remember(
@@ -153,15 +171,15 @@ record PartitionReassignment(KafkaSituation situation, BrokersState state) {
             "set spec.rebalance.approved to \"%s\"".formatted(name)));
   }
 
-  private Optional<Decision> awaitLeaders(List<ReassignmentPlan.Move> plan) {
-    return plan.isEmpty()
+  private Optional<Decision> awaitLeaders(List<PartitionState> partitions) {
+    return partitions.isEmpty()
         ? Optional.empty()
         : Optional.of(
             Decision.WaitFor.forUser(
                 "%s has a leader to replicate from"
                     .formatted(
                         KafkaSituation.abbreviate(
-                            plan.stream().map(move -> move.partition().name()).toList())),
+                            partitions.stream().map(PartitionState::name).toList())),
                 "restore the brokers that have its replicas, or delete the topic"));
   }
 

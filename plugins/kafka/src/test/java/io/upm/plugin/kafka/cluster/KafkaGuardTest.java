@@ -2,6 +2,8 @@ package io.upm.plugin.kafka.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.plugin.kafka.client.DynamicConfigs;
+import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.client.QuorumState;
 import io.upm.plugin.kafka.engine.KafkaLifecycle;
 import io.upm.plugin.kafka.engine.KafkaVolumeState;
@@ -75,6 +77,38 @@ class KafkaGuardTest {
             KNOWN);
 
     assertThat(((Decision.WaitFor) decision).predicate()).contains("kf-0", "clients outside");
+  }
+
+  @Test
+  void minInSyncReplicasChangesOnlyWhileTheTopicHasItsLeaders() {
+    assertThat(decideWhileLowering(0)).isInstanceOf(Decision.Perform.class);
+    assertThat(decideWhileLowering(-1))
+        .isInstanceOfSatisfying(
+            Decision.WaitFor.class,
+            wait -> assertThat(wait.predicate()).contains("orders-0 has a leader"));
+  }
+
+  /** UPM has lowered the minimum of a topic with one replica, and has yet to restore it. */
+  private Decision decideWhileLowering(int leader) {
+    List<Integer> inSync = leader < 0 ? List.of() : List.of(leader);
+    var brokers =
+        new BrokersState(
+            "kf-0",
+            Set.of(0, 1, 2),
+            Set.of(),
+            List.of(
+                new PartitionState("orders", 0, leader, List.of(0), inSync, List.of(), List.of())),
+            Map.of(
+                "orders",
+                Map.of(
+                    BrokersState.MIN_ISR, new DynamicConfigs.Value("1", /* inherited= */ false))),
+            Optional.empty());
+    KafkaSituation situation =
+        new KafkaSituation(
+            three,
+            observation(Set.of(), Set.of(0, 1, 2), true),
+            KNOWN.with(PartitionReassignment.MOVING + "orders", "1,"));
+    return new PartitionReassignment(situation, brokers).next().orElseThrow();
   }
 
   private static KafkaObservation observation(
