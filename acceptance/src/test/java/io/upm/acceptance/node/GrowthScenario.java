@@ -37,6 +37,11 @@ abstract class GrowthScenario {
     return true;
   }
 
+  /** Returns fields that the client needs in the spec, each after a comma. */
+  String furtherFields() {
+    return "";
+  }
+
   /** Waits for what the engine still does after the third unit has become ready. */
   void awaitGrown(Cluster cluster, String host) {}
 
@@ -67,9 +72,9 @@ abstract class GrowthScenario {
           apiVersion: upm.syntropycloud.io/v1alpha2
           kind: UnitSet
           metadata: {name: %s}
-          spec: {type: %s, units: 1, storageSize: 2Gi}
+          spec: {type: %s, units: 1, storageSize: 2Gi%s}
           """
-              .formatted(SET, engine));
+              .formatted(SET, engine, furtherFields()));
       cluster.awaitReady(SET, 1);
       assertThat(connection(cluster, "host"))
           .isEqualTo("%s-readwrite.%s.svc".formatted(SET, cluster.namespace));

@@ -1,5 +1,8 @@
 package io.upm.acceptance.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.ServicePort;
 import io.upm.plugin.kafka.clients.KafkaClients;
 import java.util.List;
 import java.util.Optional;
@@ -8,7 +11,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 
-/** The topic is created on one broker, and gets three replicas because the set grows. */
+/**
+ * The topic is created on one broker, and gets three replicas because the set grows. The client
+ * uses node ports, because it can't resolve the names of Pods. All connections use TLS.
+ */
 @Tag("kafka")
 class KafkaGrowthIT extends GrowthScenario {
   KafkaGrowthIT() {
@@ -16,7 +22,15 @@ class KafkaGrowthIT extends GrowthScenario {
   }
 
   @Override
+  String furtherFields() {
+    return ", unitService: {type: NodePort}, parameters: {require_tls: true}";
+  }
+
+  @Override
   Ledger client(Cluster cluster, String host) {
+    assertThat(cluster.service(SET + "-0-svc").getSpec().getPorts())
+        .extracting(ServicePort::getPort)
+        .containsExactlyInAnyOrder(9093, 9095);
     return new KafkaLedger(clients(cluster, host), /* replicas= */ Optional.empty());
   }
 
@@ -58,8 +72,13 @@ class KafkaGrowthIT extends GrowthScenario {
     }
   }
 
+  /** The certificate is verified, but it doesn't name the addresses that this client uses. */
   private static KafkaClients clients(Cluster cluster, String host) {
     return new KafkaClients(
-        host + ":9092", connection(cluster, "username"), connection(cluster, "password"));
+            host + ":9095", connection(cluster, "username"), connection(cluster, "password"))
+        .with("security.protocol", "SASL_SSL")
+        .with("ssl.truststore.type", "PEM")
+        .with("ssl.truststore.certificates", connection(cluster, "ca.crt"))
+        .with("ssl.endpoint.identification.algorithm", "");
   }
 }
