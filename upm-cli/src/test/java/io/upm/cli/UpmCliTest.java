@@ -35,6 +35,8 @@ class UpmCliTest {
         "logs x --tail -1  | --tail: must be 0 or more, but is -1",
         "get -w -o json    | --watch works only with the output formats text, wide and name",
         "scale x --units 0 | upm stop x --hibernate",
+        "restore x --until= | --until: the value is empty",
+        "restore x --units 0 | --units: must be 1 or more",
         "set x             | nothing to change",
         "set x --memory 4  | '4' is not a size such as 512Mi or 10Gi",
         "connect x --uri -c y | --uri and --port open no shell",

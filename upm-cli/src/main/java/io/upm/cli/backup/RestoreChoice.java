@@ -7,8 +7,10 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,6 +27,10 @@ public record RestoreChoice(StoredBackup base, String until) {
   private static final Pattern TIME =
       Pattern.compile(
           "(\\d{4}-\\d\\d-\\d\\d)(?:[Tt]| +)(\\d\\d:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?) *(Z|z|UTC|GMT|[+-][\\d:]+|[A-Za-z]+/[\\w/+-]+)");
+
+  /** The output of {@code date -u}. Other abbreviations of zones are ambiguous. */
+  private static final DateTimeFormatter DATE_COMMAND =
+      DateTimeFormatter.ofPattern("EEE MMM d HH:mm:ss 'UTC' uuuu", Locale.US);
 
   /**
    * Chooses the backup.
@@ -51,7 +57,7 @@ public record RestoreChoice(StoredBackup base, String until) {
       throw new CliException(
           ExitCodes.USAGE,
           ("--until: \"%s\" is not allowed: use a time with its zone, such as 2026-11-22T14:03:59Z or"
-                  + " \"2026-11-22 15:03:59 Europe/Berlin\", or latest. A log position also needs --backup.")
+                  + " \"2026-11-22 15:03:59 Europe/Berlin\", or latest. Abbreviations other than UTC are ambiguous. A log position also needs --backup.")
               .formatted(target));
     }
     return new RestoreChoice(bases.getLast(), target);
@@ -132,10 +138,12 @@ public record RestoreChoice(StoredBackup base, String until) {
 
   private static Optional<Instant> parseTime(String text) {
     Matcher parts = TIME.matcher(text);
-    if (!parts.matches()) {
-      return Optional.empty();
-    }
     try {
+      if (!parts.matches()) {
+        return Optional.of(
+            LocalDateTime.parse(text.replaceAll(" +", " "), DATE_COMMAND)
+                .toInstant(ZoneOffset.UTC));
+      }
       var local = LocalDateTime.parse(parts.group(1) + "T" + parts.group(2).replace(',', '.'));
       ZoneId zone = ZoneId.of(parts.group(3).equals("z") ? "Z" : parts.group(3));
       // Daylight saving skips some local times, and repeats others.

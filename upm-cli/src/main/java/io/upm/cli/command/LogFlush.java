@@ -40,13 +40,10 @@ record LogFlush(KubernetesClient client, UnitSet set, PrintWriter progress) {
    * @return whether the bucket may have changed
    */
   boolean flushTo(String store, StoredSet stored) throws InterruptedException {
-    SetBackupSpec backup = set.getSpec().backup();
     UnitSetStatus status = set.getStatus();
-    if (backup == null
-        || !backup.archivesLogs()
-        || !backup.store().equals(store)
-        || status == null
-        || status.readyUnits() == 0) {
+    Optional<String> obstacle = obstacle(set, store);
+    if (obstacle.isPresent()) {
+      warn(obstacle.get());
       return false;
     }
     String primary =
@@ -72,6 +69,17 @@ record LogFlush(KubernetesClient client, UnitSet set, PrintWriter progress) {
       warn(e.getStatus() == null ? String.valueOf(e.getMessage()) : e.getStatus().getMessage());
       return false;
     }
+  }
+
+  /** Returns why a set can't archive its logs in a store now. */
+  static Optional<String> obstacle(UnitSet set, String store) {
+    SetBackupSpec backup = set.getSpec().backup();
+    if (backup == null || !backup.archivesLogs() || !backup.store().equals(store)) {
+      return Optional.of("its spec.backup doesn't archive logs in the store " + store);
+    }
+    return set.getStatus() == null || set.getStatus().readyUnits() == 0
+        ? Optional.of("none of its units is ready")
+        : Optional.empty();
   }
 
   /** Returns the check of the call. Its value is the failure; empty after a success. */

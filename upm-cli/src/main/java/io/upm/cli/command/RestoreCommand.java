@@ -134,6 +134,11 @@ public final class RestoreCommand implements Callable<Integer> {
           "NAME: \"%s\" is not allowed: use up to 50 lower-case letters, digits and dashes, starting with a letter. The set that was backed up goes into --from."
               .formatted(name));
     }
+    requireValue("--until", until);
+    requireValue("--backup", backup);
+    if (units != null && units < 1) {
+      throw new CliException(ExitCodes.USAGE, "--units: must be 1 or more, but is " + units);
+    }
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
       Optional<UnitSet> failed = dryRun ? Optional.empty() : requireNoData(client, namespace);
@@ -161,6 +166,15 @@ public final class RestoreCommand implements Callable<Integer> {
       }
       out.flush();
       return ExitCodes.OK;
+    }
+  }
+
+  /** A script's unset variable must not restore the latest state. */
+  private void requireValue(String option, String value) {
+    if (value.isBlank() && spec.commandLine().getParseResult().hasMatchedOption(option)) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          option + ": the value is empty. To restore the latest state, omit the option.");
     }
   }
 

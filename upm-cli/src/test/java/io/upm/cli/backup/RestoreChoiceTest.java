@@ -47,6 +47,7 @@ class RestoreChoiceTest {
         "wal | '' | 2026-11-22 12:30:00 Europe/Berlin | night | 2026-11-22T11:30:00Z",
         "wal | '' | 2026-11-22 14:30:00+01 | noon | 2026-11-22T13:30:00Z",
         "wal | '' | 2026-11-22 14:30:00 UTC | noon | 2026-11-22T14:30:00Z",
+        "wal | '' | Sun Nov 22 14:30:00 UTC 2026 | noon | 2026-11-22T14:30:00Z",
         "wal | night | '' | night | ''",
         "wal | night | latest | night | latest",
         "wal | s3://b/night/ | xid:750 | night | xid:750",

@@ -27,11 +27,20 @@ final class FirstBackup {
         .map(all -> all.get(Names.ANNOTATION_BACKUP_TARGET));
   }
 
+  private static Instant createdAt(HasMetadata object) {
+    return Instant.parse(object.getMetadata().getCreationTimestamp());
+  }
+
   /** Returns the time from which such a backup is due, or empty if none is needed now. */
   static Optional<Instant> dueFrom(ScheduleView view) {
     Optional<String> target = target(view.schedule());
     List<Backup> ofTarget =
-        view.backups().stream().filter(backup -> target(backup).equals(target)).toList();
+        view.backups().stream()
+            .filter(backup -> target(backup).equals(target))
+            // No logs were archived while there was no schedule, so an earlier backup ends at a
+            // gap.
+            .filter(backup -> !createdAt(backup).isBefore(createdAt(view.schedule())))
+            .toList();
     if (target.isEmpty()
         || view.spec().suspended()
         || !view.problems().isEmpty()

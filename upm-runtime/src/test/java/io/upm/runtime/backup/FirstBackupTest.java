@@ -54,6 +54,15 @@ class FirstBackupTest {
     assertThat(decide(targeting("two"), 60, old).due()).contains(NOON.plusSeconds(60));
   }
 
+  @Test
+  void backupsThatAreTurnedOnAgainStartWithANewOne() {
+    Backup old = made(nightly, NOON, Phase.SUCCEEDED, NOON.plusSeconds(20));
+    BackupSchedule again = targeting("one");
+    again.getMetadata().setCreationTimestamp(NOON.plusSeconds(600).toString());
+
+    assertThat(decide(again, 610, old).due()).contains(NOON.plusSeconds(600));
+  }
+
   private static ScheduleDecision decide(BackupSchedule schedule, int seconds, Backup... backups) {
     return DecideSchedule.decide(view(schedule, List.of(backups), NOON.plusSeconds(seconds)));
   }

@@ -4,7 +4,7 @@ import io.upm.plugin.kafka.action.PlaceNode;
 import io.upm.plugin.kafka.action.RestoreVoter;
 import io.upm.plugin.kafka.cluster.KafkaCluster;
 import io.upm.plugin.kafka.config.KafkaSettings;
-import io.upm.plugin.kafka.config.UnlistedSettings;
+import io.upm.plugin.kafka.config.UnlistedBrokerSettings;
 import io.upm.plugin.kafka.engine.KafkaLifecycle;
 import io.upm.plugin.kafka.provision.ApplyKafkaUser;
 import io.upm.plugin.kafka.provision.ApplyTopic;
@@ -45,7 +45,7 @@ public final class KafkaPlugin implements EnginePlugin {
 
   @Override
   public Optional<String> insteadOfParameter(String name, EngineVersion version) {
-    return UnlistedSettings.whyReserved(name);
+    return UnlistedBrokerSettings.whyReserved(name);
   }
 
   @Override

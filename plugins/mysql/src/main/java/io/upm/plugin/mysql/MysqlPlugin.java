@@ -15,7 +15,7 @@ import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
 import io.upm.plugin.mysql.backup.pitr.BackupArchive;
 import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
-import io.upm.plugin.mysql.bootstrap.InitSql;
+import io.upm.plugin.mysql.bootstrap.MysqlInitSql;
 import io.upm.plugin.mysql.config.MysqlConfig;
 import io.upm.plugin.mysql.config.MysqlParameters;
 import io.upm.plugin.mysql.config.UnsupportedOptions;
@@ -118,7 +118,7 @@ public final class MysqlPlugin implements EnginePlugin {
 
   @Override
   public EngineLifecycle lifecycle(AgentContext context) {
-    return new MysqlLifecycle(context, news, start, new InitSql(context));
+    return new MysqlLifecycle(context, news, start, new MysqlInitSql(context));
   }
 
   @Override

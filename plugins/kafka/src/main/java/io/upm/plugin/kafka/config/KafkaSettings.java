@@ -151,7 +151,7 @@ public final class KafkaSettings implements ConfigRenderer {
     Instance instance = input.instance();
     String admin = instance.user(KafkaEngine.ADMIN);
     return new ConfigCheck(input, KafkaEngine.DESCRIPTOR.minimum())
-        .parameters(PARAMETERS, UnlistedSettings::check)
+        .parameters(PARAMETERS, UnlistedBrokerSettings::check)
         .then(() -> checkSynonyms(listed(input)))
         .then(() -> checkAccess(input))
         .require(
@@ -181,7 +181,8 @@ public final class KafkaSettings implements ConfigRenderer {
     SuperuserLimits limits = SuperuserLimits.of(parameters);
     String tls = parameters.getOrDefault(REQUIRE_TLS, "");
     String everyone =
-        UnlistedSettings.of(input.parameters()).getOrDefault("allow.everyone.if.no.acl.found", "");
+        UnlistedBrokerSettings.of(input.parameters())
+            .getOrDefault("allow.everyone.if.no.acl.found", "");
     String unlimited = "%s, or don't limit the superuser: otherwise any client has its privileges";
     return new ConfigCheck(input, KafkaEngine.DESCRIPTOR.minimum())
         .require(
@@ -246,9 +247,9 @@ public final class KafkaSettings implements ConfigRenderer {
     for (String name : List.of(MAIN, JVM, "logging.properties", REQUESTED)) {
       files.add(new ConfigFile(name, templates.render(name + ".peb", values), false));
     }
-    Map<String, String> unlisted = UnlistedSettings.of(input.parameters());
+    Map<String, String> unlisted = UnlistedBrokerSettings.of(input.parameters());
     if (!unlisted.isEmpty()) {
-      files.add(new ConfigFile(UnlistedSettings.FILE, PropertiesFile.text(unlisted), false));
+      files.add(new ConfigFile(UnlistedBrokerSettings.FILE, PropertiesFile.text(unlisted), false));
     }
     return List.copyOf(files);
   }

@@ -7,7 +7,7 @@ import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kafka.config.PropertiesFile;
-import io.upm.plugin.kafka.config.UnlistedSettings;
+import io.upm.plugin.kafka.config.UnlistedBrokerSettings;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.config.SettingChanges;
 import io.upm.spi.config.Impact;
@@ -35,7 +35,7 @@ record BrokerDefaults(Accounts accounts) implements LiveParameters {
 
   private static Map<String, String> withJvmOptions(Path configuration) {
     Map<String, String> values = KafkaSettings.read(configuration);
-    values.putAll(UnlistedSettings.read(configuration));
+    values.putAll(UnlistedBrokerSettings.read(configuration));
     List<String> lines =
         FileWork.get(
             "the configuration can't be read",

@@ -4,7 +4,7 @@ import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.account.NodeLogins;
 import io.upm.plugin.kafka.client.NodeProtocol;
 import io.upm.plugin.kafka.config.KafkaSettings;
-import io.upm.plugin.kafka.config.UnlistedSettings;
+import io.upm.plugin.kafka.config.UnlistedBrokerSettings;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PemStore;
@@ -123,7 +123,7 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
    * there is none if UPM's catalog has checked every parameter.
    */
   Optional<ProcessSpec> check(Path candidate) {
-    Set<String> names = UnlistedSettings.read(candidate).keySet();
+    Set<String> names = UnlistedBrokerSettings.read(candidate).keySet();
     if (names.isEmpty()) {
       return Optional.empty();
     }

@@ -5,7 +5,7 @@ import io.upm.plugin.kafka.client.NodeProtocol;
 import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kafka.config.PropertiesFile;
 import io.upm.plugin.kafka.config.SuperuserLimits;
-import io.upm.plugin.kafka.config.UnlistedSettings;
+import io.upm.plugin.kafka.config.UnlistedBrokerSettings;
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.kit.config.ConfigTemplates;
@@ -36,7 +36,7 @@ record ServerProperties(
     Map<String, String> parameters = parameters();
     var values = new HashMap<String, Object>();
     values.put("settings", KafkaSettings.forServer(parameters));
-    values.put("unlisted", PropertiesFile.text(UnlistedSettings.read(configuration)));
+    values.put("unlisted", PropertiesFile.text(UnlistedBrokerSettings.read(configuration)));
     values.put("id", String.valueOf(KafkaEngine.id(instance)));
     values.put("roles", roles);
     values.put("metadata", new NodeVolumes(instance).metadata().toString());

@@ -7,7 +7,7 @@ import io.upm.plugin.kafka.client.KafkaNodeState;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.config.KafkaSettings;
-import io.upm.plugin.kafka.config.UnlistedSettings;
+import io.upm.plugin.kafka.config.UnlistedBrokerSettings;
 import io.upm.plugin.kafka.engine.OutdatedReplicas;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
@@ -82,7 +82,7 @@ public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
             settings.put(name.strip().toLowerCase(Locale.ROOT).replace('_', '.'), value.strip()));
     int partitions = takeNumber(settings, "partitions");
     int replicas = takeNumber(settings, "replicas");
-    settings.replaceAll(UnlistedSettings::kafkaValue);
+    settings.replaceAll(UnlistedBrokerSettings::kafkaValue);
     try (KafkaConnection wire = LocalNode.of(context).connect()) {
       OutdatedReplicas.recordDeclared(context.instance(), parameters.name(), replicas != DEFAULT);
       List<PartitionState> existing = PartitionState.readTopic(wire, parameters.name());

@@ -72,7 +72,7 @@ class KafkaSettingsTest {
     String value = "a\\b\tlog.dirs=/tmp ü {{ id }}\\";
 
     assertThat(
-            UnlistedSettings.read(
+            UnlistedBrokerSettings.read(
                 render(Map.of("rsm.config.key_prefix", value, "Fetch_Max_Bytes", "2 MiB"))))
         .isEqualTo(Map.of("rsm.config.key_prefix", value, "fetch.max.bytes", "2097152"));
     assertThat(problems(Map.of("fetch.max.bytes", "1", "fetch_max_bytes", "2")))

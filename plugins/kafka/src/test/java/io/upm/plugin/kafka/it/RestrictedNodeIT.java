@@ -9,7 +9,7 @@ import io.upm.plugin.kafka.KafkaPlugin;
 import io.upm.plugin.kafka.action.PlaceNode;
 import io.upm.plugin.kafka.clients.KafkaClients;
 import io.upm.plugin.kafka.config.KafkaSettings;
-import io.upm.plugin.kafka.config.UnlistedSettings;
+import io.upm.plugin.kafka.config.UnlistedBrokerSettings;
 import io.upm.plugin.kafka.engine.KafkaVolumeState;
 import io.upm.plugin.kafka.engine.NodePlacement;
 import io.upm.plugin.kafka.engine.NodeVolumes;
@@ -193,7 +193,7 @@ class RestrictedNodeIT {
       assertThat(
               settings.entries().stream()
                   .map(ConfigEntry::name)
-                  .filter(name -> UnlistedSettings.whyReserved(name).isEmpty()))
+                  .filter(name -> UnlistedBrokerSettings.whyReserved(name).isEmpty()))
           .as("no setting of Kafka is taken for a typo")
           .hasSizeGreaterThan(200)
           .allSatisfy(name ->

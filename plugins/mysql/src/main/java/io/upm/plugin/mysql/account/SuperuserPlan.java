@@ -2,7 +2,7 @@ package io.upm.plugin.mysql.account;
 
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.client.SuperuserAccounts;
-import io.upm.plugin.mysql.config.Network;
+import io.upm.plugin.mysql.config.AllowedNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,10 @@ import java.util.stream.Stream;
  * @param definers the definers of all views and stored programs, as {@code user@host}
  */
 record SuperuserPlan(
-    String administrator, List<Network> allowed, List<Account> existing, Set<String> definers) {
+    String administrator,
+    List<AllowedNetwork> allowed,
+    List<Account> existing,
+    Set<String> definers) {
   private static final String ANY_HOST = "%";
   private static final String STAGING = "upm.staging";
   private static final List<String> ALL_PRIVILEGES =
@@ -90,7 +93,7 @@ record SuperuserPlan(
     return existing.stream()
         .filter(account -> isObsolete(account) && isDefiner(account))
         .filter(account ->
-            Network.parse(account.host())
+            AllowedNetwork.parse(account.host())
                 .filter(own ->
                     allowed.stream()
                         .anyMatch(network -> !network.isAddress() && own.contains(network)))
@@ -111,16 +114,16 @@ record SuperuserPlan(
   }
 
   private boolean isLimited() {
-    return !allowed.contains(Network.ALL);
+    return !allowed.contains(AllowedNetwork.ALL);
   }
 
-  private Stream<Network> networks() {
-    return Stream.concat(Stream.of(Network.LOOPBACK), allowed.stream()).distinct();
+  private Stream<AllowedNetwork> networks() {
+    return Stream.concat(Stream.of(AllowedNetwork.LOOPBACK), allowed.stream()).distinct();
   }
 
   private List<String> missingHosts() {
     return networks()
-        .map(Network::host)
+        .map(AllowedNetwork::host)
         .filter(host -> isLimited() && find(administrator, host).isEmpty())
         .toList();
   }
@@ -131,7 +134,7 @@ record SuperuserPlan(
       return isLimited();
     }
     return account.user().equals(administrator)
-        && Network.parse(account.host())
+        && AllowedNetwork.parse(account.host())
             .filter(own -> networks().anyMatch(network -> network.contains(own)))
             .isPresent();
   }

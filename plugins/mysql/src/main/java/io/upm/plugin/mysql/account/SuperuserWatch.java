@@ -7,7 +7,7 @@ import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.SemiSyncCheck;
 import io.upm.plugin.mysql.client.SuperuserAccounts;
-import io.upm.plugin.mysql.config.Network;
+import io.upm.plugin.mysql.config.AllowedNetwork;
 import io.upm.plugin.mysql.config.UpmParameters;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
@@ -51,7 +51,7 @@ public final class SuperuserWatch implements AutoCloseable {
 
   private final Accounts accounts;
   private final InstantSource clock;
-  private @Nullable List<Network> applied;
+  private @Nullable List<AllowedNetwork> applied;
   private @Nullable Thread running;
   private Instant retryAt = Instant.MIN;
   private String blocker = "";
@@ -68,7 +68,7 @@ public final class SuperuserWatch implements AutoCloseable {
       forget();
       return health;
     }
-    List<Network> desired = UpmParameters.superuserNetworks(instance);
+    List<AllowedNetwork> desired = UpmParameters.superuserNetworks(instance);
     if (desired.equals(applied)) {
       return health;
     }
@@ -78,7 +78,7 @@ public final class SuperuserWatch implements AutoCloseable {
               .name("superuser-networks")
               .start(() -> record(desired, tryApply(instance, desired)));
     }
-    return failures < FAILURES_TO_REPORT || desired.contains(Network.ALL)
+    return failures < FAILURES_TO_REPORT || desired.contains(AllowedNetwork.ALL)
         ? health
         : health.withFact(
             Health.ADVICE + "superuserNetworks",
@@ -91,7 +91,7 @@ public final class SuperuserWatch implements AutoCloseable {
     failures = 0;
   }
 
-  private synchronized void record(List<Network> desired, Optional<String> failure) {
+  private synchronized void record(List<AllowedNetwork> desired, Optional<String> failure) {
     applied = failure.isEmpty() ? desired : null;
     blocker = failure.orElse("");
     failures = failure.isEmpty() ? 0 : failures + 1;
@@ -99,7 +99,7 @@ public final class SuperuserWatch implements AutoCloseable {
   }
 
   /** Returns why the accounts can't be changed now, or empty once they are as desired. */
-  private Optional<String> tryApply(Instance instance, List<Network> desired) {
+  private Optional<String> tryApply(Instance instance, List<AllowedNetwork> desired) {
     try (MysqlSession session =
         MysqlSession.open(MysqlLogin.administrator(instance, accounts), TIMEOUT)) {
       SuperuserPlan first = plan(session, instance, desired);
@@ -132,8 +132,8 @@ public final class SuperuserWatch implements AutoCloseable {
     return blocked.or(plan::hiddenNetwork);
   }
 
-  private static SuperuserPlan plan(MysqlSession session, Instance instance, List<Network> desired)
-      throws SQLException {
+  private static SuperuserPlan plan(
+      MysqlSession session, Instance instance, List<AllowedNetwork> desired) throws SQLException {
     String administrator = instance.user(MysqlEngine.ADMIN);
     return new SuperuserPlan(
         administrator,
@@ -149,7 +149,7 @@ public final class SuperuserWatch implements AutoCloseable {
                     row.getOrDefault("hash", ""),
                     "1".equals(row.get("rotating"))))
             .toList(),
-        desired.contains(Network.ALL) ? Set.of() : definers(session));
+        desired.contains(AllowedNetwork.ALL) ? Set.of() : definers(session));
   }
 
   private static Set<String> definers(MysqlSession session) throws SQLException {

@@ -5,16 +5,19 @@ import io.upm.spi.engine.EngineVersion;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** The rules for options that the catalog doesn't list, and that the server checks instead. */
 public final class UnlistedOptions {
   private static final String TLS_VERSION = "tls_version";
 
   /** Variables of loadable plugins, and those of components, whose names have a dot. */
-  private static final Pattern OF_PLUGIN =
-      Pattern.compile(
-          "(clone|connection_control|group_replication|rpl_semi_sync|validate_password)_.*|.*\\..*");
+  private static final List<String> PLUGIN_PREFIXES =
+      List.of(
+          "clone_",
+          "connection_control_",
+          "group_replication_",
+          "rpl_semi_sync_",
+          "validate_password_");
 
   private UnlistedOptions() {}
 
@@ -26,7 +29,7 @@ public final class UnlistedOptions {
 
   /** Whether the variable exists only once its plugin or component is loaded. */
   public static boolean isOfPlugin(String name) {
-    return OF_PLUGIN.matcher(name).matches();
+    return name.contains(".") || PLUGIN_PREFIXES.stream().anyMatch(name::startsWith);
   }
 
   /** Whether the server accepts a new value while it runs, but doesn't use it yet. */

@@ -86,21 +86,22 @@ public final class UpmParameters {
   }
 
   /** Returns the networks that the active configuration allows the administrator to log in from. */
-  public static List<Network> superuserNetworks(Instance instance) {
+  public static List<AllowedNetwork> superuserNetworks(Instance instance) {
     Path file = instance.layout().config().resolve(FILE);
     Map<String, String> own = Files.exists(file) ? PlainSettings.read(file) : Map.of();
     return parseNetworks(own.getOrDefault(SUPERUSER_NETWORKS, "all")).orElseThrow();
   }
 
   /** Returns empty if the text is invalid. */
-  static Optional<List<Network>> parseNetworks(String text) {
+  static Optional<List<AllowedNetwork>> parseNetworks(String text) {
     String value = text.strip().toLowerCase(Locale.ROOT);
     if (value.equals("none")) {
       return Optional.of(List.of());
     }
-    List<Optional<Network>> networks =
+    List<Optional<AllowedNetwork>> networks =
         Stream.of(value.split("[,\\s]+", -1))
-            .map(word -> word.equals("all") ? Optional.of(Network.ALL) : Network.parse(word))
+            .map(word ->
+                word.equals("all") ? Optional.of(AllowedNetwork.ALL) : AllowedNetwork.parse(word))
             .toList();
     return networks.contains(Optional.empty())
         ? Optional.empty()

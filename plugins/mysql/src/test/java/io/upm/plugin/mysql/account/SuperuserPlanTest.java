@@ -3,13 +3,14 @@ package io.upm.plugin.mysql.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.mysql.account.SuperuserPlan.Account;
-import io.upm.plugin.mysql.config.Network;
+import io.upm.plugin.mysql.config.AllowedNetwork;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SuperuserPlanTest {
-  private static final List<Network> OFFICE = List.of(Network.parse("10.1.0.0/16").orElseThrow());
+  private static final List<AllowedNetwork> OFFICE =
+      List.of(AllowedNetwork.parse("10.1.0.0/16").orElseThrow());
 
   @Test
   void withoutALimitNothingChangesNotEvenAUsersOwnLock() {
@@ -24,7 +25,8 @@ class SuperuserPlanTest {
             /* rotating= */ false);
 
     assertThat(
-            new SuperuserPlan("root", List.of(Network.ALL), List.of(locked), Set.of()).statements())
+            new SuperuserPlan("root", List.of(AllowedNetwork.ALL), List.of(locked), Set.of())
+                .statements())
         .isEmpty();
   }
 

@@ -39,7 +39,7 @@ class UpmParametersTest {
   @Test
   void readsNetworksAsPeopleTypeThem() {
     assertThat(UpmParameters.parseNetworks(" 10.1.2.3/16,192.168.0.7  10.1.0.0/16 ").orElseThrow())
-        .map(Network::host)
+        .map(AllowedNetwork::host)
         .containsExactly("10.1.0.0/16", "192.168.0.7");
     assertThat(UpmParameters.parseNetworks("None")).hasValue(List.of());
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.mysql.MysqlInstances;
-import io.upm.plugin.mysql.bootstrap.InitSql;
+import io.upm.plugin.mysql.bootstrap.MysqlInitSql;
 import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
@@ -30,7 +30,7 @@ class InitializationTest {
     instance = MysqlInstances.anInstance().root(root).build();
     data = Files.createDirectories(instance.layout().data());
     lifecycle =
-        new MysqlLifecycle(context, new EventRefresh(), new HeldStart(), new InitSql(context));
+        new MysqlLifecycle(context, new EventRefresh(), new HeldStart(), new MysqlInitSql(context));
   }
 
   private List<String> content() throws IOException {

@@ -59,12 +59,12 @@ public final class PostgresLifecycle implements EngineLifecycle {
   @Override
   public void initialize(Instance instance) {
     if (!isInitialized(instance)) {
-      createDataDirectory(instance, InitSql.dueFor(instance, context));
+      createDataDirectory(instance, PostgresInitSql.dueFor(instance, context));
     }
   }
 
   /** Existing data is moved aside. */
-  private void createDataDirectory(Instance instance, Optional<InitSql> initSql) {
+  private void createDataDirectory(Instance instance, Optional<PostgresInitSql> initSql) {
     PostgresLayout.of(instance)
         .exchange()
         .replace(

@@ -284,7 +284,8 @@ class PostgresConfigTest {
             "superuser_networks", "10.1.0.0/16",
             "pg_hba",
                 "# reports\n\n  HOST \"a #b\", c  +staff 10.0.0.7 MD5 # why\nhost all all 10.0.0.0 255.0.0.0 reject");
-    assertThat(HostRule.check(instance("17.10", 1024), settings.get("pg_hba"))).isEmpty();
+    assertThat(HostRule.check(instance("17.10", 1024), settings.getOrDefault("pg_hba", "")))
+        .isEmpty();
     assertThat(HostRules.lines(instance("17.10", 1024), settings, List.of("10.9.9.9")))
         .endsWith(
             "hostssl all,replication \"replication\" all scram-sha-256",

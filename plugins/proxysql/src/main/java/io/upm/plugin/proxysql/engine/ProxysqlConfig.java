@@ -94,12 +94,12 @@ public final class ProxysqlConfig implements ConfigRenderer {
           instance.user(account),
           "up to 32 letters, digits, dots, dashes and underscores, not beginning with upm-");
     }
-    String tls = input.parameters().getOrDefault(RequiredTls.PARAMETER, "false");
+    String tls = input.parameters().getOrDefault(ProxysqlRequiredTls.PARAMETER, "false");
     return check
         .require(
             !tls.strip().matches("(?i)on|yes|true|1")
                 || instance.layout().volumes().containsKey("certificate"),
-            "spec.parameters." + RequiredTls.PARAMETER,
+            "spec.parameters." + ProxysqlRequiredTls.PARAMETER,
             tls,
             "off, because the UnitSet has no certificate; set spec.tls.enabled to true first")
         .require(

@@ -82,13 +82,13 @@ final class ProxysqlProbe {
   private void loadVariables(ProxysqlFiles files, WireSession admin) throws SQLException {
     Map<String, String> configured = ProxysqlConfig.read(files.instance().layout().config());
     boolean starting = Files.exists(files.startMarker());
-    if (Boolean.parseBoolean(configured.get(RequiredTls.PARAMETER))) {
-      RequiredTls.enforce(admin);
+    if (Boolean.parseBoolean(configured.get(ProxysqlRequiredTls.PARAMETER))) {
+      ProxysqlRequiredTls.enforce(admin);
     } else {
-      RequiredTls.lift(admin);
+      ProxysqlRequiredTls.lift(admin);
     }
     var wanted = new HashMap<String, String>(starting ? configured : Map.of());
-    wanted.remove(RequiredTls.PARAMETER);
+    wanted.remove(ProxysqlRequiredTls.PARAMETER);
     wanted.putAll(files.credentials(context.accounts()));
     wanted.put(
         MONITOR_ENABLED,

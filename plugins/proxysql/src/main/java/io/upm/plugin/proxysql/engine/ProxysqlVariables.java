@@ -56,7 +56,7 @@ record ProxysqlVariables(LocalAdmin local) implements LiveParameters {
           unlisted.defaultValue(name).orElse(catalog.find(name).orElseThrow().defaultValue());
       values.put(name, change.after().isEmpty() ? defaultValue : change.after());
     }
-    values.remove(RequiredTls.PARAMETER);
+    values.remove(ProxysqlRequiredTls.PARAMETER);
     setAllOrNone(instance, values);
   }
 
@@ -125,7 +125,7 @@ record ProxysqlVariables(LocalAdmin local) implements LiveParameters {
     Map<String, String> actual = local.use(instance, ProxysqlVariables::read);
     var drift = new ArrayList<String>();
     Map<String, String> configured = ProxysqlConfig.read(configuration);
-    configured.remove(RequiredTls.PARAMETER);
+    configured.remove(ProxysqlRequiredTls.PARAMETER);
     configured.forEach((name, value) -> {
       if (!actual.containsKey(name)) {
         drift.add("This ProxySQL has no variable %s. Remove the parameter.".formatted(name));

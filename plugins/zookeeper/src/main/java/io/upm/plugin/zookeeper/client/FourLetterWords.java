@@ -79,7 +79,7 @@ public record FourLetterWords(
   /** Opens a connection for a login. It never uses TLS with an unverified certificate. */
   Socket connectForLogin() throws IOException {
     return tlsOnly.isPresent()
-        ? ServerTrust.pinnedTo(tlsOnly.get()).startTls(connectTo(tlsOnly.get().number()), host)
+        ? MemberTrust.pinnedTo(tlsOnly.get()).startTls(connectTo(tlsOnly.get().number()), host)
         : connectTo(port);
   }
 
@@ -99,7 +99,7 @@ public record FourLetterWords(
   }
 
   private Socket connectWithTls(int number) throws IOException {
-    return ServerTrust.ANY_CERTIFICATE.startTls(connectTo(number), host);
+    return MemberTrust.ANY_CERTIFICATE.startTls(connectTo(number), host);
   }
 
   private Socket connectTo(int number) throws IOException {

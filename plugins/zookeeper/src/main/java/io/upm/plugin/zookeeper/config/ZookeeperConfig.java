@@ -57,7 +57,7 @@ public final class ZookeeperConfig implements ConfigRenderer {
 
   /** Advises what to write instead of a name from {@code zoo.cfg}. */
   public static Optional<String> insteadOf(String name) {
-    return ReservedSettings.hint(PARAMETERS, name);
+    return ZookeeperReservedSettings.hint(PARAMETERS, name);
   }
 
   /** Returns the folder on the server's class path for classes that the plugin supplies. */

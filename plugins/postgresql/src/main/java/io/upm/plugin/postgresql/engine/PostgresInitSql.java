@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
  * exactly one complete run: after a failure or a crash, the next attempt starts with a new
  * directory. Clones and restores don't create their data this way, and never run it.
  */
-record InitSql(Instance instance, AgentContext context, String script) {
-  private static final Logger LOG = LoggerFactory.getLogger(InitSql.class);
+record PostgresInitSql(Instance instance, AgentContext context, String script) {
+  private static final Logger LOG = LoggerFactory.getLogger(PostgresInitSql.class);
   private static final Duration SCRIPT_TIMEOUT = Duration.ofMinutes(30);
   private static final Duration SERVER_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(10);
@@ -45,13 +45,13 @@ record InitSql(Instance instance, AgentContext context, String script) {
           .formatted(StandbyStart.DATA_MARKER, StandbyStart.EMPTY);
 
   /** Returns the script, unless there is none or this unit will be cloned from another one. */
-  static Optional<InitSql> dueFor(Instance instance, AgentContext context) {
+  static Optional<PostgresInitSql> dueFor(Instance instance, AgentContext context) {
     return Optional.ofNullable(
             SettingsFile.read(PostgresLayout.of(instance).configuration())
                 .get(PostgresParameters.INIT_SQL))
         .filter(script -> !script.isBlank())
-        .map(script -> new InitSql(instance, context, script))
-        .filter(InitSql::createsTheSetsData);
+        .map(script -> new PostgresInitSql(instance, context, script))
+        .filter(PostgresInitSql::createsTheSetsData);
   }
 
   /**

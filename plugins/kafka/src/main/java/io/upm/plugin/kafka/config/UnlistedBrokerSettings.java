@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The broker settings that UPM's catalog doesn't list. Kafka checks their names and values. */
-public final class UnlistedSettings {
+public final class UnlistedBrokerSettings {
   static final String FILE = "unlisted.properties";
 
   private static final String MANAGED_BY_UPM =
@@ -38,7 +38,7 @@ public final class UnlistedSettings {
           + "|connection_string|credentials_json|_token)";
   private static final String REFERENCE = "\\$\\{[^:{}]+:[^{}]+}";
 
-  private UnlistedSettings() {}
+  private UnlistedBrokerSettings() {}
 
   /** The settings of a rendered configuration, by Kafka's names. */
   public static Map<String, String> read(Path configuration) {

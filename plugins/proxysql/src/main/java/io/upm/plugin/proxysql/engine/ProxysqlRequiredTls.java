@@ -12,13 +12,13 @@ import java.util.List;
  * creates its users with {@code use_ssl}. This class sets it for all other users, and lists them in
  * that table to restore them later.
  */
-final class RequiredTls {
+final class ProxysqlRequiredTls {
   static final String PARAMETER = "require_tls";
 
   private static final List<String> LOAD_AND_SAVE =
       List.of("LOAD MYSQL USERS TO RUNTIME", "SAVE MYSQL USERS TO DISK");
 
-  private RequiredTls() {}
+  private ProxysqlRequiredTls() {}
 
   static void enforce(WireSession admin) throws SQLException {
     if (admin.run(AdminSql.FIND_TLS_TABLE).isEmpty()) {

@@ -12,18 +12,18 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /** Decides which certificate a server may present, and starts TLS on a connection. */
-final class ServerTrust implements X509TrustManager {
+final class MemberTrust implements X509TrustManager {
   /**
    * Only for four-letter commands, which contain no secret and are otherwise sent in plaintext.
    * Their replies decide the Services' endpoints, so they must also work while an agent is
    * unreachable, and between a renewal and the agent's report of it.
    */
-  static final ServerTrust ANY_CERTIFICATE = new ServerTrust(_ -> true);
+  static final MemberTrust ANY_CERTIFICATE = new MemberTrust(_ -> true);
 
   private final Predicate<X509Certificate> accepts;
   private final SSLSocketFactory sockets;
 
-  private ServerTrust(Predicate<X509Certificate> accepts) {
+  private MemberTrust(Predicate<X509Certificate> accepts) {
     this.accepts = accepts;
     try {
       SSLContext context = SSLContext.getInstance("TLS");
@@ -35,8 +35,8 @@ final class ServerTrust implements X509TrustManager {
   }
 
   /** Accepts only the key that the server's agent has reported. */
-  static ServerTrust pinnedTo(TlsOnlyPort port) {
-    return new ServerTrust(
+  static MemberTrust pinnedTo(TlsOnlyPort port) {
+    return new MemberTrust(
         certificate -> TlsOnlyPort.fingerprintOf(certificate).equals(port.fingerprint()));
   }
 

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The settings of ZooKeeper that are not parameters, with what to do instead. */
-final class ReservedSettings {
+final class ZookeeperReservedSettings {
   private static final String PROPERTY_PREFIX = "zookeeper.";
 
   /**
@@ -48,7 +48,7 @@ final class ReservedSettings {
               ".*(password|superdigest)",
               "leave it out, because passwords belong in the Secret; its admin is the superuser"));
 
-  private ReservedSettings() {}
+  private ZookeeperReservedSettings() {}
 
   /** Returns what to write instead of a name, or empty if the name may be a parameter. */
   static Optional<String> hint(ParameterCatalog catalog, String name) {

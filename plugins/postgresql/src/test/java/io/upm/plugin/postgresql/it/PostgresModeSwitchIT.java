@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A set grows from one unit to three and changes its mode, as one with a short manifest does. */
-class PostgresGrowthIT {
+class PostgresModeSwitchIT {
   private static final String STANDBY_NAMES = "SHOW synchronous_standby_names";
 
   private final String image = PostgresUnit.IMAGES.all().getLast();

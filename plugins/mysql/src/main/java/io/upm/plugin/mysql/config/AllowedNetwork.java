@@ -10,16 +10,16 @@ import java.util.regex.Pattern;
  * @param address its first address
  * @param prefix the number of leading bits that its addresses share
  */
-public record Network(long address, int prefix) {
+public record AllowedNetwork(long address, int prefix) {
   private static final int BITS = 32;
   private static final Pattern CIDR =
       Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})(?:/(\\d{1,2}))?");
 
-  public static final Network ALL = new Network(0, 0);
-  public static final Network LOOPBACK = new Network(0x7F00_0001L, BITS);
+  public static final AllowedNetwork ALL = new AllowedNetwork(0, 0);
+  public static final AllowedNetwork LOOPBACK = new AllowedNetwork(0x7F00_0001L, BITS);
 
   /** Parses an address or CIDR notation. Bits after the prefix are ignored. */
-  public static Optional<Network> parse(String text) {
+  public static Optional<AllowedNetwork> parse(String text) {
     Matcher parts = CIDR.matcher(text);
     if (!parts.matches()) {
       return Optional.empty();
@@ -35,10 +35,10 @@ public record Network(long address, int prefix) {
     int prefix = parts.group(5) == null ? BITS : Integer.parseInt(parts.group(5));
     return prefix > BITS
         ? Optional.empty()
-        : Optional.of(new Network(masked(address, prefix), prefix));
+        : Optional.of(new AllowedNetwork(masked(address, prefix), prefix));
   }
 
-  public boolean contains(Network other) {
+  public boolean contains(AllowedNetwork other) {
     return prefix <= other.prefix && masked(other.address, prefix) == address;
   }
 

@@ -36,7 +36,7 @@ import java.util.Optional;
  * is recorded as one purged transaction of that unit. So the others are cloned from it, as after a
  * restore, and none of them has a transaction of its own.
  */
-public final class InitSql implements NewDataStep {
+public final class MysqlInitSql implements NewDataStep {
   private static final Duration SCRIPT_TIMEOUT = Duration.ofMinutes(30);
   private static final Duration PEER_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(3);
@@ -44,7 +44,7 @@ public final class InitSql implements NewDataStep {
 
   private final AgentContext context;
 
-  public InitSql(AgentContext context) {
+  public MysqlInitSql(AgentContext context) {
     this.context = context;
   }
 
@@ -129,7 +129,7 @@ public final class InitSql implements NewDataStep {
   }
 
   private static Optional<String> literal(Optional<String> option) {
-    return option.map(OptionValue::read).map(InitSql::literal);
+    return option.map(OptionValue::read).map(MysqlInitSql::literal);
   }
 
   private static String literal(String text) {
