@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param time the earliest time that it can be restored to; for archived logs, the latest
  * @param bytes the size of its data before compression
  * @param keyId the id of its encryption key; empty if it isn't encrypted
+ * @param generation differs between databases that had the same name; empty if the engine records
+ *     none
  */
 public record StoredBackup(
     String id,
@@ -25,7 +27,8 @@ public record StoredBackup(
     Instant time,
     long bytes,
     long storedBytes,
-    String keyId) {
+    String keyId,
+    String generation) {
 
   /** What a backup contains. */
   public enum Content {
@@ -67,7 +70,8 @@ public record StoredBackup(
               Instant.parse(time),
               sum(manifest, "bytes"),
               sum(manifest, "storedBytes"),
-              word(manifest, "keyId")));
+              word(manifest, "keyId"),
+              word(position, "life")));
     } catch (DateTimeException e) {
       return Optional.empty();
     }

@@ -28,6 +28,18 @@ public record StoredSet(
         .findFirst();
   }
 
+  /**
+   * Returns the last backup of the database that had this name before the one of {@code backup}. An
+   * empty set that was recreated after a disaster has the newest backup, which nobody wants.
+   */
+  public Optional<StoredBackup> lastOfPreviousGeneration(StoredBackup backup) {
+    return backups.reversed().stream()
+        .filter(other -> other.startsSet() && other.time().isBefore(backup.time()))
+        .filter(other -> !other.generation().isEmpty() && !backup.generation().isEmpty())
+        .filter(other -> !other.generation().equals(backup.generation()))
+        .findFirst();
+  }
+
   /** Returns the name as {@code --from} takes it. */
   public String path() {
     return namespace + "/" + name;

@@ -111,6 +111,12 @@ public final class BackupCommand implements Callable<Integer> {
       UnitSet set =
           StoreOptions.liveSet(client, namespace, setName)
               .orElseThrow(() -> ViewException.notFound("UnitSet", setName, namespace));
+      if (set.getSpec().hibernate()) {
+        throw new CliException(
+            ExitCodes.FAILURE,
+            "UnitSet %1$s is hibernated, and a backup needs a running unit. Run: upm start %1$s -n %2$s"
+                .formatted(setName, namespace));
+      }
       String storeName =
           StoreOptions.find(client, namespace, store, Optional.of(set)).getMetadata().getName();
       Optional<BackupSchedule> schedule =

@@ -20,6 +20,7 @@ import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.Quantities;
 import io.upm.cli.support.WaitOptions;
+import io.upm.cli.text.BackupText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -238,6 +239,9 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     RestoreChoice choice = RestoreChoice.of(source, backup, until, Instant.now());
     err.printf("restoring %s from %s%n", source.path(), choice.description());
+    if (backup.isBlank()) {
+      BackupText.previousGeneration(source, choice.base()).ifPresent(err::println);
+    }
     err.flush();
 
     ObjectNode metadata =

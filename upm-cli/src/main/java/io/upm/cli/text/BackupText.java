@@ -7,6 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Formats the backups in a bucket. */
 public final class BackupText {
@@ -38,8 +39,23 @@ public final class BackupText {
     }
     var lines = new ArrayList<>(table.lines(Integer.MAX_VALUE));
     lines.add("");
-    sets.forEach(set -> lines.add(set.path() + ": " + logs(set)));
+    for (StoredSet set : sets) {
+      lines.add(set.path() + ": " + logs(set));
+      set.backups().reversed().stream()
+          .filter(StoredBackup::startsSet)
+          .findFirst()
+          .flatMap(newest -> previousGeneration(set, newest))
+          .ifPresent(lines::add);
+    }
     return lines;
+  }
+
+  /** Returns a note if the set was recreated before this backup. */
+  public static Optional<String> previousGeneration(StoredSet set, StoredBackup backup) {
+    return set.lastOfPreviousGeneration(backup)
+        .map(earlier ->
+            "%1$s: the set was recreated, restored or upgraded after backup %2$s. To restore the earlier database, use: --backup %2$s --until latest"
+                .formatted(set.path(), earlier.id()));
   }
 
   private static String logs(StoredSet set) {

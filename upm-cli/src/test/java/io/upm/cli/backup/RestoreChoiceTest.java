@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.TestManifests;
 import io.upm.cli.backup.StoredBackup.Content;
 import io.upm.cli.support.CliException;
+import io.upm.cli.text.BackupText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -128,7 +129,27 @@ class RestoreChoiceTest {
         .hasMessageContaining("backup noon is of acme");
   }
 
+  @Test
+  void namesTheLastBackupFromBeforeTheSetWasRecreated() {
+    StoredBackup lost = backup("lost", Content.FULL, "12:00", "first");
+    StoredBackup empty = backup("empty", Content.FULL, "14:00", "second");
+    var set =
+        new StoredSet(
+            "shop",
+            "orders",
+            List.of(backup("night", Content.FULL, "02:00", "first"), lost, empty),
+            true);
+
+    assertThat(set.lastOfPreviousGeneration(empty)).contains(lost);
+    assertThat(set.lastOfPreviousGeneration(lost)).isEmpty();
+    assertThat(BackupText.lines(List.of(set)).getLast()).endsWith("--backup lost --until latest");
+  }
+
   private static StoredBackup backup(String id, Content content, String time) {
+    return backup(id, content, time, "");
+  }
+
+  private static StoredBackup backup(String id, Content content, String time, String generation) {
     long bytes = content == Content.FULL ? 5L << 30 : 1;
     return new StoredBackup(
         id,
@@ -140,6 +161,7 @@ class RestoreChoiceTest {
         Instant.parse("2026-11-22T" + time + ":00Z"),
         bytes,
         1,
-        "");
+        "",
+        generation);
   }
 }
