@@ -70,6 +70,13 @@ final class Tool {
     return Objects.requireNonNull(System.getenv("UPM_KUBECONFIG"));
   }
 
+  /** Runs a command with this standard input. */
+  Result runWithInput(String input, List<String> arguments) {
+    var all = new ArrayList<>(arguments);
+    all.addAll(List.of("--namespace", namespace));
+    return runAsIs(all, input);
+  }
+
   /** Runs {@code upm connect} with this standard input. */
   Result connect(String input, String... arguments) {
     var all = new ArrayList<>(List.of("connect", "--namespace", namespace));

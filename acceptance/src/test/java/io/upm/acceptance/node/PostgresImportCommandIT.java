@@ -1,0 +1,37 @@
+package io.upm.acceptance.node;
+
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+
+/** Imports from a PostgreSQL server without TLS. */
+@Tag("postgresql")
+class PostgresImportCommandIT extends ImportScenario {
+  PostgresImportCommandIT() {
+    super("postgresql", PostgresLedger.PORT);
+  }
+
+  @Override
+  String sourceScript() {
+    return """
+    export PGDATA=/source/data
+    initdb --no-sync --username admin
+    echo 'host all mover all scram-sha-256' >> "$PGDATA/pg_hba.conf"
+    postgres --single postgres <<SQL
+    CREATE ROLE shop
+    CREATE ROLE mover LOGIN REPLICATION IN ROLE shop PASSWORD '%s'
+    CREATE DATABASE shop OWNER shop
+    SQL
+    postgres --single shop <<SQL
+    CREATE TABLE numbered (serial_number bigserial PRIMARY KEY, id bigint)
+    ALTER TABLE numbered OWNER TO shop
+    SQL
+    exec postgres -c listen_addresses=0.0.0.0 -c wal_level=logical -k /source
+    """
+        .formatted(PASSWORD);
+  }
+
+  @Override
+  List<String> importOptions() {
+    return List.of("--tls", "disable");
+  }
+}
