@@ -25,7 +25,8 @@ final class ImportCatalog {
 
   /**
    * Changes with any DDL that the target would miss. A column's xmin also reveals {@code ALTER
-   * COLUMN … USING}, which rewrites rows without replicating them.
+   * COLUMN … USING}, which rewrites rows without replicating them. The first large object counts
+   * too, because the user wasn't told that they are omitted.
    */
   private static final String FINGERPRINT =
       """
@@ -41,6 +42,9 @@ final class ImportCatalog {
         UNION ALL SELECT concat_ws(' ', seqrelid, seqincrement, seqmin, seqmax, seqcycle) FROM pg_sequence WHERE seqrelid IN (SELECT oid FROM r)
         UNION ALL SELECT concat_ws(' ', oid, xmin) FROM pg_policy
         UNION ALL SELECT concat_ws(' ', oid, enumlabel) FROM pg_enum
+        UNION ALL SELECT setconfig::text FROM pg_db_role_setting
+          WHERE setrole = 0 AND setdatabase = (SELECT oid FROM pg_database WHERE datname = current_database())
+        UNION ALL SELECT 'large objects' WHERE EXISTS (SELECT FROM pg_largeobject_metadata)
         UNION ALL SELECT extname::text FROM pg_extension) lines(line)
       """
           .formatted(RELATIONS, SCHEMAS);

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 record PostgresImportCutover(PostgresImportServers servers, ImportRecord state, Duration maxPause) {
   static final String SCHEMA_CHANGED =
-      "The source's schema has changed since it was copied, and logical replication doesn't carry schema changes. Abort the import and start it again.";
+      "The source's schema has changed since it was copied, or its database has new settings or its first large object. Logical replication carries none of these. Abort the import and start it again.";
 
   private static final Duration SMALL_LAG = Duration.ofSeconds(1);
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(1);

@@ -195,6 +195,14 @@ class PostgresImportIT {
         .hasMessageContainingAll(
             "public.orders (5000 rows on both, with different values)",
             "public.totals (1 rows on the source, 0 on the target)");
+    sql(source, "risky", "SELECT lo_from_bytea(4711, 'abc')");
+    assertThat(run("status", "risky")).containsEntry("state", "broken");
+    sql(source, "risky", "SELECT lo_unlink(4711)");
+    assertThat(run("status", "risky")).containsEntry("state", "following");
+    sql(source, "risky", "ALTER DATABASE risky SET lock_timeout = '77s'");
+    assertThat(run("status", "risky")).containsEntry("state", "broken");
+    sql(source, "risky", "ALTER DATABASE risky RESET lock_timeout");
+    assertThat(run("status", "risky")).containsEntry("state", "following");
     sql(source, "risky", "ALTER TABLE public.totals ALTER orders TYPE bigint USING orders + 1");
     assertThat(run("status", "risky")).containsEntry("state", "broken");
     assertThatThrownBy(() -> run("cutover", "risky")).hasMessageContaining("schema has changed");

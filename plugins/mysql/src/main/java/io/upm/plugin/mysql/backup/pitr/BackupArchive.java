@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The stored backups of one UnitSet. The object store's listing is the only catalog. */
 public final class BackupArchive {
@@ -72,20 +73,26 @@ public final class BackupArchive {
   /**
    * Returns the GTID set from which the next binary log backup should continue. After a full
    * backup, that is the end of the previous binary log backup, so that no time between the two
-   * becomes unrecoverable.
+   * becomes unrecoverable. The first one continues from the previous full backup instead.
    */
   GtidSet archivedGtids(ArchivedBackup newest) {
     if (newest.isBinlogBackup()) {
       return newest.gtids();
     }
-    return locations.reversed().stream()
-        .filter(place -> place.prefix().compareTo(newest.place().prefix()) < 0)
-        .map(this::read)
-        .filter(ArchivedBackup::isBinlogBackup)
-        .findFirst()
+    return lastBefore(newest, ArchivedBackup::isBinlogBackup)
+        .or(() -> lastBefore(newest, ArchivedBackup::isFull))
         .map(ArchivedBackup::gtids)
         .filter(newest.gtids()::contains)
         .orElse(newest.gtids());
+  }
+
+  private Optional<ArchivedBackup> lastBefore(
+      ArchivedBackup backup, Predicate<ArchivedBackup> kind) {
+    return locations.reversed().stream()
+        .filter(place -> place.prefix().compareTo(backup.place().prefix()) < 0)
+        .map(this::read)
+        .filter(kind)
+        .findFirst();
   }
 
   /** Returns a binary log backup that continues from this backup, and is useless without it. */
