@@ -111,6 +111,7 @@ public final class UpmCli {
     return commandLine
         .setCommandName(NAME)
         .setCaseInsensitiveEnumValuesAllowed(true)
+        .setExecutionStrategy(UpmCli::execute)
         .setParameterExceptionHandler(UpmCli::handleUsageError)
         .setExecutionExceptionHandler(UpmCli::handleExecutionError);
   }
@@ -120,6 +121,20 @@ public final class UpmCli {
       sub.getCommandSpec().versionProvider(new VersionCommand());
       addVersionProvider(sub);
     }
+  }
+
+  /** Refuses an empty first argument, which is usually a script's unset variable. */
+  private static int execute(CommandLine.ParseResult parsed) {
+    CommandLine command = parsed.asCommandLineList().getLast();
+    command.getParseResult().matchedPositionals().stream()
+        .limit(1)
+        .filter(
+            first -> first.required() && first.stringValues().stream().allMatch(String::isBlank))
+        .forEach(first -> {
+          throw new CommandLine.ParameterException(
+              command, first.paramLabel() + " must not be empty");
+        });
+    return new CommandLine.RunLast().execute(parsed);
   }
 
   private static int handleUsageError(CommandLine.ParameterException e, String[] arguments) {

@@ -52,6 +52,12 @@ class UpmCliTest {
   }
 
   @Test
+  void anEmptyNameIsReportedInOneMessage() {
+    assertThat(execute("delete", "", "--yes")).isEqualTo(2);
+    assertThat(err.toString()).startsWith("upm: NAME must not be empty");
+  }
+
+  @Test
   void anUnreachableClusterIsReportedInOneMessage() {
     System.setProperty("kubernetes.auth.tryKubeConfig", "false");
     System.setProperty("kubernetes.master", "http://127.0.0.1:1");

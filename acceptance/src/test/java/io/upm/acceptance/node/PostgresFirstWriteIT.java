@@ -26,6 +26,8 @@ class PostgresFirstWriteIT extends FirstWrite {
     upm.runInProcess("set", SET, "work_mem=9MB").expect(0);
     assertThat(upm.connect("", SET, "--", "-Atc", "SHOW work_mem").expect(0).out())
         .isEqualTo("9MB\n");
+    assertThat(upm.runInProcess("set", SET, "wrok_mem=9MB").expect(1).err())
+        .startsWith("upm: the spec was refused: ");
     upm.run("run", SET, "set-variable", "variables.work_mem=9MB").expect(0);
 
     upm.runInProcess("scale", SET, "--units", "2").expect(0);

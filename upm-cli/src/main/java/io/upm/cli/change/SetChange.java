@@ -34,6 +34,7 @@ import picocli.CommandLine;
 /** Changes a UnitSet's spec, waits until that has taken effect, and prints the progress. */
 final class SetChange {
   private static final int MAX_ATTEMPTS = 5;
+  private static final String DENIAL = "denied the request: ";
 
   private final KubernetesClient client;
   private final String namespace;
@@ -67,10 +68,22 @@ final class SetChange {
         new Patches(client, namespace).apply(edit);
         return edit.editedSet();
       } catch (KubernetesClientException e) {
+        requireAdmitted(e);
         if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || attempt == MAX_ATTEMPTS) {
           throw e;
         }
       }
+    }
+  }
+
+  /** Reports the webhook's refusal as a mistake in the spec, and not as a fault of the cluster. */
+  static void requireAdmitted(KubernetesClientException e) {
+    String message = e.getStatus() == null ? null : e.getStatus().getMessage();
+    int denial = message == null ? -1 : message.indexOf(DENIAL);
+    if (message != null && denial >= 0) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "the spec was refused: " + message.substring(denial + DENIAL.length()));
     }
   }
 

@@ -178,6 +178,7 @@ class PostgresImportIT {
   @Test
   void refusesAnUnsafeCutoverAndAbortsWithoutATrace() throws Exception {
     createShop("risky");
+    sql(source, "risky", "SELECT lo_unlink(oid) FROM pg_largeobject_metadata");
     run("start", "risky");
     awaitFollowing(target, "risky");
 
