@@ -210,9 +210,14 @@ public final class CreateCommand implements Callable<Integer> {
     }
     // A Database object outlives its UnitSet, and applies to the next one of that name.
     Optional<Manifest> missing = declared.filter(one -> !one.existsWithSameSpec(client, namespace));
-    missing.ifPresent(one -> one.in(client, namespace).dryRun().create());
     List<String> claims = change.claims(set.name());
-    set.in(client, namespace).create();
+    try {
+      missing.ifPresent(one -> one.in(client, namespace).dryRun().create());
+      set.in(client, namespace).create();
+    } catch (KubernetesClientException e) {
+      SetChange.requireAdmitted(e);
+      throw e;
+    }
     missing.ifPresent(one -> createDatabaseObject(client, namespace, set, one));
     change.print("creating UnitSet %s in namespace %s".formatted(set.name(), namespace));
     if (!claims.isEmpty()) {
