@@ -16,15 +16,18 @@ class PostgresImportCommandIT extends ImportScenario {
     export PGDATA=/source/data
     initdb --no-sync --username admin
     echo 'host all mover all scram-sha-256' >> "$PGDATA/pg_hba.conf"
-    postgres --single postgres <<SQL
-    CREATE ROLE shop
-    CREATE ROLE mover LOGIN REPLICATION IN ROLE shop PASSWORD '%s'
-    CREATE DATABASE shop OWNER shop
+    # Single-user mode would give the table an OID below 16384, whose changes are never published.
+    pg_ctl start -o "-c listen_addresses= -k /source"
+    psql -h /source -U admin -v ON_ERROR_STOP=1 postgres <<SQL
+    CREATE ROLE shop;
+    CREATE ROLE mover LOGIN REPLICATION IN ROLE shop PASSWORD '%s';
+    CREATE DATABASE shop OWNER shop;
     SQL
-    postgres --single shop <<SQL
-    CREATE TABLE numbered (serial_number bigserial PRIMARY KEY, id bigint)
-    ALTER TABLE numbered OWNER TO shop
+    psql -h /source -U admin -v ON_ERROR_STOP=1 shop <<SQL
+    CREATE TABLE numbered (serial_number bigserial PRIMARY KEY, id bigint);
+    ALTER TABLE numbered OWNER TO shop;
     SQL
+    pg_ctl stop
     exec postgres -c listen_addresses=0.0.0.0 -c wal_level=logical -k /source
     """
         .formatted(PASSWORD);
