@@ -295,6 +295,11 @@ public final class Names {
     return user + "-password";
   }
 
+  /** The Secret that exists while a UnitSet imports a database. */
+  public static String importSecret(String set) {
+    return set + "-import";
+  }
+
   /** Returns the name of the DatabaseUser for a Database's {@code spec.owner}. */
   public static String owner(String database) {
     return database + "-owner";

@@ -69,6 +69,8 @@ abstract class ImportScenario {
             .containsSubsequence("Not imported:", "The lag is", "--cutover");
         assertThatThrownBy(() -> deleteRows(target)).isInstanceOf(SQLException.class);
 
+        assertThat(upm.run("delete", SET, "--yes").expect(1).err()).contains("--abort");
+
         writer.countFromNow();
         assertThat(upm.run("import", SET, "--cutover").expect(0).out()).contains("checksums match");
         awaitMoreWrites(cluster, writer);

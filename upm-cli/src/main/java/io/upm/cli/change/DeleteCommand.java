@@ -1,9 +1,12 @@
 package io.upm.cli.change;
 
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.Names;
 import io.upm.api.SecretSpec;
 import io.upm.api.UnitSet;
+import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
@@ -12,6 +15,7 @@ import io.upm.view.operation.Poller;
 import io.upm.view.operation.SetDeletion;
 import io.upm.view.operation.SetEdit;
 import io.upm.view.status.ClusterReader;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -77,6 +81,7 @@ public final class DeleteCommand implements Callable<Integer> {
         confirmation.require(setName);
         change.patch(setName, SetEdit::removeProxy);
       } else {
+        requireNoImport(client, set);
         Snapshot snapshot = new ClusterReader(client).read(namespace, setName);
         print(change, SetDeletion.of(snapshot, claims, deleteVolumes));
         confirmation.require(setName);
@@ -95,6 +100,28 @@ public final class DeleteCommand implements Callable<Integer> {
       }
       change.print(setName + (waiting.waits() ? " is deleted." : " is being deleted."));
       return ExitCodes.OK;
+    }
+  }
+
+  /** A source keeps its logs for an import that nobody has aborted, until its disk is full. */
+  private static void requireNoImport(KubernetesClient client, UnitSet set) {
+    String setName = set.getMetadata().getName();
+    String namespace = set.getMetadata().getNamespace();
+    Secret running;
+    try {
+      running = client.secrets().inNamespace(namespace).withName(Names.importSecret(setName)).get();
+    } catch (KubernetesClientException e) {
+      if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+        // The right to delete a set doesn't include the right to read Secrets.
+        return;
+      }
+      throw e;
+    }
+    if (running != null && running.hasOwnerReferenceFor(set)) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "UnitSet %1$s is importing a database, whose server would keep its logs for it forever. First run: upm import %1$s --abort -n %2$s"
+              .formatted(setName, namespace));
     }
   }
 

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -29,7 +30,7 @@ final class ImportSecret {
   private ImportSecret() {}
 
   static String name(UnitSet set) {
-    return set.getMetadata().getName() + "-import";
+    return Names.importSecret(set.getMetadata().getName());
   }
 
   /** Builds a Secret that is deleted with the UnitSet. Empty values are omitted. */

@@ -40,6 +40,12 @@ public final class Quantities {
         throw new TypeConversionException(
             "'%s' is not a CPU amount such as 2, 0.5 or 500m".formatted(text));
       }
+      // No node could run such a Pod, and the set would be down until the value is corrected.
+      if (amount.matches("\\d{3,}")) {
+        throw new TypeConversionException(
+            "'%1$s' is ambiguous: write %1$sm for millicores, or %1$s.0 for cores"
+                .formatted(amount));
+      }
       return amount;
     }
   }

@@ -39,6 +39,8 @@ class InputTest {
   @Test
   void cpuIsCoresOrMillicores() {
     assertThat(new Quantities.Cpu().convert("500 M")).isEqualTo("500m");
+    assertThatThrownBy(() -> new Quantities.Cpu().convert("500"))
+        .hasMessageContaining("write 500m");
     assertThatThrownBy(() -> new Quantities.Cpu().convert("0")).hasMessageContaining("such as 2");
   }
 
