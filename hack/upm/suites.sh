@@ -68,7 +68,9 @@ declare -A SUITE_INPUTS=([scripts]=:code [pages]=":pages examples hack/upm/check
 declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [mysql]=agent/mover [postgresql]=agent/mover
   [runtime]="crds upm-api/src/test $CLUSTER_INPUTS" [cli]="crds $CLI_FIXTURES $CLUSTER_INPUTS"
   [authors]="$ACCEPTANCE_SOURCES/author examples/etcd-plugin examples/replicas-plugin"
-  [PagesIT]=":pages plugins/*/crds plugins/*/src/main" [NewPluginIT]=docs/plugins/authors.md [EtcdExampleIT]=examples/etcd-plugin)
+  [PagesIT]=":pages plugins/*/crds plugins/*/src/main" [NewPluginIT]=docs/plugins/authors.md [EtcdExampleIT]=examples/etcd-plugin
+  [PostgresDisasterRecoveryIT]="docs/operate/disaster-recovery.md examples/unpack-backup.py"
+  [MysqlDisasterRecoveryIT]=docs/operate/disaster-recovery.md)
 
 # What tests on nodes read for an engine, besides its plugin, its image and its examples.
 declare -A ENGINE_INPUTS=([mysql]=examples/documented [kafka]=plugins/kafka/src/test/clients)

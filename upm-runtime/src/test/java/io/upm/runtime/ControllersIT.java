@@ -331,7 +331,7 @@ class ControllersIT extends WithControllers {
     refused("Unsupported value", "db", "spec/updateStrategy={type: Sometimes}");
     refused("Unsupported value", "db", "spec/updateStrategy={parameterRestart: Sometimes}");
     refused("maxUnavailable", "db", "spec/updateStrategy={rollingUpdate: {maxUnavailable: 0}}");
-    refused("spec.version", "db", "spec/version=");
+    refused("spec.version", "db", "spec/version=''");
   }
 
   private void refused(String sentence, String name, String... changes) {
