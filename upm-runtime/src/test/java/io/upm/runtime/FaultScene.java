@@ -152,7 +152,11 @@ final class FaultScene implements AutoCloseable {
     assertThat(names(ConfigMap.class, "kube-root-ca.crt"))
         .isEqualTo(names.stream().map(name -> name + "-instance").toList());
     assertThat(names(Secret.class, "db-secret"))
-        .isEqualTo(names.stream().map(name -> name + "-agent-tls").toList());
+        .isEqualTo(
+            Stream.concat(
+                    names.stream().map(name -> name + "-agent-tls"),
+                    Stream.of("db-admin-connection"))
+                .toList());
     assertThat(names(Service.class)).isEqualTo(services(set, names));
     assertThat(names(PersistentVolumeClaim.class))
         .containsAll(names.stream().map(name -> name + "-data").toList());

@@ -27,9 +27,9 @@ public final class BadSets {
           || allowed.startsWith("the key");
     }
 
-    /** Whether it is wrong only because of what running units have. */
+    /** Whether it is wrong only for a set that has units. A new set gets generated passwords. */
     public boolean isAboutUnits() {
-      return allowed.contains("9Gi");
+      return allowed.contains("9Gi") || changes.equals(List.of("spec/secret="));
     }
 
     @Override
