@@ -37,6 +37,8 @@ class UpmCliTest {
         "scale x --units 0 | upm stop x --hibernate",
         "restore x --until= | --until: the value is empty",
         "restore x --units 0 | --units: must be 1 or more",
+        "upgrade x --version 2 --kubeconfig /nowhere | --kubeconfig: file /nowhere doesn't exist",
+        "set x --version=2 | Unknown option: '--version=2'",
         "set x             | nothing to change",
         "set x --memory 4  | '4' is not a size such as 512Mi or 10Gi",
         "connect x --uri -c y | --uri and --port open no shell",

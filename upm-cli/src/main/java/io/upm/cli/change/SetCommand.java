@@ -27,7 +27,6 @@ import picocli.CommandLine.Spec;
     description = {
       "Changes parameters, resources, the storage size or the image of a UnitSet, and waits until that is in effect. It says so if a parameter needs a restart."
     },
-    mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
@@ -49,6 +48,14 @@ public final class SetCommand implements Callable<Integer> {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
+
+  // The standard help options are not used, because their --version would silently do nothing.
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help message and exit.")
+  @SuppressWarnings("UnusedVariable") // picocli prints the help
+  private boolean help;
 
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the UnitSet.")
   @SuppressWarnings("NullAway.Init") // required

@@ -20,7 +20,6 @@ import picocli.CommandLine.Spec;
     description = {
       "Changes the engine's version in a rolling update, with the primary last. A version that can't read the data is refused."
     },
-    mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
@@ -42,12 +41,20 @@ public final class UpgradeCommand implements Callable<Integer> {
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
 
+  // The standard help options are not used, because their --version would silently do nothing.
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help message and exit.")
+  @SuppressWarnings("UnusedVariable") // picocli prints the help
+  private boolean help;
+
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the UnitSet.")
   @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Option(
-      names = "--to",
+      names = {"--to", "--version"},
       paramLabel = "VERSION",
       required = true,
       description = "The new version, as in spec.version.")

@@ -49,7 +49,6 @@ import picocli.CommandLine.Spec;
       "Creates a UnitSet from the backups in a BackupStore. It picks the newest backup before the"
           + " target, and replays the archived logs from there. Existing data is never overwritten."
     },
-    mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
@@ -73,6 +72,14 @@ public final class RestoreCommand implements Callable<Integer> {
   @Mixin private final Connection connection = new Connection();
   @Mixin private final StoreOptions stores = new StoreOptions();
   @Mixin private final WaitOptions waiting = new WaitOptions();
+
+  // The standard help options are not used, because their --version would silently do nothing.
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help message and exit.")
+  @SuppressWarnings("UnusedVariable") // picocli prints the help
+  private boolean help;
 
   @Parameters(paramLabel = "NAME", description = "Name of the new UnitSet.")
   @SuppressWarnings("NullAway.Init") // required
