@@ -38,6 +38,8 @@
     <module>plugins/postgresql</module>
     <module>plugins/pgbouncer</module>
     <module>plugins/proxysql</module>
+    <module>upm-link</module>
+    <module>upm-hub</module>
     <module>upm-cli</module>
     <module>acceptance</module>
   </modules>
@@ -109,6 +111,8 @@
       <dependency><groupId>io.upm</groupId><artifactId>upm-view</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.upm</groupId><artifactId>upm-link</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.upm</groupId><artifactId>upm-hub</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-view</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-runtime</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
@@ -192,9 +196,17 @@
       <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-module-jackson</artifactId><version>${victools.version}</version></dependency>
       <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-module-jakarta-validation</artifactId><version>${victools.version}</version></dependency>
 
+      <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId><version>7.3.0</version></dependency>
+      <dependency><groupId>org.jdbi</groupId><artifactId>jdbi3-core</artifactId><version>3.55.0</version></dependency>
+      <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><version>13.13.0</version></dependency>
+      <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>3.54.1.0</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>11.39.1</version></dependency>
+
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
+      <!-- Version 3 needs Jackson 3. -->
+      <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>1.5.9</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>${japicmp.version}</version></dependency>
     </dependencies>

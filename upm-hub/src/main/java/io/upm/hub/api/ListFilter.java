@@ -1,0 +1,50 @@
+package io.upm.hub.api;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The parameter {@code filter} of a list, in lower case.
+ *
+ * @param words the words that must all occur
+ * @param terms the allowed values by key
+ */
+public record ListFilter(List<String> words, Map<String, List<String>> terms) {
+  private static final int MAX_LENGTH = 500;
+
+  /** A term with another key is a word, because names such as {@code oidc:dba} contain colons. */
+  public static ListFilter of(ApiCall call, String... keys) {
+    String text = call.query("filter").orElse("").toLowerCase(Locale.ROOT);
+    if (text.length() > MAX_LENGTH) {
+      throw ApiProblem.notAllowed("filter", text, "at most %d characters".formatted(MAX_LENGTH));
+    }
+    var words = new ArrayList<String>();
+    var terms = new TreeMap<String, List<String>>();
+    for (String term : text.replace("\"", "").replaceAll("([:,])\\s+", "$1").split("\\s+", -1)) {
+      String[] parts = term.split("[:=]", 2);
+      if (parts.length == 2 && List.of(keys).contains(parts[0])) {
+        terms
+            .computeIfAbsent(parts[0], _ -> new ArrayList<>())
+            .addAll(List.of(parts[1].split(",", -1)));
+      } else if (!term.isEmpty()) {
+        words.add(term);
+      }
+    }
+    return new ListFilter(words, terms);
+  }
+
+  public boolean allows(String key, String value) {
+    List<String> allowed = terms.get(key);
+    return allowed == null || allowed.contains(value.toLowerCase(Locale.ROOT));
+  }
+
+  public boolean isFoundIn(String... texts) {
+    return words.stream()
+        .allMatch(word ->
+            Stream.of(texts).anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(word)));
+  }
+}

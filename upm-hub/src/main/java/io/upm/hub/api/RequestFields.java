@@ -1,0 +1,178 @@
+package io.upm.hub.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Reads the fields of a JSON object as people type them: blanks around a value are dropped, an
+ * empty value counts as omitted, and numbers and booleans may be strings. All methods throw an
+ * {@link ApiProblem} that names the field.
+ */
+public final class RequestFields {
+  private static final int MAX_TEXT_LENGTH = 16_384;
+
+  private final ObjectNode values;
+  private final String prefix;
+
+  private RequestFields(ObjectNode values, String prefix) {
+    this.values = values;
+    this.prefix = prefix;
+  }
+
+  /**
+   * @param path the object's path in the request; empty for the body itself
+   */
+  public static RequestFields of(JsonNode value, String path) {
+    if (value.isMissingNode() || value.isNull()) {
+      return of(HubJson.object(), path);
+    }
+    if (!(value instanceof ObjectNode object)) {
+      throw ApiProblem.invalid(path.isEmpty() ? "body" : path, "It must be a JSON object.");
+    }
+    return new RequestFields(object, path.isEmpty() ? "" : path + ".");
+  }
+
+  /** Refuses all other fields, so that a misspelled one is not ignored. */
+  public RequestFields only(String... names) {
+    values.properties().stream()
+        .map(Map.Entry::getKey)
+        .filter(name -> !List.of(names).contains(name))
+        .findFirst()
+        .ifPresent(name -> {
+          throw ApiProblem.invalid(
+              path(name),
+              "This field is unknown. The fields are: %s."
+                  .formatted(names.length == 0 ? "none" : String.join(", ", names)));
+        });
+    return this;
+  }
+
+  public boolean has(String name) {
+    return values.hasNonNull(name);
+  }
+
+  /** Returns a field's path in the request, for messages. */
+  public String path(String name) {
+    return prefix + name;
+  }
+
+  public ObjectNode tree() {
+    return values;
+  }
+
+  public Optional<String> text(String name) {
+    return verbatim(name).map(String::strip).filter(text -> !text.isEmpty());
+  }
+
+  public String requiredText(String name) {
+    return text(name).orElseThrow(() -> missing(name));
+  }
+
+  /** Returns a value with its blanks, such as a password. */
+  public Optional<String> verbatim(String name) {
+    return has(name)
+        ? Optional.of(scalar(values.path(name), path(name))).filter(text -> !text.isEmpty())
+        : Optional.empty();
+  }
+
+  public Optional<Integer> integer(String name, int minimum, int maximum) {
+    return text(name).map(text -> parseInteger(path(name), text, minimum, maximum));
+  }
+
+  public Optional<Boolean> flag(String name) {
+    return text(name).map(text -> parseFlag(path(name), text));
+  }
+
+  /** Returns the choice as it is spelled in the list, whatever the case of the value. */
+  public Optional<String> choice(String name, List<String> allowed) {
+    return text(name).map(text -> parseChoice(path(name), text, allowed));
+  }
+
+  public RequestFields object(String name) {
+    return of(values.path(name), path(name));
+  }
+
+  public List<RequestFields> objects(String name) {
+    JsonNode items = array(name);
+    return IntStream.range(0, items.size())
+        .mapToObj(index -> of(items.path(index), "%s[%d]".formatted(path(name), index)))
+        .toList();
+  }
+
+  public List<String> texts(String name) {
+    return array(name)
+        .valueStream()
+        .map(item -> scalar(item, path(name)).strip())
+        .filter(text -> !text.isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  public Map<String, String> textMap(String name) {
+    var map = new TreeMap<String, String>();
+    object(name)
+        .values
+        .properties()
+        .forEach(entry ->
+            map.put(
+                entry.getKey().strip(),
+                scalar(entry.getValue(), path(name) + "." + entry.getKey()).strip()));
+    return map;
+  }
+
+  public ApiProblem missing(String name) {
+    return ApiProblem.invalid(path(name), "This field is required.");
+  }
+
+  private JsonNode array(String name) {
+    if (has(name) && !values.path(name).isArray()) {
+      throw ApiProblem.invalid(path(name), "It must be a list.");
+    }
+    return values.path(name);
+  }
+
+  private static String scalar(JsonNode value, String field) {
+    if (!value.isValueNode() || value.isNull()) {
+      throw ApiProblem.invalid(field, "It must be a string, a number or a boolean.");
+    }
+    String text = value.asText();
+    if (text.length() > MAX_TEXT_LENGTH || text.indexOf('\0') >= 0) {
+      throw ApiProblem.invalid(
+          field,
+          "Use at most %d characters, without the character NUL.".formatted(MAX_TEXT_LENGTH));
+    }
+    return text;
+  }
+
+  static int parseInteger(String field, String text, int minimum, int maximum) {
+    if (!text.matches("[-+]?\\d{1,9}")
+        || Integer.parseInt(text) < minimum
+        || Integer.parseInt(text) > maximum) {
+      throw ApiProblem.notAllowed(
+          field, text, "a whole number from %d to %d".formatted(minimum, maximum));
+    }
+    return Integer.parseInt(text);
+  }
+
+  static boolean parseFlag(String field, String text) {
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "true", "yes", "on", "1" -> true;
+      case "false", "no", "off", "0" -> false;
+      default -> throw ApiProblem.notAllowed(field, text, "true or false");
+    };
+  }
+
+  public static String parseChoice(String field, String text, List<String> allowed) {
+    return allowed.stream()
+        .filter(text::equalsIgnoreCase)
+        .findFirst()
+        .orElseThrow(
+            () -> ApiProblem.notAllowed(field, text, "one of " + String.join(", ", allowed)));
+  }
+}

@@ -1,0 +1,2856 @@
+openapi: 3.1.0
+info:
+  title: UPM hub
+  version: '1'
+  license: {name: Apache-2.0, identifier: Apache-2.0}
+  description: Manages the databases that UPM runs. Authenticate with an API token. A request with the session cookie that is not a GET, and every
+    login, also needs the header X-Requested-With.
+servers:
+  - {url: /api/v1}
+security:
+  - token: []
+  - session: []
+paths:
+  /session:
+    get:
+      operationId: getSession
+      tags: [Session]
+      summary: Returns who is signed in, and the ways to sign in.
+      security: []
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SessionState'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: signIn
+      tags: [Session]
+      summary: Signs in with a password.
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Login'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Me'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: signOut
+      tags: [Session]
+      summary: Signs out.
+      responses:
+        '204': {description: The request succeeded.}
+        default: {$ref: '#/components/responses/Problem'}
+  /session/link:
+    post:
+      operationId: signInWithLink
+      tags: [Session]
+      summary: Signs in with a one-time link.
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/LinkLogin'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Me'}
+        default: {$ref: '#/components/responses/Problem'}
+  /session/oidc:
+    get:
+      operationId: startOidc
+      tags: [Session]
+      summary: Redirects to the OIDC provider.
+      security: []
+      parameters:
+        - name: next
+          in: query
+          description: The console's path to return to.
+          schema: {type: string}
+      responses:
+        '302': {description: A redirect.}
+        default: {$ref: '#/components/responses/Problem'}
+  /session/oidc/callback:
+    get:
+      operationId: finishOidc
+      tags: [Session]
+      summary: Completes an OIDC login. A failure redirects to /login?error=REASON.
+      description: REASON is expired, denied, provider, conflict or disabled.
+      security: []
+      parameters:
+        - name: code
+          in: query
+          description: The authorization code.
+          schema: {type: string}
+        - name: state
+          in: query
+          description: The state of the request.
+          schema: {type: string}
+      responses:
+        '302': {description: A redirect.}
+        default: {$ref: '#/components/responses/Problem'}
+  /me:
+    get:
+      operationId: getMe
+      tags: [Session]
+      summary: Returns the current user.
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Me'}
+        default: {$ref: '#/components/responses/Problem'}
+  /me/password:
+    put:
+      operationId: changePassword
+      tags: [Session]
+      summary: Changes the password, and ends all other sessions.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PasswordChange'}
+      responses:
+        '204': {description: The request succeeded.}
+        default: {$ref: '#/components/responses/Problem'}
+  /me/permissions:
+    get:
+      operationId: getPermissions
+      tags: [Session]
+      summary: Returns what the current user may do.
+      parameters:
+        - name: cluster
+          in: query
+          description: Defaults to the hub's own cluster.
+          schema: {type: string}
+        - name: project
+          in: query
+          description: Defaults to all projects.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Permissions'}
+        default: {$ref: '#/components/responses/Problem'}
+  /me/sessions:
+    get:
+      operationId: listSessions
+      tags: [Session]
+      summary: Lists the sessions.
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SessionList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /me/sessions/{id}:
+    delete:
+      operationId: revokeSession
+      tags: [Session]
+      summary: Ends a session.
+      parameters:
+        - {$ref: '#/components/parameters/id'}
+      responses:
+        '204': {description: The request succeeded.}
+        default: {$ref: '#/components/responses/Problem'}
+  /me/tokens:
+    get:
+      operationId: listTokens
+      tags: [Session]
+      summary: Lists the API tokens.
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TokenList'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: createToken
+      tags: [Session]
+      summary: Creates an API token.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewToken'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Token'}
+        default: {$ref: '#/components/responses/Problem'}
+  /me/tokens/{id}:
+    delete:
+      operationId: revokeToken
+      tags: [Session]
+      summary: Revokes an API token.
+      parameters:
+        - {$ref: '#/components/parameters/id'}
+      responses:
+        '204': {description: The request succeeded.}
+        default: {$ref: '#/components/responses/Problem'}
+  /users:
+    get:
+      operationId: listUsers
+      tags: [Users]
+      summary: Lists the accounts.
+      parameters:
+        - {$ref: '#/components/parameters/filter'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/UserList'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: createUser
+      tags: [Users]
+      summary: Creates a local account.
+      parameters:
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewUser'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/User'}
+        default: {$ref: '#/components/responses/Problem'}
+  /users/{user}:
+    patch:
+      operationId: changeUser
+      tags: [Users]
+      summary: Changes an account.
+      parameters:
+        - {$ref: '#/components/parameters/user'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/UserChange'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/User'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteUser
+      tags: [Users]
+      summary: Deletes an account with its roles, sessions and tokens.
+      parameters:
+        - {$ref: '#/components/parameters/user'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '204': {description: The request succeeded.}
+        default: {$ref: '#/components/responses/Problem'}
+  /users/{user}/sessions:
+    delete:
+      operationId: revokeUserSessions
+      tags: [Users]
+      summary: Ends all sessions of an account, and revokes its tokens.
+      parameters:
+        - {$ref: '#/components/parameters/user'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '204': {description: The request succeeded.}
+        default: {$ref: '#/components/responses/Problem'}
+  /groups:
+    get:
+      operationId: listGroups
+      tags: [Users]
+      summary: Lists the groups.
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/GroupList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /groups/{group}:
+    put:
+      operationId: setGroupMembers
+      tags: [Users]
+      summary: Sets the members of a local group. A group exists while it has members.
+      parameters:
+        - {$ref: '#/components/parameters/group'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/GroupMembers'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Group'}
+        default: {$ref: '#/components/responses/Problem'}
+  /role-bindings:
+    get:
+      operationId: listRoleBindings
+      tags: [Users]
+      summary: Lists the roles that the caller may see.
+      parameters:
+        - name: cluster
+          in: query
+          description: Only this cluster.
+          schema: {type: string}
+        - name: project
+          in: query
+          description: Only this project.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RoleBindingList'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: grantRole
+      tags: [Users]
+      summary: Grants a role. Nobody can grant more than they have.
+      parameters:
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewRoleBinding'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /role-bindings/{id}:
+    delete:
+      operationId: revokeRole
+      tags: [Users]
+      summary: Revokes a role.
+      parameters:
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters:
+    get:
+      operationId: listClusters
+      tags: [Fleet]
+      summary: Lists the clusters.
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ClusterList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/nodes:
+    get:
+      operationId: listNodes
+      tags: [Fleet]
+      summary: Lists the nodes.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NodeList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/storage-classes:
+    get:
+      operationId: listStorageClasses
+      tags: [Fleet]
+      summary: Lists the storage classes.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StorageClassList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/engines:
+    get:
+      operationId: listEngines
+      tags: [Fleet]
+      summary: Lists the engines of the active plugins.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EngineList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/engines/{engine}:
+    get:
+      operationId: getEngine
+      tags: [Fleet]
+      summary: Returns an engine with its parameters.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/engine'}
+        - name: pluginVersion
+          in: query
+          description: Defaults to the active version.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Engine'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/plugins:
+    get:
+      operationId: listPlugins
+      tags: [Fleet]
+      summary: Lists the plugins.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PluginList'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: installPlugin
+      tags: [Fleet]
+      summary: Installs a plugin.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewPlugin'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/plugins/{id}:
+    patch:
+      operationId: upgradePlugin
+      tags: [Fleet]
+      summary: Upgrades a plugin. The plan shows the impact on each UnitSet.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PluginUpgrade'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: removePlugin
+      tags: [Fleet]
+      summary: Removes a plugin. This needs confirmation if UnitSets use it.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/plugins/{id}/rollback:
+    post:
+      operationId: rollBackPlugin
+      tags: [Fleet]
+      summary: Rolls a plugin back to a cached version.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PluginRollback'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /projects:
+    get:
+      operationId: listProjects
+      tags: [Fleet]
+      summary: Lists the projects that the caller may see.
+      parameters:
+        - name: cluster
+          in: query
+          description: Only this cluster.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ProjectList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects:
+    post:
+      operationId: createProject
+      tags: [Fleet]
+      summary: Creates a project.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewProject'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}:
+    delete:
+      operationId: deleteProject
+      tags: [Fleet]
+      summary: Deletes a Project object. Its namespace and databases are kept.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /problems:
+    get:
+      operationId: listProblems
+      tags: [Databases]
+      summary: Returns counts by health, and the problems, worst first.
+      parameters:
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ProblemList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /unitsets:
+    get:
+      operationId: listUnitSets
+      tags: [Databases]
+      summary: Lists the UnitSets of all clusters.
+      description: The filter has the keys cluster, project, engine and health.
+      parameters:
+        - {$ref: '#/components/parameters/filter'}
+        - name: sort
+          in: query
+          description: name, project, cluster, engine, version, health (the default), units, storageSize, lastBackup or created. The prefix -
+            reverses the order.
+          schema: {type: string}
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/UnitSetList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets:
+    post:
+      operationId: createUnitSet
+      tags: [Databases]
+      summary: Creates a database.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewUnitSet'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}:
+    get:
+      operationId: getUnitSet
+      tags: [Databases]
+      summary: Returns the status, or the object itself as YAML.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/UnitSetDetail'}
+            application/yaml:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: patchUnitSet
+      tags: [Databases]
+      summary: Changes the spec.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/UnitSetPatch'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteUnitSet
+      tags: [Databases]
+      summary: Deletes a UnitSet.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - name: deleteVolumes
+          in: query
+          description: Also deletes the PVCs with all data.
+          schema: {type: boolean}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/plan:
+    post:
+      operationId: planUnitSet
+      tags: [Databases]
+      summary: Previews a change of the spec.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/UnitSetPatch'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/operations:
+    get:
+      operationId: listOperations
+      tags: [Databases]
+      summary: Lists what can be done now, and what was done.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OperationList'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: startOperation
+      tags: [Databases]
+      summary: Starts an operation.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewOperation'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/operations/{id}:
+    delete:
+      operationId: cancelOperation
+      tags: [Databases]
+      summary: Cancels a running action.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/events:
+    get:
+      operationId: listEvents
+      tags: [Databases]
+      summary: Returns the latest 200 entries of the timeline, newest first.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EventList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/parameters:
+    get:
+      operationId: listParameters
+      tags: [Databases]
+      summary: Lists the parameters of the engine's version.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ParameterList'}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: changeParameters
+      tags: [Databases]
+      summary: Changes parameters.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ParameterChange'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/connection:
+    get:
+      operationId: getConnection
+      tags: [Databases]
+      summary: Returns how to connect.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Connection'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/connection/reveal:
+    post:
+      operationId: revealCredentials
+      tags: [Databases]
+      summary: Returns a connection Secret with its password. This is audited.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Reveal'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Credentials'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/units/{unit}/logs:
+    get:
+      operationId: getLogs
+      tags: [Databases]
+      summary: Returns a unit's log.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/unit'}
+        - name: tail
+          in: query
+          description: Number of last lines, from 1 to 5000. Defaults to 500.
+          schema: {type: integer}
+        - name: since
+          in: query
+          description: Only lines after this time.
+          schema: {type: string}
+        - name: source
+          in: query
+          description: all (the default), agent, engine or the name of a log file.
+          schema: {type: string}
+        - name: previous
+          in: query
+          description: The log from before the container's last restart.
+          schema: {type: boolean}
+        - name: follow
+          in: query
+          description: Streams one LogLine per line, as application/x-ndjson, for up to an hour.
+          schema: {type: boolean}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LogLineList'}
+            application/x-ndjson:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/units/{unit}/metrics:
+    get:
+      operationId: getMetrics
+      tags: [Databases]
+      summary: Returns a unit's metrics.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/unit'}
+        - name: range
+          in: query
+          description: Such as 15m (the default) or 24h. More than 15m needs Prometheus.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Metrics'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/databases:
+    get:
+      operationId: listDatabases
+      tags: [Databases]
+      summary: Lists the declared databases.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DatabaseList'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: createDatabase
+      tags: [Databases]
+      summary: Creates a database in the engine.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewDatabase'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/databases/{id}:
+    delete:
+      operationId: deleteDatabase
+      tags: [Databases]
+      summary: Deletes a Database object.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/id'}
+        - name: drop
+          in: query
+          description: Also drops the database with its data.
+          schema: {type: boolean}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/database-users:
+    get:
+      operationId: listDatabaseUsers
+      tags: [Databases]
+      summary: Lists the declared users.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DatabaseUserList'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: createDatabaseUser
+      tags: [Databases]
+      summary: Creates a user in the engine.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewDatabaseUser'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/database-users/{id}:
+    patch:
+      operationId: changeDatabaseUser
+      tags: [Databases]
+      summary: Changes a user's privileges.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/DatabaseUserChange'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteDatabaseUser
+      tags: [Databases]
+      summary: Deletes a DatabaseUser object.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/id'}
+        - name: drop
+          in: query
+          description: Also drops the user from the engine.
+          schema: {type: boolean}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/backups:
+    get:
+      operationId: listBackups
+      tags: [Backups]
+      summary: Lists the backups of a UnitSet, newest first, without log backups. The UnitSet may have been deleted.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupList'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: createBackup
+      tags: [Backups]
+      summary: Takes a backup now.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewBackup'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/backups/{id}:
+    delete:
+      operationId: discardBackup
+      tags: [Backups]
+      summary: Deletes a backup from its bucket.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/backup-schedules:
+    get:
+      operationId: listBackupSchedules
+      tags: [Backups]
+      summary: Lists the schedules.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupScheduleList'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: setBackupPolicy
+      tags: [Backups]
+      summary: Sets spec.backup.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BackupPolicy'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: removeBackupPolicy
+      tags: [Backups]
+      summary: Removes spec.backup. No backup is deleted.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/backups:
+    get:
+      operationId: listProjectBackups
+      tags: [Backups]
+      summary: Lists the backups of a project, also those of deleted UnitSets.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/restores:
+    post:
+      operationId: restore
+      tags: [Backups]
+      summary: Restores into a new UnitSet.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/Restore'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/backup-stores:
+    get:
+      operationId: listBackupStores
+      tags: [Backups]
+      summary: Lists the BackupStores.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BackupStoreList'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: createBackupStore
+      tags: [Backups]
+      summary: Creates a BackupStore.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewBackupStore'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/backup-stores/{id}:
+    delete:
+      operationId: deleteBackupStore
+      tags: [Backups]
+      summary: Deletes a BackupStore object. Nothing in its bucket is deleted.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /audit:
+    get:
+      operationId: listAudit
+      tags: [Audit]
+      summary: Lists the audit log, newest first.
+      description: The filter has the keys user, cluster, project, object, action and outcome.
+      parameters:
+        - {$ref: '#/components/parameters/filter'}
+        - name: from
+          in: query
+          description: Only entries from this time on.
+          schema: {type: string}
+        - name: until
+          in: query
+          description: Only entries before this time.
+          schema: {type: string}
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AuditList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /audit/export:
+    get:
+      operationId: exportAudit
+      tags: [Audit]
+      summary: Exports the audit log, newest first.
+      parameters:
+        - {$ref: '#/components/parameters/filter'}
+        - name: from
+          in: query
+          description: Only entries from this time on.
+          schema: {type: string}
+        - name: until
+          in: query
+          description: Only entries before this time.
+          schema: {type: string}
+        - name: format
+          in: query
+          description: Defaults to jsonl.
+          schema:
+            type: string
+            enum: [jsonl, csv]
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/x-ndjson:
+              schema: {type: string}
+            text/csv:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Problem'}
+  /audit/verify:
+    get:
+      operationId: verifyAudit
+      tags: [Audit]
+      summary: Checks the hash chain.
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AuditVerification'}
+        default: {$ref: '#/components/responses/Problem'}
+  /stream:
+    get:
+      operationId: stream
+      tags: [Stream]
+      summary: Sends the server-sent event change, with a StreamEvent, whenever something changes that the caller may see.
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            text/event-stream:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Problem'}
+  /openapi.yaml:
+    get:
+      operationId: getOpenApi
+      tags: [Stream]
+      summary: Returns this document.
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/yaml:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Problem'}
+components:
+  securitySchemes:
+    token: {type: http, scheme: bearer}
+    session: {type: apiKey, in: cookie, name: upm_session}
+  parameters:
+    cluster:
+      name: cluster
+      in: path
+      required: true
+      description: Name of the cluster.
+      schema: {type: string}
+    project:
+      name: project
+      in: path
+      required: true
+      description: Name of the project, which is a namespace.
+      schema: {type: string}
+    name:
+      name: name
+      in: path
+      required: true
+      description: Name of the UnitSet.
+      schema: {type: string}
+    unit:
+      name: unit
+      in: path
+      required: true
+      description: Name of the unit.
+      schema: {type: string}
+    engine:
+      name: engine
+      in: path
+      required: true
+      description: The value of spec.type.
+      schema: {type: string}
+    user:
+      name: user
+      in: path
+      required: true
+      description: Name of the account.
+      schema: {type: string}
+    group:
+      name: group
+      in: path
+      required: true
+      description: Name of the group.
+      schema: {type: string}
+    id:
+      name: id
+      in: path
+      required: true
+      description: Name or id of the object.
+      schema: {type: string}
+    filter:
+      name: filter
+      in: query
+      description: Words that must all occur, and terms of the form key:value or key:value1,value2.
+      schema: {type: string}
+    cursor:
+      name: cursor
+      in: query
+      description: The nextCursor of the previous page.
+      schema: {type: string}
+    limit:
+      name: limit
+      in: query
+      description: Size of a page, from 1 to 500. Defaults to 50.
+      schema: {type: integer}
+    dryRun:
+      name: dryRun
+      in: query
+      description: Checks and previews the change without making it.
+      schema: {type: boolean}
+    confirm:
+      name: confirm
+      in: query
+      description: The confirmation that the preview asks for.
+      schema: {type: string}
+    idempotencyKey:
+      name: Idempotency-Key
+      in: header
+      description: Up to 128 characters. For 24 hours, a repeated request with the same key gets the first response and changes nothing.
+      schema: {type: string}
+  responses:
+    Changed:
+      description: The change was planned or applied.
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Change'}
+    Started:
+      description: The change has started.
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Change'}
+    Problem:
+      description: The request failed.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+  schemas:
+    Problem:
+      type: object
+      description: An error, as RFC 9457 defines it.
+      required: [type, title, status, detail]
+      properties:
+        type: {type: string, description: 'A URN that ends with the reason, such as urn:upm:problem:invalid. The manual lists the reasons.'}
+        title: {type: string}
+        status: {type: integer}
+        detail: {type: string, description: 'What happened, why, and what to do.'}
+        errors:
+          type: array
+          items: {$ref: '#/components/schemas/FieldError'}
+    FieldError:
+      type: object
+      description: An invalid value.
+      required: [field, detail]
+      properties:
+        field: {type: string, description: 'Name or path of the field in the request, or in the manifest that it stands for.'}
+        detail: {type: string, description: 'The value, and what is allowed.'}
+    Change:
+      type: object
+      description: A change to a cluster. With dryRun it is only planned.
+      required: [state, summary, command, warnings, mayLoseData, plan]
+      properties:
+        state:
+          type: string
+          enum: [planned, applied, started]
+          description: started means that the operator is still working on it.
+        summary: {type: string}
+        command: {type: string, description: The upm or kubectl command that does the same.}
+        manifest: {type: string, description: 'The changed objects as YAML, without passwords.'}
+        warnings:
+          type: array
+          items: {type: string}
+        mayLoseData: {type: boolean}
+        confirmation: {type: string, description: 'If present, the change is made only with this text in the parameter confirm.'}
+        managedBy: {type: string, description: The GitOps tool that manages the object. The hub then refuses the change; commit the manifest instead.}
+        plan:
+          type: array
+          items: {$ref: '#/components/schemas/ObjectPlan'}
+        created: {$ref: '#/components/schemas/ObjectReference'}
+    ObjectReference:
+      type: object
+      description: A Kubernetes object.
+      required: [kind, name]
+      properties:
+        kind: {type: string}
+        name: {type: string}
+    ObjectPlan:
+      type: object
+      description: What happens to one object, as upm plan shows it.
+      required: [kind, namespace, name, verb, fields, problems, notes, units, files]
+      properties:
+        kind: {type: string}
+        namespace: {type: string}
+        name: {type: string}
+        verb:
+          type: string
+          enum: [CREATE, CHANGE, NOTHING]
+        fields:
+          type: array
+          items: {$ref: '#/components/schemas/FieldChange'}
+        problems:
+          type: array
+          items: {type: string}
+          description: Why the change would be refused.
+        notes:
+          type: array
+          items: {type: string}
+        units:
+          type: array
+          items: {$ref: '#/components/schemas/UnitPlan'}
+        files:
+          type: array
+          items: {$ref: '#/components/schemas/FileChange'}
+    FieldChange:
+      type: object
+      description: A changed field. The values are JSON, or empty if the field is absent.
+      required: [path, before, after]
+      properties:
+        path: {type: string}
+        before: {type: string}
+        after: {type: string}
+    UnitPlan:
+      type: object
+      description: What happens to one Pod.
+      required: [name, fate, turn, why]
+      properties:
+        name: {type: string}
+        fate:
+          type: string
+          enum: [MADE, REPLACED, RESIZED, KEPT, HELD_BACK, REMOVED]
+        turn: {type: integer, description: 'Its position in the rollout, or 0.'}
+        why: {type: string}
+    FileChange:
+      type: object
+      description: Changed lines of a configuration file, with the prefixes - and +.
+      required: [units, file, lines]
+      properties:
+        units:
+          type: array
+          items: {type: string}
+        file: {type: string}
+        lines:
+          type: array
+          items: {type: string}
+    SessionState:
+      type: object
+      description: Whether the caller is signed in, and how to sign in.
+      properties:
+        user: {$ref: '#/components/schemas/Me'}
+        oidcProvider: {type: string, description: 'Name of the OIDC provider, if one is configured.'}
+    Me:
+      type: object
+      description: The signed-in user.
+      required: [name, displayName, source, groups, hubVersion]
+      properties:
+        name: {type: string}
+        displayName: {type: string}
+        source:
+          type: string
+          enum: [local, oidc]
+        groups:
+          type: array
+          items: {type: string}
+        hubVersion: {type: string}
+    Login:
+      type: object
+      description: Credentials of a local account.
+      required: [name, password]
+      properties:
+        name: {type: string}
+        password: {type: string, format: password}
+      additionalProperties: false
+    LinkLogin:
+      type: object
+      description: The token of a one-time login link, which signs in the local account admin.
+      required: [token]
+      properties:
+        token: {type: string, format: password}
+        password: {type: string, format: password, description: A new password. It is required while admin has none.}
+      additionalProperties: false
+    PasswordChange:
+      type: object
+      description: A new password has 12 to 256 characters.
+      required: [currentPassword, password]
+      properties:
+        currentPassword: {type: string, format: password}
+        password: {type: string, format: password}
+      additionalProperties: false
+    BrowserSession:
+      type: object
+      description: A session of the current user.
+      required: [id, created, expires, address, current]
+      properties:
+        id: {type: string}
+        created: {type: string, format: date-time}
+        expires: {type: string, format: date-time}
+        address: {type: string}
+        current: {type: boolean}
+    SessionList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/BrowserSession'}
+    Token:
+      type: object
+      description: An API token.
+      required: [id, name, readOnly, created, expires]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        readOnly: {type: boolean}
+        created: {type: string, format: date-time}
+        expires: {type: string, format: date-time}
+        lastUsed: {type: string, format: date-time}
+        secret: {type: string, description: 'The value for the header Authorization. It is returned only once, on creation.'}
+    TokenList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Token'}
+    NewToken:
+      type: object
+      description: An API token to create.
+      required: [name]
+      properties:
+        name: {type: string}
+        expiresIn: {type: string, description: 'Lifetime such as 12h or 90d, at most 366d. Defaults to 30d.'}
+        readOnly: {type: boolean}
+      additionalProperties: false
+    Permission:
+      type: string
+      description: What a user may do. Kubernetes RBAC decides each of them.
+      enum: [view, operate, develop, own, grantRoles, readNodes, readPlugins, managePlugins, manageProjects, manageUsers, readAudit]
+    Permissions:
+      type: object
+      description: The permissions in a project, in its cluster, and in the hub.
+      required: [permissions]
+      properties:
+        permissions:
+          type: array
+          items: {$ref: '#/components/schemas/Permission'}
+    User:
+      type: object
+      description: An account.
+      required: [name, displayName, source, disabled, groups, created]
+      properties:
+        name: {type: string}
+        displayName: {type: string}
+        source:
+          type: string
+          enum: [local, oidc]
+        disabled: {type: boolean}
+        groups:
+          type: array
+          items: {type: string}
+        created: {type: string, format: date-time}
+        lastLogin: {type: string, format: date-time}
+    UserList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/User'}
+    NewUser:
+      type: object
+      description: A local account to create.
+      required: [name, password]
+      properties:
+        name: {type: string}
+        displayName: {type: string}
+        password: {type: string, format: password}
+        groups:
+          type: array
+          items: {type: string}
+      additionalProperties: false
+    UserChange:
+      type: object
+      description: The fields of an account to change. A new password and disabling end its sessions.
+      properties:
+        displayName: {type: string}
+        password: {type: string, format: password}
+        disabled: {type: boolean}
+        groups:
+          type: array
+          items: {type: string}
+      additionalProperties: false
+    Group:
+      type: object
+      description: A group. Those from the OIDC provider have the prefix oidc:.
+      required: [name, source, members]
+      properties:
+        name: {type: string}
+        source:
+          type: string
+          enum: [local, oidc]
+        members:
+          type: array
+          items: {type: string}
+    GroupList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Group'}
+    GroupMembers:
+      type: object
+      description: All members of a local group.
+      required: [members]
+      properties:
+        members:
+          type: array
+          items: {type: string}
+      additionalProperties: false
+    Role:
+      type: string
+      description: A ClusterRole of the chart.
+      enum: [viewer, operator, developer, owner, admin]
+    RoleBinding:
+      type: object
+      description: A role of a user or group.
+      required: [id, cluster, role, subjectKind, subject, removable]
+      properties:
+        id: {type: string}
+        cluster: {type: string}
+        project: {type: string, description: Absent for the whole cluster.}
+        role: {$ref: '#/components/schemas/Role'}
+        subjectKind:
+          type: string
+          enum: [user, group]
+        subject: {type: string}
+        removable: {type: boolean, description: False if the hub did not create the binding.}
+    RoleBindingList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/RoleBinding'}
+    NewRoleBinding:
+      type: object
+      description: A role to grant.
+      required: [cluster, role, subjectKind, subject]
+      properties:
+        cluster: {type: string}
+        project: {type: string, description: Omit it for the whole cluster.}
+        role: {$ref: '#/components/schemas/Role'}
+        subjectKind:
+          type: string
+          enum: [user, group]
+        subject: {type: string}
+      additionalProperties: false
+    Cluster:
+      type: object
+      description: A Kubernetes cluster.
+      required: [name, local, reachable, unitSets]
+      properties:
+        name: {type: string}
+        local: {type: boolean, description: Whether the hub runs in it.}
+        reachable: {type: boolean}
+        since: {type: string, format: date-time, description: When it became reachable or unreachable.}
+        message: {type: string, description: Why it is unreachable.}
+        unitSets: {type: integer, description: Number of UnitSets that the caller may see.}
+    ClusterList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Cluster'}
+    Node:
+      type: object
+      description: A Kubernetes node.
+      required: [name, ready, schedulable, kubeletVersion, architecture, cpu, memoryBytes, units, labels, taints]
+      properties:
+        name: {type: string}
+        ready: {type: boolean}
+        schedulable: {type: boolean}
+        zone: {type: string}
+        kubeletVersion: {type: string}
+        architecture: {type: string}
+        cpu: {type: number, description: Allocatable cores.}
+        memoryBytes: {type: integer, description: Allocatable memory.}
+        units: {type: integer, description: Number of database units on it.}
+        labels:
+          type: object
+          additionalProperties: {type: string}
+        taints:
+          type: array
+          items: {type: string}
+    NodeList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Node'}
+    StorageClass:
+      type: object
+      description: A storage class.
+      required: [name, provisioner, isDefault, expandable, reclaimPolicy, bindingMode]
+      properties:
+        name: {type: string}
+        provisioner: {type: string}
+        isDefault: {type: boolean}
+        expandable: {type: boolean}
+        reclaimPolicy: {type: string}
+        bindingMode: {type: string}
+    StorageClassList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/StorageClass'}
+    Project:
+      type: object
+      description: A namespace that has a Project object or UnitSets.
+      required: [cluster, name, declared, ready, unitSets, permissions]
+      properties:
+        cluster: {type: string}
+        name: {type: string}
+        declared: {type: boolean, description: Whether it has a Project object.}
+        ready: {type: boolean}
+        message: {type: string}
+        unitSets: {type: integer}
+        permissions:
+          type: array
+          items: {$ref: '#/components/schemas/Permission'}
+    ProjectList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Project'}
+    NewProject:
+      type: object
+      description: A Project to create. An existing namespace is adopted.
+      required: [name]
+      properties:
+        name: {type: string}
+      additionalProperties: false
+    FormSchema: {type: object, additionalProperties: true, description: 'The JSON Schema of a form. It is an object whose properties are strings
+        (with enum, pattern, minLength, maxLength), integers and numbers (with minimum, maximum), booleans, arrays, maps (additionalProperties)
+        or nested objects. Each may have a description and a default.'}
+    Engine:
+      type: object
+      description: The descriptors that the runtime publishes for one version of a plugin, in the kind Engine.
+      required: [type, displayName, plugin, series, modes, actions, topologies, parameters]
+      properties:
+        type: {type: string, description: The value of spec.type.}
+        displayName: {type: string}
+        plugin: {$ref: '#/components/schemas/EnginePlugin'}
+        series:
+          type: array
+          items: {$ref: '#/components/schemas/EngineSeries'}
+        defaults: {$ref: '#/components/schemas/EngineDefaults'}
+        minimumMemory: {type: string}
+        modes:
+          type: array
+          items: {$ref: '#/components/schemas/EngineMode'}
+        proxyFor: {type: string, description: The engine that this one is a proxy for.}
+        actions:
+          type: array
+          items: {$ref: '#/components/schemas/EngineAction'}
+        topologies:
+          type: array
+          items: {$ref: '#/components/schemas/EngineTopology'}
+        parameters:
+          type: array
+          items: {$ref: '#/components/schemas/EngineParameter'}
+          description: Empty in lists.
+        databases: {$ref: '#/components/schemas/Provisioning'}
+        users: {$ref: '#/components/schemas/Provisioning'}
+    EngineList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Engine'}
+    EnginePlugin:
+      type: object
+      description: The plugin that provides an engine.
+      required: [id, version, active, bundled]
+      properties:
+        id: {type: string}
+        version: {type: string}
+        active: {type: boolean, description: Whether UnitSets without a pinned version use it.}
+        bundled: {type: boolean, description: Whether it is part of the runtime's image.}
+    EngineSeries:
+      type: object
+      description: A release series, from since up to but not including until.
+      required: [name, since, until]
+      properties:
+        name: {type: string}
+        since: {type: string}
+        until: {type: string}
+    EngineDefaults:
+      type: object
+      description: What a new UnitSet gets for omitted fields. Without defaults, the version is required.
+      required: [version, memory, cpu, tls]
+      properties:
+        version: {type: string}
+        singleUnitMode: {type: string}
+        replicatedMode: {type: string}
+        memory: {type: string}
+        cpu: {type: string}
+        tls: {type: boolean}
+    EngineMode:
+      type: object
+      description: A value of spec.topology.mode.
+      required: [name, minimumUnits, description, archivesLogs]
+      properties:
+        name: {type: string}
+        minimumUnits: {type: integer}
+        topologyKind: {type: string}
+        description: {type: string}
+        backupAction: {type: string, description: The action of scheduled backups. Absent if spec.backup has no default for this mode.}
+        logAction: {type: string, description: The action that backs up logs.}
+        archivesLogs: {type: boolean, description: Whether the agents archive logs continuously.}
+    EngineAction:
+      type: object
+      description: An action that a GrpcCall can run.
+      required: [name, description, purpose, destructive, engineState, cancellable, schema]
+      properties:
+        name: {type: string}
+        description: {type: string}
+        purpose:
+          type: string
+          enum: [general, backup, restore, internal]
+        destructive: {type: boolean}
+        engineState:
+          type: string
+          enum: [running, stopped, any]
+        cancellable: {type: boolean}
+        schema: {$ref: '#/components/schemas/FormSchema'}
+    EngineTopology:
+      type: object
+      description: A topology kind, and the operations that its spec supports.
+      required: [kind, apiVersion, plural, roles, switchover, promotion, fencing]
+      properties:
+        kind: {type: string}
+        apiVersion: {type: string}
+        plural: {type: string}
+        roles:
+          type: array
+          items: {type: string}
+        switchover: {type: boolean}
+        promotion: {type: boolean}
+        fencing: {type: boolean}
+    EngineParameter:
+      type: object
+      description: An entry of spec.parameters. A * in the name stands for any text.
+      required: [name, type, values, allowed, defaultValue, impact, series, description]
+      properties:
+        name: {type: string}
+        type:
+          type: string
+          enum: [integer, size, decimal, boolean, enumeration, set, string]
+        unit: {type: string}
+        minimum: {type: string}
+        maximum: {type: string}
+        values:
+          type: array
+          items: {type: string}
+        allowed: {type: string}
+        defaultValue: {type: string}
+        impact:
+          type: string
+          enum: [dynamic, restart, immutable]
+        since: {type: string}
+        until: {type: string}
+        series:
+          type: array
+          items: {type: string}
+        description: {type: string}
+    Provisioning:
+      type: object
+      description: The fields that a Database or DatabaseUser of this engine may have.
+      required: [owner, host, grants, privileges]
+      properties:
+        options: {$ref: '#/components/schemas/FormSchema'}
+        owner: {type: boolean}
+        host: {type: boolean}
+        grants: {type: boolean}
+        privileges:
+          type: array
+          items: {type: string}
+          description: The privileges of a grant. Empty if the engine does not list them.
+    Plugin:
+      type: object
+      description: An installed or bundled plugin.
+      required: [id, bundled, state, unitSets, versions]
+      properties:
+        id: {type: string}
+        engine: {type: string}
+        bundled: {type: boolean, description: 'True if there is no Plugin object, so it comes from the runtime''s image.'}
+        version: {type: string}
+        desiredVersion: {type: string}
+        source: {type: string}
+        state:
+          type: string
+          enum: [ready, working, failed]
+        message: {type: string}
+        unitSets: {type: integer}
+        versions:
+          type: array
+          items: {$ref: '#/components/schemas/PluginVersion'}
+    PluginList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Plugin'}
+    PluginVersion:
+      type: object
+      description: A cached version.
+      required: [version, digest, phase, active, unitSets]
+      properties:
+        version: {type: string}
+        digest: {type: string}
+        phase: {type: string}
+        active: {type: boolean}
+        unitSets: {type: integer}
+        signedBy: {type: string}
+        tck: {type: string}
+    NewPlugin:
+      type: object
+      description: A plugin to install. It replaces a bundled plugin with the same id.
+      required: [id, version, source]
+      properties:
+        id: {type: string}
+        version: {type: string}
+        source: {type: string, description: 'A URL with oci://, https:// or file:///, in which {version} stands for the version.'}
+        digest: {type: string}
+        signaturePolicy:
+          type: string
+          enum: [Required, IfPresent, None]
+        pullSecret: {type: string}
+        images:
+          type: object
+          additionalProperties: {type: string}
+          description: Images by engine version or release series.
+      additionalProperties: false
+    PluginUpgrade:
+      type: object
+      description: Another version of a plugin.
+      required: [version]
+      properties:
+        version: {type: string}
+        source: {type: string}
+        digest: {type: string}
+      additionalProperties: false
+    PluginRollback:
+      type: object
+      description: A rollback.
+      properties:
+        version: {type: string, description: A cached version. Defaults to the previously active one.}
+      additionalProperties: false
+    Health:
+      type: string
+      description: 'Worst first. down: no unit is ready. degraded: not all of it is ready, or its spec is refused. warning: it is ready, but a
+        unit, schedule, database or user has a problem. changing: it is starting or updating.'
+      enum: [down, degraded, warning, changing, stopped, healthy]
+    UnitSetRow:
+      type: object
+      description: One UnitSet in a list.
+      required: [cluster, project, name, engine, version, mode, health, state, message, units, readyUnits, backupScheduled, created, stale]
+      properties:
+        cluster: {type: string}
+        project: {type: string}
+        name: {type: string}
+        engine: {type: string}
+        version: {type: string}
+        mode: {type: string}
+        health: {$ref: '#/components/schemas/Health'}
+        state: {type: string, description: The UnitSet's status.state.}
+        message: {type: string}
+        since: {type: string, format: date-time}
+        units: {type: integer}
+        readyUnits: {type: integer}
+        primary: {type: string}
+        storageSize: {type: string}
+        memory: {type: string}
+        lastBackup: {type: string, format: date-time}
+        backupScheduled: {type: boolean}
+        created: {type: string, format: date-time}
+        stale: {type: boolean, description: True while its cluster is unreachable. The row is then the last known state.}
+    UnitSetList:
+      type: object
+      description: A list.
+      required: [items, total]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/UnitSetRow'}
+        total: {type: integer, description: Number of matching rows on all pages.}
+        nextCursor: {type: string}
+    HealthCounts:
+      type: object
+      description: Numbers of UnitSets.
+      required: [down, degraded, warning, changing, stopped, healthy]
+      properties:
+        down: {type: integer}
+        degraded: {type: integer}
+        warning: {type: integer}
+        changing: {type: integer}
+        stopped: {type: integer}
+        healthy: {type: integer}
+    DatabaseProblem:
+      type: object
+      description: A UnitSet with a problem.
+      required: [unitSet, writable, concerns]
+      properties:
+        unitSet: {$ref: '#/components/schemas/UnitSetRow'}
+        writable:
+          type: string
+          enum: ['yes', 'no', unknown]
+        concerns:
+          type: array
+          items: {$ref: '#/components/schemas/Concern'}
+    ProblemList:
+      type: object
+      description: The overview.
+      required: [counts, withoutBackup, items, total, unreachableClusters]
+      properties:
+        counts: {$ref: '#/components/schemas/HealthCounts'}
+        withoutBackup: {type: integer, description: 'Number of UnitSets whose engine has backups, but that have no schedule.'}
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/DatabaseProblem'}
+        total: {type: integer}
+        nextCursor: {type: string}
+        unreachableClusters:
+          type: array
+          items: {$ref: '#/components/schemas/Cluster'}
+    Concern:
+      type: object
+      description: A problem with its hint, as upm status shows it.
+      required: [about, condition, reason, message, advice]
+      properties:
+        about: {type: string}
+        condition: {type: string, description: 'Type and status of the condition, or waiting.'}
+        reason: {type: string, description: 'The condition''s reason, or the awaited state.'}
+        message: {type: string}
+        since: {type: string, format: date-time}
+        deadline: {type: string, format: date-time}
+        advice: {type: string}
+        node: {type: string}
+    UnitSetDetail:
+      type: object
+      description: The status of a UnitSet.
+      required: [row, writable, status, spec, permissions]
+      properties:
+        row: {$ref: '#/components/schemas/UnitSetRow'}
+        writable:
+          type: string
+          enum: ['yes', 'no', unknown]
+        status: {$ref: '#/components/schemas/Status', description: What upm status -o json prints.}
+        spec: {type: object, additionalProperties: true, description: 'The spec, with the recorded defaults filled in.'}
+        pluginVersion: {type: string, description: The pinned plugin version.}
+        managedBy: {type: string}
+        proxyOf: {type: string, description: The database whose spec.proxy created this set.}
+        permissions:
+          type: array
+          items: {$ref: '#/components/schemas/Permission'}
+    Status:
+      type: object
+      description: The status of a UnitSet or its proxy.
+      required: [subject, units, topologies, services, declared, calls, backups, concerns]
+      properties:
+        subject: {$ref: '#/components/schemas/StatusSubject'}
+        units:
+          type: array
+          items: {$ref: '#/components/schemas/UnitStatus'}
+        topologies:
+          type: array
+          items: {$ref: '#/components/schemas/TopologyStatus'}
+        services:
+          type: array
+          items: {$ref: '#/components/schemas/ServiceStatus'}
+        declared:
+          type: array
+          items: {$ref: '#/components/schemas/DeclaredStatus'}
+        calls:
+          type: array
+          items: {$ref: '#/components/schemas/CallStatus'}
+        backups:
+          type: array
+          items: {$ref: '#/components/schemas/BackupStatus'}
+        concerns:
+          type: array
+          items: {$ref: '#/components/schemas/Concern'}
+        warnings:
+          type: array
+          items: {type: string}
+        connectionSecrets:
+          type: array
+          items: {type: string}
+        proxy: {$ref: '#/components/schemas/Status'}
+    StatusSubject:
+      type: object
+      description: The UnitSet itself.
+      required: [kind, namespace, name, ready, engine, version, mode, wantedUnits, readyUnits]
+      properties:
+        kind: {type: string}
+        namespace: {type: string}
+        name: {type: string}
+        ready: {type: boolean}
+        engine: {type: string}
+        version: {type: string}
+        mode: {type: string}
+        wantedUnits: {type: integer}
+        readyUnits: {type: integer}
+        paused: {type: boolean}
+        stopped: {type: string}
+    UnitStatus:
+      type: object
+      description: A unit.
+      required: [name, role, ready, state, position, node, address, agentVersion, plugin, restarts, volumes]
+      properties:
+        name: {type: string}
+        role: {type: string}
+        ready: {type: boolean}
+        state: {type: string}
+        lagSeconds: {type: integer}
+        position: {type: string}
+        node: {type: string}
+        address: {type: string}
+        agentVersion: {type: string}
+        plugin: {type: string}
+        restarts: {type: integer}
+        engineStarts: {type: integer}
+        volumes:
+          type: array
+          items: {$ref: '#/components/schemas/VolumeStatus'}
+    VolumeStatus:
+      type: object
+      description: A PVC.
+      required: [name, size, phase]
+      properties:
+        name: {type: string}
+        size: {type: string}
+        phase: {type: string}
+    TopologyStatus:
+      type: object
+      description: A topology object.
+      required: [kind, name, ready, source, message]
+      properties:
+        kind: {type: string}
+        name: {type: string}
+        ready: {type: boolean}
+        source: {type: string, description: The primary; empty if there is none.}
+        message: {type: string}
+    ServiceStatus:
+      type: object
+      description: A Service.
+      required: [name, type, address, dnsAddress, unit, endpoints]
+      properties:
+        name: {type: string}
+        type: {type: string}
+        address: {type: string}
+        dnsAddress: {type: string}
+        unit: {type: string}
+        endpoints:
+          type: array
+          items: {type: string}
+    DeclaredStatus:
+      type: object
+      description: A Database or DatabaseUser.
+      required: [kind, name, inEngine, ready]
+      properties:
+        kind: {type: string}
+        name: {type: string}
+        inEngine: {type: string}
+        ready: {type: boolean}
+    CallStatus:
+      type: object
+      description: A pending or running action.
+      required: [name, unit, action, running, message]
+      properties:
+        name: {type: string}
+        unit: {type: string}
+        action: {type: string}
+        running: {type: boolean}
+        percent: {type: integer}
+        secondsLeft: {type: integer}
+        message: {type: string}
+    BackupStatus:
+      type: object
+      description: One of the latest backups.
+      required: [name, unit, phase, verified, location]
+      properties:
+        name: {type: string}
+        unit: {type: string}
+        phase: {type: string}
+        ended: {type: string, format: date-time}
+        storedBytes: {type: integer}
+        verified: {type: string}
+        location: {type: string}
+    NewUnitSet:
+      type: object
+      description: A database to create. Omitted fields get the defaults of upm create, and passwords are generated.
+      required: [name, engine]
+      properties:
+        name: {type: string}
+        engine: {type: string}
+        version: {type: string}
+        mode: {type: string}
+        units: {type: integer}
+        storageSize: {type: string, description: Such as 10Gi or 10 GB. Defaults to 10Gi.}
+        storageClass: {type: string}
+        memory: {type: string}
+        cpu: {type: string}
+        parameters:
+          type: object
+          additionalProperties: {type: string}
+        nodeSelector:
+          type: object
+          additionalProperties: {type: string}
+        antiAffinity:
+          type: string
+          enum: [soft, hard]
+          description: Whether units should (soft) or must (hard) run on different nodes.
+        serviceType:
+          type: string
+          enum: [ClusterIP, NodePort, LoadBalancer]
+        backup: {$ref: '#/components/schemas/BackupPolicy'}
+        database: {type: string, description: 'A database to create in it, with an owner.'}
+        owner: {type: string}
+        proxy: {type: string, description: The engine of a proxy to put in front of it.}
+        spec: {type: object, additionalProperties: true, description: 'Further fields of the spec, which are merged over the others.'}
+      additionalProperties: false
+    UnitSetPatch:
+      type: object
+      description: A JSON merge patch of a UnitSet.
+      required: [spec]
+      properties:
+        spec: {type: object, additionalProperties: true}
+      additionalProperties: false
+    OperationOffer:
+      type: object
+      description: An operation, and whether it is possible now.
+      required: [id, description, group, mayLoseData, available, schema]
+      properties:
+        id: {type: string, description: 'switchover, promote, fence, unfence, rebuild, restart, scale, resize, upgrade, stop, start, hibernate,
+            pause, resume, or action: and the name of a plugin''s action.'}
+        description: {type: string}
+        group:
+          type: string
+          enum: [topology, lifecycle, capacity, engine]
+        mayLoseData: {type: boolean}
+        available: {type: boolean}
+        reason: {type: string, description: Why it is not available.}
+        schema: {$ref: '#/components/schemas/FormSchema'}
+    OperationRecord:
+      type: object
+      description: An action that runs or has run as a GrpcCall.
+      required: [name, action, unit, phase, message, created, cancellable, values, log]
+      properties:
+        name: {type: string}
+        action: {type: string}
+        unit: {type: string}
+        phase:
+          type: string
+          enum: [Pending, Running, Succeeded, Failed, Cancelled]
+        message: {type: string}
+        created: {type: string, format: date-time}
+        ended: {type: string, format: date-time}
+        percent: {type: integer}
+        secondsLeft: {type: integer}
+        cancellable: {type: boolean}
+        waitingFor: {$ref: '#/components/schemas/Wait'}
+        values:
+          type: object
+          additionalProperties: {type: string}
+        log:
+          type: array
+          items: {type: string}
+    Wait:
+      type: object
+      description: What is awaited, since when, and what the user can do.
+      required: [predicate]
+      properties:
+        predicate: {type: string}
+        since: {type: string, format: date-time}
+        unblock: {type: string}
+    OperationList:
+      type: object
+      description: The operations of a UnitSet.
+      required: [offers, items]
+      properties:
+        offers:
+          type: array
+          items: {$ref: '#/components/schemas/OperationOffer'}
+        progress: {type: string, description: 'What the operator is doing now, such as a rollout or a switchover.'}
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/OperationRecord'}
+          description: The latest 50, newest first.
+    NewOperation:
+      type: object
+      description: An operation to start.
+      required: [operation]
+      properties:
+        operation: {type: string}
+        parameters: {type: object, additionalProperties: true, description: The values of its form.}
+      additionalProperties: false
+    Event:
+      type: object
+      description: An entry of the timeline.
+      required: [time, kind, severity, object, title, message]
+      properties:
+        time: {type: string, format: date-time}
+        kind:
+          type: string
+          enum: [event, failover, operation, backup, change]
+        severity:
+          type: string
+          enum: [info, warning]
+        object: {type: string}
+        title: {type: string}
+        message: {type: string}
+        count: {type: integer}
+        user: {type: string, description: Who made the change through the hub.}
+        millis: {type: integer}
+        phases:
+          type: array
+          items: {$ref: '#/components/schemas/EventPhase'}
+    EventList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Event'}
+    EventPhase:
+      type: object
+      description: A phase of a failover or switchover.
+      required: [name, millis]
+      properties:
+        name: {type: string}
+        millis: {type: integer}
+    ParameterState:
+      type: object
+      description: A parameter of a UnitSet.
+      required: [name, pendingRestart, drifted]
+      properties:
+        name: {type: string}
+        definition: {$ref: '#/components/schemas/EngineParameter'}
+        desired: {type: string, description: The value in the spec.}
+        effective: {type: string, description: 'The value in effect, as far as it is known.'}
+        pendingRestart:
+          type: array
+          items: {type: string}
+          description: The units that need a restart for it.
+        drifted:
+          type: array
+          items: {type: string}
+          description: The units on which it was changed in the engine.
+    ParameterList:
+      type: object
+      description: A list.
+      required: [items, open]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/ParameterState'}
+        open: {type: boolean, description: Whether the engine accepts parameters that are not listed.}
+    ParameterChange:
+      type: object
+      description: New values by name. null returns a parameter to its default.
+      required: [parameters]
+      properties:
+        parameters:
+          type: object
+          additionalProperties:
+            type: [string, 'null']
+      additionalProperties: false
+    Connection:
+      type: object
+      description: How to connect. It has no passwords.
+      required: [endpoints, tls, logins, command]
+      properties:
+        endpoints:
+          type: array
+          items: {$ref: '#/components/schemas/ServiceStatus'}
+        tls: {type: boolean}
+        logins:
+          type: array
+          items: {$ref: '#/components/schemas/ConnectionLogin'}
+        command: {type: string, description: The command that opens a shell.}
+    ConnectionLogin:
+      type: object
+      description: A connection Secret.
+      required: [secret, administrator, revealable]
+      properties:
+        secret: {type: string}
+        administrator: {type: boolean}
+        user: {type: string, description: The name of a DatabaseUser in the engine.}
+        revealable: {type: boolean}
+    Reveal:
+      type: object
+      description: The connection Secret to read.
+      required: [secret]
+      properties:
+        secret: {type: string}
+      additionalProperties: false
+    Credentials:
+      type: object
+      description: The entries of a connection Secret, such as host, port, username, password and uri.
+      required: [entries]
+      properties:
+        entries:
+          type: object
+          additionalProperties: {type: string}
+    Backup:
+      type: object
+      description: A backup.
+      required: [name, unitSet, engine, action, content, phase, message, created, scheduled, restorable]
+      properties:
+        name: {type: string}
+        unitSet: {type: string}
+        engine: {type: string}
+        action: {type: string}
+        content:
+          type: string
+          enum: [full, incremental, partial]
+        phase:
+          type: string
+          enum: [Pending, Running, Succeeded, Failed, Discarding]
+        message: {type: string}
+        created: {type: string, format: date-time}
+        ended: {type: string, format: date-time}
+        percent: {type: integer}
+        storedBytes: {type: integer}
+        location: {type: string}
+        verified: {type: boolean}
+        scheduled: {type: boolean}
+        restorable: {type: boolean, description: Whether a new UnitSet can start from it.}
+    BackupList:
+      type: object
+      description: A list.
+      required: [items, total, pointInTime, actions]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Backup'}
+        total: {type: integer}
+        nextCursor: {type: string}
+        lastVerified: {type: string, format: date-time}
+        restorableFrom: {type: string, format: date-time, description: Start of the range for a point-in-time restore.}
+        restorableUntil: {type: string, format: date-time, description: 'Its end. Absent with continuous archiving, where it is close to now.'}
+        pointInTime: {type: boolean}
+        actions:
+          type: array
+          items: {$ref: '#/components/schemas/EngineAction'}
+          description: The engine's backup actions.
+    NewBackup:
+      type: object
+      description: A backup to take now.
+      properties:
+        store: {type: string, description: 'Defaults to that of the schedule, or the only one in the project.'}
+        action: {type: string}
+        parameters: {type: object, additionalProperties: true, description: Those that the store does not provide.}
+        verify: {type: boolean}
+        keep: {type: boolean, description: Exempts it from retention.}
+      additionalProperties: false
+    BackupPolicy:
+      type: object
+      description: The spec.backup of a UnitSet.
+      required: [store]
+      properties:
+        store: {type: string}
+        schedule: {type: string, description: In cron format.}
+        timeZone: {type: string}
+        keepFor: {type: string, description: Such as 14d.}
+        action: {type: string}
+        archiveLogs: {type: boolean}
+        logSchedule: {type: string}
+        verify: {type: boolean}
+      additionalProperties: false
+    BackupSchedule:
+      type: object
+      description: A BackupSchedule.
+      required: [name, schedule, timeZone, action, suspended]
+      properties:
+        name: {type: string}
+        schedule: {type: string}
+        timeZone: {type: string}
+        action: {type: string}
+        suspended: {type: boolean}
+        lastSuccess: {type: string, format: date-time}
+        next: {type: string, format: date-time}
+        problem: {type: string}
+    BackupScheduleList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/BackupSchedule'}
+        policy: {$ref: '#/components/schemas/BackupPolicy'}
+    BackupStore:
+      type: object
+      description: A bucket for backups.
+      required: [name, bucket, encrypted]
+      properties:
+        name: {type: string}
+        bucket: {type: string}
+        prefix: {type: string}
+        endpoint: {type: string}
+        region: {type: string}
+        encrypted: {type: boolean}
+    BackupStoreList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/BackupStore'}
+    NewBackupStore:
+      type: object
+      description: A BackupStore to create. The keys go into a new Secret. Without them, the Pods' role is used.
+      required: [name, bucket]
+      properties:
+        name: {type: string}
+        bucket: {type: string}
+        prefix: {type: string}
+        endpoint: {type: string}
+        region: {type: string}
+        accessKey: {type: string, format: password}
+        secretKey: {type: string, format: password}
+        caCertificate: {type: string, description: A private CA in PEM format.}
+        encryptionKey: {type: string, format: password, description: Turns encryption on.}
+      additionalProperties: false
+    Restore:
+      type: object
+      description: A restore into a new UnitSet. Without backup and until, the latest state is restored.
+      required: [name, from]
+      properties:
+        name: {type: string}
+        from: {type: string, description: The UnitSet that was backed up. It may have been deleted.}
+        backup: {type: string}
+        until: {type: string, description: 'A time with its zone, or latest.'}
+        units: {type: integer}
+        storageSize: {type: string}
+        continueBackups: {type: boolean}
+      additionalProperties: false
+    Database:
+      type: object
+      description: A declared database.
+      required: [name, inEngine, options, ready, message, dropsOnDelete]
+      properties:
+        name: {type: string}
+        inEngine: {type: string, description: Its name in the engine.}
+        owner: {type: string}
+        options:
+          type: object
+          additionalProperties: {type: string}
+        ready: {type: boolean}
+        message: {type: string}
+        dropsOnDelete: {type: boolean}
+    DatabaseList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Database'}
+    NewDatabase:
+      type: object
+      description: A database to create.
+      required: [name]
+      properties:
+        name: {type: string, description: Its name in the engine.}
+        owner: {type: string}
+        options:
+          type: object
+          additionalProperties: {type: string}
+      additionalProperties: false
+    Grant:
+      type: object
+      description: Privileges in one database.
+      required: [database, privileges]
+      properties:
+        database: {type: string}
+        privileges:
+          type: array
+          items: {type: string}
+      additionalProperties: false
+    DatabaseUser:
+      type: object
+      description: A declared user.
+      required: [name, inEngine, grants, options, ready, message, dropsOnDelete]
+      properties:
+        name: {type: string}
+        inEngine: {type: string}
+        host: {type: string}
+        grants:
+          type: array
+          items: {$ref: '#/components/schemas/Grant'}
+        options:
+          type: object
+          additionalProperties: {type: string}
+        ready: {type: boolean}
+        message: {type: string}
+        connectionSecret: {type: string}
+        ownerOf: {type: string, description: The Database that created it. Such a user is changed and deleted through that.}
+        dropsOnDelete: {type: boolean}
+    DatabaseUserList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/DatabaseUser'}
+    NewDatabaseUser:
+      type: object
+      description: A user to create, with a generated password.
+      required: [name]
+      properties:
+        name: {type: string, description: Its name in the engine.}
+        host: {type: string}
+        grants:
+          type: array
+          items: {$ref: '#/components/schemas/Grant'}
+        options:
+          type: object
+          additionalProperties: {type: string}
+      additionalProperties: false
+    DatabaseUserChange:
+      type: object
+      description: All privileges and options of a user.
+      required: [grants]
+      properties:
+        grants:
+          type: array
+          items: {$ref: '#/components/schemas/Grant'}
+        options:
+          type: object
+          additionalProperties: {type: string}
+      additionalProperties: false
+    LogLine:
+      type: object
+      description: A line of a log.
+      required: [time, source, text]
+      properties:
+        time: {type: string, description: RFC 3339 with nanoseconds.}
+        source: {type: string, description: 'agent, engine, or the name of one of the engine''s log files.'}
+        text: {type: string}
+    LogLineList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/LogLine'}
+    MetricSeries:
+      type: object
+      description: A time series. A counter is returned as its rate per second.
+      required: [name, labels, help, rate, values]
+      properties:
+        name: {type: string}
+        labels:
+          type: object
+          additionalProperties: {type: string}
+        help: {type: string}
+        rate: {type: boolean}
+        values:
+          type: array
+          items:
+            type: [number, 'null']
+          description: One for each timestamp.
+    Metrics:
+      type: object
+      description: The metrics of a unit.
+      required: [source, timestamps, series]
+      properties:
+        source:
+          type: string
+          enum: [agent, prometheus]
+        timestamps:
+          type: array
+          items: {type: integer}
+          description: Unix times in seconds.
+        series:
+          type: array
+          items: {$ref: '#/components/schemas/MetricSeries'}
+        message: {type: string, description: Why the last sample is missing.}
+    AuditEntry:
+      type: object
+      description: A change or login.
+      required: [sequence, time, user, via, address, action, cluster, project, object, summary, diff, outcome, message, hash]
+      properties:
+        sequence: {type: integer}
+        time: {type: string, format: date-time}
+        user: {type: string}
+        via: {type: string, description: 'session, or token: and the token''s name.'}
+        address: {type: string}
+        action: {type: string}
+        cluster: {type: string}
+        project: {type: string}
+        object: {type: string}
+        summary: {type: string}
+        diff: {type: string, description: 'What was requested, without secrets.'}
+        outcome:
+          type: string
+          enum: [started, succeeded, failed, denied]
+          description: started means that the result is not known.
+        message: {type: string}
+        hash: {type: string}
+    AuditList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/AuditEntry'}
+        nextCursor: {type: string}
+    AuditVerification:
+      type: object
+      description: The result of checking the hash chain.
+      required: [intact, rows, head, message]
+      properties:
+        intact: {type: boolean}
+        rows: {type: integer}
+        head: {type: string, description: The last hash. Keep it elsewhere to detect that the whole chain was rewritten.}
+        message: {type: string}
+    StreamEvent:
+      type: object
+      description: The data of the event change.
+      required: [key, revision]
+      properties:
+        key: {type: string, description: 'unitsets/CLUSTER/PROJECT/NAME, projects/CLUSTER, engines/CLUSTER, plugins/CLUSTER, clusters, users,
+            audit, or all after a connect or a gap.'}
+        revision: {type: integer}
