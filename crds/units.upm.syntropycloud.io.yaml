@@ -4441,9 +4441,24 @@ spec:
               configSyncStatus:
                 description: Whether the engine's configuration matches the spec.
                 properties:
+                  drifted:
+                    description: "Parameters that were changed in the running engine, outside of UPM."
+                    items:
+                      type: string
+                    type: array
+                  effective:
+                    additionalProperties:
+                      type: string
+                    description: "Running values of the parameters in pendingRestart and drifted, where the agent knows them."
+                    type: object
                   lastTransitionTime:
                     description: When the status last changed.
                     type: string
+                  pendingRestart:
+                    description: Parameters whose new values take effect at the next restart.
+                    items:
+                      type: string
+                    type: array
                   status:
                     description: "True, False or Unknown."
                     type: string

@@ -21,6 +21,9 @@ public final class Names {
   /** Version of the kind FailoverRecord. */
   public static final String RECORD_VERSION = "v1alpha1";
 
+  /** Version of the kind Engine. */
+  public static final String ENGINE_VERSION = "v1alpha1";
+
   /** On a GrpcCall: the Database that it provisions. */
   public static final String LABEL_DATABASE = "upm.io/database";
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The observed state of a Unit. */
@@ -87,11 +88,29 @@ public record UnitStatus(
       @JsonProperty("ip") @JsonPropertyDescription("IPv4 or IPv6 address.") String ip) {}
 
   /** Whether the configuration is in effect. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public record ConfigSyncStatus(
       @JsonPropertyDescription("True, False or Unknown.") @Nullable String status,
-      @JsonPropertyDescription("When the status last changed.")
-          @Nullable String lastTransitionTime) {}
+      @JsonPropertyDescription("When the status last changed.") @Nullable String lastTransitionTime,
+      @JsonPropertyDescription("Parameters whose new values take effect at the next restart.")
+          List<String> pendingRestart,
+      @JsonPropertyDescription(
+              "Parameters that were changed in the running engine, outside of UPM.")
+          List<String> drifted,
+      @JsonPropertyDescription(
+              "Running values of the parameters in pendingRestart and drifted, where the agent knows them.")
+          Map<String, String> effective) {
+
+    public ConfigSyncStatus {
+      pendingRestart = Lists.copy(pendingRestart);
+      drifted = Lists.copy(drifted);
+      effective = Lists.copy(effective);
+    }
+
+    public ConfigSyncStatus(@Nullable String status, @Nullable String lastTransitionTime) {
+      this(status, lastTransitionTime, List.of(), List.of(), Map.of());
+    }
+  }
 
   /** The status of a PVC. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)

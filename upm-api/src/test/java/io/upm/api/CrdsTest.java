@@ -100,7 +100,8 @@ class CrdsTest {
         BackupStore.class,
         Database.class,
         DatabaseUser.class,
-        FailoverRecord.class);
+        FailoverRecord.class,
+        EngineResource.class);
   }
 
   @ParameterizedTest

@@ -24,6 +24,7 @@ public final class InstalledKinds {
           "BackupStore",
           "Database",
           "DatabaseUser",
+          "Engine",
           "FailoverRecord",
           "Plugin");
 

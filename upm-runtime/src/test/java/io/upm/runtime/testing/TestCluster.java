@@ -48,6 +48,7 @@ public final class TestCluster implements AutoCloseable {
           "backupstores.upm.syntropycloud.io",
           "databases.upm.syntropycloud.io",
           "databaseusers.upm.syntropycloud.io",
+          "engines.upm.syntropycloud.io",
           "failoverrecords.upm.syntropycloud.io");
 
   private static final String OCCUPIED =
