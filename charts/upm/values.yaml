@@ -107,3 +107,67 @@ nodeSelector: {}
 tolerations: []
 affinity: {}
 podAnnotations: {}
+
+# The REST API and web console.
+hub:
+  # The hub needs a volume, and its service account may impersonate any user, so it is installed only on request.
+  enabled: false
+  image:
+    reference: upm.local/upm-hub:0.2.0
+    pullPolicy: IfNotPresent
+  # The name of this cluster in the console and in the API's paths.
+  clusterName: local
+  # The address that users open, without a path: https://upm.example.com. The default is that of the Ingress. OIDC needs one.
+  url: ""
+  # The number of proxies in front of the hub that append to X-Forwarded-For. The default is 1 with the Ingress, and 0 without.
+  trustedProxies: null
+  # A Prometheus that scrapes the agents: http://prometheus.monitoring:9090. Without it, charts show at most the last 15 minutes.
+  prometheusUrl: ""
+  # The volume of the SQLite file with users, tokens and the audit log. The PVC is kept when the release is uninstalled.
+  persistence:
+    # false: all of that is lost with the Pod.
+    enabled: true
+    size: 1Gi
+    # The default is the cluster's default storage class.
+    storageClassName: ""
+    existingClaim: ""
+  service:
+    type: ClusterIP
+    port: 80
+    # For the types NodePort and LoadBalancer. 0 lets Kubernetes choose.
+    nodePort: 0
+    annotations: {}
+  ingress:
+    enabled: false
+    className: ""
+    host: ""
+    annotations: {}
+    tls:
+      enabled: true
+      # The Secret with the certificate. Without one, the ingress controller uses its default certificate.
+      secretName: ""
+  # Single sign-on with OpenID Connect. It is enabled when an issuer is set.
+  oidc:
+    issuer: ""
+    clientId: ""
+    # A Secret in the release's namespace. A public client has none.
+    clientSecret: {secretName: "", key: clientSecret}
+    # A Secret with the provider's CA certificates in PEM, if Java doesn't trust them.
+    ca: {secretName: "", key: ca.crt}
+    # The provider's name on the login page, the scopes, and the claims with the user's name and groups. Empty means the hub's default.
+    name: ""
+    scopes: []
+    userClaim: ""
+    groupsClaim: ""
+  resources:
+    requests:
+      cpu: 50m
+      memory: 256Mi
+    limits:
+      memory: 384Mi
+  # Needs the CRDs of the Prometheus operator.
+  serviceMonitor: {enabled: false, interval: 30s, labels: {}}
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}
+  podAnnotations: {}

@@ -19,3 +19,26 @@ app.kubernetes.io/version: {{ include "upm.labelValue" .Chart.AppVersion }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ include "upm.labelValue" (printf "%s-%s" .Chart.Name .Chart.Version) }}
 {{- end -}}
+
+{{- define "upm.hub.selector" -}}
+app.kubernetes.io/name: upm-hub
+app.kubernetes.io/instance: {{ .Release.Name }}
+{{- end -}}
+
+{{- define "upm.hub.labels" -}}
+{{ include "upm.hub.selector" . }}
+app.kubernetes.io/version: {{ include "upm.labelValue" .Chart.AppVersion }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+helm.sh/chart: {{ include "upm.labelValue" (printf "%s-%s" .Chart.Name .Chart.Version) }}
+{{- end -}}
+
+{{/* The hub's public URL without a trailing slash, or nothing. */}}
+{{- define "upm.hub.url" -}}
+{{- with .Values.hub -}}
+{{- if .url -}}
+{{ trimSuffix "/" .url }}
+{{- else if .ingress.enabled -}}
+{{ ternary "https" "http" .ingress.tls.enabled }}://{{ .ingress.host }}
+{{- end -}}
+{{- end -}}
+{{- end -}}

@@ -1,0 +1,310 @@
+{{- if (.Values.hub).enabled }}
+{{- $hub := .Values.hub }}
+{{- if not (and $hub.persistence $hub.service $hub.oidc $hub.serviceMonitor) }}
+{{- fail "hub: the chart's default values are missing. Upgrade with --reset-then-reuse-values instead of --reuse-values." }}
+{{- end }}
+{{- if and $hub.ingress.enabled (not $hub.ingress.host) }}
+{{- fail "hub.ingress.host is empty. Set it to the hub's host name, such as upm.example.com." }}
+{{- end }}
+{{- $url := include "upm.hub.url" . }}
+{{- if and $hub.oidc.issuer (not $hub.oidc.clientId) }}
+{{- fail "hub.oidc.clientId is empty. Set it to the id of the hub's client at the provider in hub.oidc.issuer." }}
+{{- end }}
+{{- if and $hub.oidc.issuer (not $url) }}
+{{- fail "hub.oidc needs the hub's public URL, to which the provider redirects. Set hub.url or enable hub.ingress." }}
+{{- end }}
+{{- $clientSecret := and $hub.oidc.issuer $hub.oidc.clientSecret.secretName }}
+{{- $ca := and $hub.oidc.issuer $hub.oidc.ca.secretName }}
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: upm-hub
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "upm.hub.labels" . | nindent 4 }}
+spec:
+  # The store is one SQLite file, which only one Pod may open.
+  replicas: 1
+  strategy:
+    type: Recreate
+  selector:
+    matchLabels: {{- include "upm.hub.selector" . | nindent 6 }}
+  template:
+    metadata:
+      labels: {{- include "upm.hub.labels" . | nindent 8 }}
+      {{- with $hub.podAnnotations }}
+      annotations: {{- toYaml . | nindent 8 }}
+      {{- end }}
+    spec:
+      serviceAccountName: upm-hub
+      {{- with .Values.imagePullSecrets }}
+      imagePullSecrets: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 15
+      securityContext:
+        runAsNonRoot: true
+        {{- /* OpenShift assigns its own user ids, and rejects others. */}}
+        {{- if not (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
+        runAsUser: 65532
+        runAsGroup: 65532
+        fsGroup: 65532
+        # Otherwise each start makes the store's files readable by the group again.
+        fsGroupChangePolicy: OnRootMismatch
+        {{- end }}
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: hub
+          image: {{ $hub.image.reference }}
+          imagePullPolicy: {{ $hub.image.pullPolicy }}
+          env:
+            - name: UPM_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: UPM_HUB_DATA
+              value: /var/lib/upm-hub
+            - name: UPM_HUB_CLUSTER_NAME
+              value: {{ $hub.clusterName | quote }}
+            - name: UPM_PLAN_SERVICE
+              value: {{ .Release.Namespace }}/{{ include "upm.name" . }}-webhook:443
+            - name: UPM_PLAN_TOKEN_FILE
+              value: /var/run/secrets/upm/plan/token
+            - name: UPM_HUB_TRUSTED_PROXIES
+              {{- if kindIs "invalid" $hub.trustedProxies }}
+              value: {{ ternary "1" "0" $hub.ingress.enabled | quote }}
+              {{- else }}
+              value: {{ $hub.trustedProxies | quote }}
+              {{- end }}
+            {{- with $url }}
+            - name: UPM_HUB_URL
+              value: {{ . | quote }}
+            {{- end }}
+            {{- with $hub.prometheusUrl }}
+            - name: UPM_HUB_PROMETHEUS_URL
+              value: {{ . | quote }}
+            {{- end }}
+            {{- if $hub.oidc.issuer }}
+            {{- with $hub.oidc }}
+            {{- $settings := dict "ISSUER" .issuer "CLIENT_ID" .clientId "NAME" .name "SCOPES" (join " " .scopes) "USER_CLAIM" .userClaim "GROUPS_CLAIM" .groupsClaim }}
+            {{- range $name, $value := $settings }}
+            {{- if $value }}
+            - name: UPM_HUB_OIDC_{{ $name }}
+              value: {{ $value | quote }}
+            {{- end }}
+            {{- end }}
+            {{- end }}
+            {{- end }}
+            {{- if $clientSecret }}
+            - name: UPM_HUB_OIDC_CLIENT_SECRET_FILE
+              value: /var/run/secrets/upm/oidc-client/secret
+            {{- end }}
+            {{- if $ca }}
+            - name: UPM_HUB_OIDC_CA_FILE
+              value: /var/run/secrets/upm/oidc-ca/ca.crt
+            {{- end }}
+          ports:
+            - name: http
+              containerPort: 8080
+            - name: admin
+              containerPort: 8081
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          startupProbe:
+            httpGet:
+              path: /healthz
+              port: admin
+            periodSeconds: 1
+            failureThreshold: 300
+          livenessProbe:
+            httpGet:
+              path: /healthz
+              port: admin
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            httpGet:
+              path: /readyz
+              port: admin
+            periodSeconds: 2
+            timeoutSeconds: 2
+          resources: {{- toYaml $hub.resources | nindent 12 }}
+          volumeMounts:
+            - name: data
+              mountPath: /var/lib/upm-hub
+            - name: tmp
+              mountPath: /tmp
+            - name: plan-token
+              mountPath: /var/run/secrets/upm/plan
+              readOnly: true
+            {{- if $clientSecret }}
+            - name: oidc-client
+              mountPath: /var/run/secrets/upm/oidc-client
+              readOnly: true
+            {{- end }}
+            {{- if $ca }}
+            - name: oidc-ca
+              mountPath: /var/run/secrets/upm/oidc-ca
+              readOnly: true
+            {{- end }}
+      volumes:
+        - name: data
+          {{- if $hub.persistence.enabled }}
+          persistentVolumeClaim:
+            claimName: {{ $hub.persistence.existingClaim | default "upm-hub" }}
+          {{- else }}
+          emptyDir: {}
+          {{- end }}
+        - name: tmp
+          emptyDir:
+            sizeLimit: 64Mi
+        # Only the runtime accepts this token; the API server doesn't.
+        - name: plan-token
+          projected:
+            sources:
+              - serviceAccountToken:
+                  audience: upm-plan
+                  expirationSeconds: 3600
+                  path: token
+        {{- if $clientSecret }}
+        - name: oidc-client
+          secret:
+            secretName: {{ $clientSecret }}
+            defaultMode: 288 # 0440
+            items:
+              - key: {{ $hub.oidc.clientSecret.key | quote }}
+                path: secret
+        {{- end }}
+        {{- if $ca }}
+        - name: oidc-ca
+          secret:
+            secretName: {{ $ca }}
+            items:
+              - key: {{ $hub.oidc.ca.key | quote }}
+                path: ca.crt
+        {{- end }}
+      {{- $nodes := dict "kubernetes.io/os" "linux" }}
+      {{- with .Values.architecture }}
+      {{- $_ := set $nodes "kubernetes.io/arch" . }}
+      {{- end }}
+      nodeSelector: {{- merge (dict) $hub.nodeSelector $nodes | toYaml | nindent 8 }}
+      {{- with $hub.tolerations }}
+      tolerations: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- with $hub.affinity }}
+      affinity: {{- toYaml . | nindent 8 }}
+      {{- end }}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: upm-hub
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "upm.hub.labels" . | nindent 4 }}
+  {{- with $hub.service.annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  type: {{ $hub.service.type }}
+  selector: {{- include "upm.hub.selector" . | nindent 4 }}
+  ports:
+    - name: http
+      port: {{ $hub.service.port }}
+      targetPort: http
+      {{- if and $hub.service.nodePort (ne $hub.service.type "ClusterIP") }}
+      nodePort: {{ $hub.service.nodePort }}
+      {{- end }}
+---
+# A Service of its own, so that a load balancer in front of the console doesn't publish the metrics.
+apiVersion: v1
+kind: Service
+metadata:
+  name: upm-hub-metrics
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "upm.hub.labels" . | nindent 4 }}
+spec:
+  selector: {{- include "upm.hub.selector" . | nindent 4 }}
+  ports:
+    - name: metrics
+      port: 8081
+      targetPort: admin
+{{- if and $hub.persistence.enabled (not $hub.persistence.existingClaim) }}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: upm-hub
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "upm.hub.labels" . | nindent 4 }}
+  annotations:
+    # The users and the audit log outlive the release.
+    helm.sh/resource-policy: keep
+spec:
+  accessModes: [ReadWriteOnce]
+  {{- with $hub.persistence.storageClassName }}
+  storageClassName: {{ . | quote }}
+  {{- end }}
+  resources:
+    requests:
+      storage: {{ $hub.persistence.size }}
+{{- end }}
+{{- if $hub.ingress.enabled }}
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: upm-hub
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "upm.hub.labels" . | nindent 4 }}
+  {{- with $hub.ingress.annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  {{- with $hub.ingress.className }}
+  ingressClassName: {{ . | quote }}
+  {{- end }}
+  {{- if $hub.ingress.tls.enabled }}
+  tls:
+    - hosts: [{{ $hub.ingress.host | quote }}]
+      {{- with $hub.ingress.tls.secretName }}
+      secretName: {{ . | quote }}
+      {{- end }}
+  {{- end }}
+  rules:
+    - host: {{ $hub.ingress.host | quote }}
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service:
+                name: upm-hub
+                port:
+                  name: http
+{{- end }}
+{{- if $hub.serviceMonitor.enabled }}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: upm-hub
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- include "upm.hub.labels" . | nindent 4 }}
+    {{- with $hub.serviceMonitor.labels }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+spec:
+  selector:
+    matchLabels: {{- include "upm.hub.selector" . | nindent 6 }}
+  namespaceSelector:
+    matchNames: [{{ .Release.Namespace }}]
+  endpoints:
+    - port: metrics
+      interval: {{ $hub.serviceMonitor.interval }}
+{{- end }}
+{{- end }}
