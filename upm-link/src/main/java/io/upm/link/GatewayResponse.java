@@ -1,0 +1,41 @@
+package io.upm.link;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+
+/** A cluster's answer. Closing it ends a stream, also while another thread reads it. */
+public record GatewayResponse(int status, InputStream body) implements AutoCloseable {
+  private static final int MAX_BYTES = 32 << 20;
+
+  public static GatewayResponse of(int status, String body) {
+    return new GatewayResponse(
+        status, new ByteArrayInputStream(body.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  public boolean succeeded() {
+    return status / 100 == 2;
+  }
+
+  public byte[] bytes() throws IOException {
+    byte[] bytes = body.readNBytes(MAX_BYTES + 1);
+    if (bytes.length > MAX_BYTES) {
+      throw new IOException("the answer is larger than %d MiB".formatted(MAX_BYTES >> 20));
+    }
+    return bytes;
+  }
+
+  public String text() throws IOException {
+    return new String(bytes(), StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public void close() {
+    try {
+      body.close();
+    } catch (IOException ignored) {
+      // The connection is of no further use.
+    }
+  }
+}

@@ -1,0 +1,95 @@
+package io.upm.link.gateway;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.internal.SSLUtils;
+import io.upm.link.GatewayResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/** Sends HTTP requests to the API server with the process's own credentials. */
+public final class ApiServerClient implements AutoCloseable {
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+  private static final Path TOKEN_FILE = Path.of(Config.KUBERNETES_SERVICE_ACCOUNT_TOKEN_PATH);
+
+  private final Config config;
+  private final HttpClient http;
+
+  public ApiServerClient(Config config) {
+    this.config = config;
+    try {
+      SSLContext tls = SSLContext.getInstance("TLS");
+      tls.init(SSLUtils.keyManagers(config), SSLUtils.trustManagers(config), null);
+      // With HTTP/2, a log that nobody reads would use up the window of the shared connection.
+      this.http =
+          HttpClient.newBuilder()
+              .version(HttpClient.Version.HTTP_1_1)
+              .proxy(HttpClient.Builder.NO_PROXY)
+              .sslContext(tls)
+              .connectTimeout(CONNECT_TIMEOUT)
+              .build();
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalStateException(
+          "the credentials for the API server can't be read: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * @param timeout how long to wait for the response's headers
+   */
+  HttpRequest.Builder request(String path, Duration timeout) throws IOException {
+    var request =
+        HttpRequest.newBuilder(URI.create(config.getMasterUrl().replaceFirst("/$", "") + path))
+            .timeout(timeout);
+    token().ifPresent(token -> request.header("Authorization", "Bearer " + token));
+    return request;
+  }
+
+  GatewayResponse send(HttpRequest.Builder request) throws IOException {
+    try {
+      HttpResponse<InputStream> response =
+          http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+      return new GatewayResponse(response.statusCode(), response.body());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the request was interrupted");
+    } catch (IOException e) {
+      throw new IOException(
+          "the API server doesn't answer (%s)"
+              .formatted(Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName())),
+          e);
+    }
+  }
+
+  public GatewayResponse get(String path, Duration timeout) throws IOException {
+    return send(request(path, timeout));
+  }
+
+  /** The kubelet rotates a service account's token, so it is read each time. */
+  private Optional<String> token() throws IOException {
+    if (config.getOauthToken() != null) {
+      return Optional.of(config.getOauthToken());
+    }
+    return config.getFile() == null
+            && config.getAutoOAuthToken() != null
+            && Files.exists(TOKEN_FILE)
+        ? Optional.of(Files.readString(TOKEN_FILE).strip())
+        : Optional.ofNullable(config.getAutoOAuthToken());
+  }
+
+  @Override
+  public void close() {
+    http.shutdownNow();
+  }
+}
