@@ -1,0 +1,67 @@
+import { useTranslation } from 'react-i18next';
+import { createBackupStore } from '../api';
+import { ChangeDialog } from './ChangeDialog';
+import { TextField } from './Field';
+import { optional, useForm } from './form';
+
+interface Props {
+  cluster: string;
+  project: string;
+  /** Gets the name of the new BackupStore. */
+  onCreated?: (name: string) => void;
+  onClose: () => void;
+}
+
+export function BackupStoreDialog({ cluster, project, onCreated, onClose }: Props) {
+  const { t } = useTranslation();
+  const { values, bind } = useForm({
+    name: '',
+    bucket: '',
+    prefix: '',
+    endpoint: '',
+    region: '',
+    accessKey: '',
+    secretKey: '',
+    caCertificate: '',
+    encryptionKey: '',
+  });
+  const body = {
+    name: values.name.trim(),
+    bucket: values.bucket.trim(),
+    prefix: optional(values.prefix),
+    endpoint: optional(values.endpoint),
+    region: optional(values.region),
+    accessKey: optional(values.accessKey),
+    secretKey: optional(values.secretKey),
+    caCertificate: optional(values.caCertificate),
+    encryptionKey: values.encryptionKey || undefined,
+  };
+  return (
+    <ChangeDialog
+      title={t('store.create')}
+      description={t('store.description', { project })}
+      submitLabel={t('common.create')}
+      request={(options) => createBackupStore({ path: { cluster, project }, body, ...options })}
+      onDone={(change) => onCreated?.(change.created?.kind === 'BackupStore' ? change.created.name : body.name)}
+      onClose={onClose}
+    >
+      <div className="upm-fields">
+        <TextField {...bind('name')} label={t('common.name')} required />
+        <TextField {...bind('bucket')} label={t('store.bucket')} required />
+        <TextField {...bind('endpoint')} label={t('store.endpoint')} help={t('store.endpointHelp')} />
+        <TextField {...bind('region')} label={t('store.region')} />
+        <TextField {...bind('accessKey')} label={t('store.accessKey')} help={t('store.keysHelp')} />
+        <TextField {...bind('secretKey')} label={t('store.secretKey')} type="password" autoComplete="new-password" />
+        <TextField {...bind('prefix')} label={t('store.prefix')} help={t('store.prefixHelp')} />
+        <TextField
+          {...bind('encryptionKey')}
+          label={t('store.encryptionKey')}
+          help={t('store.encryptionHelp')}
+          type="password"
+          autoComplete="new-password"
+        />
+      </div>
+      <TextField {...bind('caCertificate')} label={t('store.ca')} help={t('store.caHelp')} rows={2} />
+    </ChangeDialog>
+  );
+}

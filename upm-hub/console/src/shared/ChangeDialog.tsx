@@ -1,0 +1,128 @@
+import { Button } from '@patternfly/react-core';
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useId, useState, type ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Change, FieldError } from '../api';
+import { ActionButton } from './ActionButton';
+import { findObstacle, useApplyChange, type ChangeRequest } from './change';
+import { ChangePreview } from './ChangePreview';
+import { Dialog } from './Dialog';
+import { TextField } from './Field';
+import { Loading } from './QueryState';
+
+export interface ChangeDialogProps {
+  title: string;
+  description?: ReactNode;
+  /** The verb on the button that makes the change. */
+  submitLabel: string;
+  danger?: boolean;
+  /** Why the form cannot be reviewed yet. */
+  incomplete?: string | false;
+  /** Called for the dry run, and again for the change: `(options) => createBackup({ path, body, ...options })`. */
+  request: ChangeRequest;
+  /** Called after onClose if the change was made. */
+  onDone?: (change: Change) => void;
+  onClose: () => void;
+  /** The form. Fields show their errors by themselves. Without a form, the dialog starts with the review. */
+  children?: ReactNode | ((errors: FieldError[]) => ReactNode);
+}
+
+/** The dialog for every write that returns a Change: a form, a review of the dry run, and then the change itself. */
+export function ChangeDialog({
+  title,
+  description,
+  submitLabel,
+  danger,
+  incomplete,
+  request,
+  onDone,
+  onClose,
+  children,
+}: ChangeDialogProps) {
+  const { t } = useTranslation();
+  const [typed, setTyped] = useState('');
+  const hasForm = Boolean(children);
+  const dryRun = async () => (await request({ query: { dryRun: true } })).data;
+  const onSubmit = useMutation({ mutationFn: dryRun });
+  const onOpen = useQuery({
+    queryKey: ['dry-run', useId()],
+    queryFn: dryRun,
+    enabled: !hasForm,
+    gcTime: 0,
+    staleTime: Infinity,
+  });
+  const apply = useApplyChange(request, (change) => {
+    onClose();
+    onDone?.(change);
+  });
+
+  const planned = hasForm ? onSubmit.data : onOpen.data;
+  const error = apply.error ?? (hasForm ? onSubmit.error : onOpen.error);
+  const busy = onSubmit.isPending || onOpen.isFetching || apply.isPending;
+  const obstacle = planned && findObstacle(planned, typed);
+  const disabledReason = planned
+    ? obstacle && t(obstacle, { text: planned.confirmation, tool: planned.managedBy })
+    : incomplete;
+  const risky = danger || planned?.mayLoseData;
+
+  function submit() {
+    if (busy || disabledReason) return;
+    if (planned) apply.mutate(planned);
+    else if (hasForm) onSubmit.mutate();
+    else void onOpen.refetch();
+  }
+
+  function backToForm() {
+    onSubmit.reset();
+    apply.reset();
+    setTyped('');
+  }
+
+  const footer = (form: string) => (
+    <>
+      {!planned?.managedBy && (
+        <ActionButton
+          type="submit"
+          form={form}
+          variant={planned && risky ? 'danger' : 'primary'}
+          isLoading={busy || undefined}
+          disabledReason={disabledReason}
+        >
+          {planned ? submitLabel : !hasForm && error ? t('common.retry') : t('change.review')}
+        </ActionButton>
+      )}
+      {planned && hasForm && (
+        <Button variant="secondary" isDisabled={busy} onClick={backToForm}>
+          {t('common.back')}
+        </Button>
+      )}
+      <Button variant="link" onClick={onClose}>
+        {t('common.cancel')}
+      </Button>
+    </>
+  );
+
+  return (
+    <Dialog
+      {...{ title, description, error, footer, onClose }}
+      danger={risky}
+      step={planned ? 'review' : 'form'}
+      onSubmit={submit}
+    >
+      {!planned && (typeof children === 'function' ? children(error?.errors ?? []) : children)}
+      {!planned && !hasForm && !error && <Loading />}
+      {planned && (
+        <ChangePreview change={planned}>
+          {planned.confirmation && !planned.managedBy && (
+            <TextField
+              name="confirm"
+              label={t('change.typeToConfirm', { text: planned.confirmation })}
+              value={typed}
+              onChange={setTyped}
+            />
+          )}
+        </ChangePreview>
+      )}
+    </Dialog>
+  );
+}

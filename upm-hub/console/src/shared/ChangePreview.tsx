@@ -1,0 +1,137 @@
+import { Alert, Label, type LabelProps } from '@patternfly/react-core';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Change, ObjectPlan, UnitPlan } from '../api';
+import { CodeBlock, CommandLine, Diff } from './CommandLine';
+import { DataTable } from './DataTable';
+import { NONE } from './format';
+
+const FATE_COLORS: Record<UnitPlan['fate'], LabelProps['color']> = {
+  MADE: 'green',
+  REPLACED: 'orange',
+  RESIZED: 'blue',
+  KEPT: 'grey',
+  HELD_BACK: 'yellow',
+  REMOVED: 'red',
+};
+
+const inRolloutOrder = (units: UnitPlan[]) =>
+  units.toSorted((a, b) => (a.turn || Number.MAX_SAFE_INTEGER) - (b.turn || Number.MAX_SAFE_INTEGER));
+
+function ObjectPlanView({ plan }: { plan: ObjectPlan }) {
+  const { t } = useTranslation();
+  const value = (json: string) => (json ? <code className="upm-break">{json}</code> : NONE);
+  return (
+    <div className="upm-plan upm-stack upm-tight">
+      <div className="upm-row">
+        <Label isCompact color={plan.verb === 'CREATE' ? 'green' : plan.verb === 'CHANGE' ? 'blue' : 'grey'}>
+          {t(`change.verb.${plan.verb}`)}
+        </Label>
+        <strong className="upm-break">
+          {plan.kind} {plan.namespace && `${plan.namespace}/`}
+          {plan.name}
+        </strong>
+      </div>
+      {plan.notes.map((note) => (
+        <p key={note} className="upm-message">
+          {note}
+        </p>
+      ))}
+      {plan.fields.length > 0 && plan.verb !== 'CREATE' && (
+        <DataTable
+          label={t('change.fields')}
+          rows={plan.fields}
+          rowKey={(field) => field.path}
+          columns={[
+            { title: t('change.field'), cell: (field) => value(field.path) },
+            { title: t('change.before'), cell: (field) => value(field.before) },
+            { title: t('change.after'), cell: (field) => value(field.after) },
+          ]}
+        />
+      )}
+      {plan.units.length > 0 && (
+        <DataTable
+          label={t('change.pods')}
+          rows={inRolloutOrder(plan.units)}
+          rowKey={(unit) => unit.name}
+          columns={[
+            plan.units.some((unit) => unit.turn > 0) && { title: t('change.turn'), cell: (unit) => unit.turn || NONE },
+            { title: 'Pod', cell: (unit) => <span className="upm-nowrap">{unit.name}</span> },
+            {
+              title: t('change.effect'),
+              cell: (unit) => (
+                <Label isCompact color={FATE_COLORS[unit.fate]}>
+                  {t(`change.fate.${unit.fate}`)}
+                </Label>
+              ),
+            },
+            plan.units.some((unit) => unit.why) && { title: t('change.why'), cell: (unit) => unit.why },
+          ]}
+        />
+      )}
+      {plan.files.map((file, index) => (
+        <details key={index} open={plan.verb !== 'CREATE'}>
+          <summary>{t('change.file', { file: file.file, units: file.units.join(', ') })}</summary>
+          <Diff lines={file.lines} label={file.file} />
+        </details>
+      ))}
+    </div>
+  );
+}
+
+interface Props {
+  change: Change;
+  /** Shows the YAML without a click. */
+  expandYaml?: boolean;
+  /** Shown between the warnings and the plan. */
+  children?: ReactNode;
+}
+
+/** Shows what a dry run found: risks first, then the plan, then how to do the same without the console. */
+export function ChangePreview({ change, expandYaml = false, children }: Props) {
+  const { t } = useTranslation();
+  const problems = change.plan.flatMap((object) => object.problems);
+  const paragraphs = (texts: string[]) =>
+    texts.map((text, index) => (
+      <p key={index} className="upm-message">
+        {text}
+      </p>
+    ));
+  return (
+    <div className="upm-stack">
+      <p className="upm-message upm-lead">{change.summary}</p>
+      {problems.length > 0 && (
+        <Alert variant="danger" isInline component="p" title={t('change.refused')}>
+          {paragraphs(problems)}
+        </Alert>
+      )}
+      {change.mayLoseData && <Alert variant="danger" isInline component="p" title={t('change.mayLoseData')} />}
+      {change.warnings.length > 0 && (
+        <Alert variant="warning" isInline component="p" title={t('change.warnings')}>
+          {paragraphs(change.warnings)}
+        </Alert>
+      )}
+      {change.managedBy && (
+        <Alert variant="info" isInline component="p" title={t('change.managed', { tool: change.managedBy })}>
+          {t('change.commitInstead')}
+        </Alert>
+      )}
+      {children}
+      {change.plan.map((plan) => (
+        <ObjectPlanView key={`${plan.kind}/${plan.namespace}/${plan.name}`} plan={plan} />
+      ))}
+      {change.manifest && (
+        <details open={expandYaml || Boolean(change.managedBy)}>
+          <summary>YAML</summary>
+          <CodeBlock text={change.manifest} label="YAML" />
+        </details>
+      )}
+      {change.command && !change.managedBy && (
+        <div className="upm-stack upm-tight">
+          <span className="upm-subtle upm-small">{t('change.command')}</span>
+          <CommandLine command={change.command} />
+        </div>
+      )}
+    </div>
+  );
+}

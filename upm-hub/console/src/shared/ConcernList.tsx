@@ -1,0 +1,37 @@
+import { useTranslation } from 'react-i18next';
+import type { Concern } from '../api';
+import { Time } from './Time';
+
+/** Lists problems with their cause and what to do about them. */
+export function ConcernList({ concerns }: { concerns: Concern[] }) {
+  const { t } = useTranslation();
+  return (
+    <ul className="upm-concerns">
+      {concerns.map((concern, index) => (
+        <li key={index}>
+          <div className="upm-row upm-small upm-subtle">
+            <strong className="upm-break">{concern.about}</strong>
+            <span className="upm-break">{concern.reason}</span>
+            {concern.node && <span>{t('concern.node', { node: concern.node })}</span>}
+            {concern.since && (
+              <span>
+                {t('concern.since')} <Time value={concern.since} />
+              </span>
+            )}
+            {concern.deadline && (
+              <span>
+                {t('concern.deadline')} <Time value={concern.deadline} />
+              </span>
+            )}
+          </div>
+          {concern.message && <p className="upm-message">{concern.message}</p>}
+          {concern.advice && (
+            <p className="upm-message">
+              <strong>{t('concern.advice')}</strong> {concern.advice}
+            </p>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}

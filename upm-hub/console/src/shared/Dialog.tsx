@@ -1,0 +1,73 @@
+import { Form, Modal, ModalBody, ModalFooter, ModalHeader } from '@patternfly/react-core';
+import { useEffect, useId, useRef, type ReactNode } from 'react';
+import { FieldErrors } from './Field';
+import type { ApiError } from './problem';
+import { ProblemAlert } from './QueryState';
+
+interface Props {
+  title: string;
+  description?: ReactNode;
+  danger?: boolean;
+  size?: 'small' | 'medium' | 'large';
+  error?: ApiError | null;
+  /** A change of this value moves the focus to the new content. */
+  step?: string;
+  /** Gets the id of the form, for the submit button. */
+  footer: (formId: string) => ReactNode;
+  onSubmit?: () => void;
+  onClose: () => void;
+  children: ReactNode;
+}
+
+/** The frame of every dialog. Render it only while it is open. */
+export function Dialog({
+  title,
+  description,
+  danger,
+  size = 'medium',
+  error,
+  step,
+  footer,
+  onSubmit,
+  onClose,
+  children,
+}: Props) {
+  const id = useId();
+  const content = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    // The modal's focus trap first records the button to return to, so this waits for a frame.
+    const frame = requestAnimationFrame(() => {
+      const find = (selector: string) => content.current?.querySelector<HTMLElement>(selector);
+      if (!error && content.current?.contains(document.activeElement)) return;
+      (find('[aria-invalid=true]') ?? (error ? null : find('input, select, textarea')) ?? content.current)?.focus();
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [error, step]);
+  return (
+    <Modal isOpen variant={size} position="top" onClose={onClose} aria-labelledby={`${id}-title`}>
+      <ModalHeader
+        title={title}
+        labelId={`${id}-title`}
+        description={description}
+        titleIconVariant={danger ? 'warning' : undefined}
+      />
+      <ModalBody tabIndex={0}>
+        <div ref={content} tabIndex={-1} className="upm-dialog">
+          <Form
+            id={id}
+            onSubmit={(event) => {
+              event.preventDefault();
+              // React passes events from a portal to a form that surrounds the dialog.
+              event.stopPropagation();
+              onSubmit?.();
+            }}
+          >
+            <ProblemAlert error={error} />
+            <FieldErrors value={error?.errors ?? []}>{children}</FieldErrors>
+          </Form>
+        </div>
+      </ModalBody>
+      <ModalFooter className="upm-dialog-footer">{footer(id)}</ModalFooter>
+    </Modal>
+  );
+}

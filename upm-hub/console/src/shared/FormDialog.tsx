@@ -1,0 +1,72 @@
+import { Button } from '@patternfly/react-core';
+import { useMutation } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { ActionButton } from './ActionButton';
+import { Dialog } from './Dialog';
+import { refreshAll } from './queries';
+import { notify } from './Toasts';
+
+interface Props<T> {
+  title: string;
+  submitLabel: string;
+  danger?: boolean;
+  /** Why the form cannot be submitted yet. */
+  incomplete?: string | false;
+  request: () => Promise<{ data: T }>;
+  /** Reported after a success. */
+  doneMessage?: string;
+  onDone?: (result: T) => void;
+  onClose: () => void;
+  children: ReactNode;
+}
+
+/** The dialog for a write that has no plan, such as a change of an account. */
+export function FormDialog<T>({
+  title,
+  submitLabel,
+  danger,
+  incomplete,
+  request,
+  doneMessage,
+  onDone,
+  onClose,
+  children,
+}: Props<T>) {
+  const { t } = useTranslation();
+  const write = useMutation({
+    mutationFn: request,
+    onSuccess: ({ data }) => {
+      if (doneMessage) notify({ title: doneMessage });
+      refreshAll();
+      onClose();
+      onDone?.(data);
+    },
+  });
+  return (
+    <Dialog
+      {...{ title, danger, onClose }}
+      size="small"
+      error={write.error}
+      onSubmit={() => !write.isPending && !incomplete && write.mutate()}
+      footer={(form) => (
+        <>
+          <ActionButton
+            type="submit"
+            form={form}
+            variant={danger ? 'danger' : 'primary'}
+            isLoading={write.isPending || undefined}
+            disabledReason={incomplete}
+          >
+            {submitLabel}
+          </ActionButton>
+          <Button variant="link" onClick={onClose}>
+            {t('common.cancel')}
+          </Button>
+        </>
+      )}
+    >
+      {children}
+    </Dialog>
+  );
+}

@@ -1,0 +1,130 @@
+import {
+  Alert,
+  AlertActionLink,
+  Button,
+  EmptyState,
+  EmptyStateActions,
+  EmptyStateBody,
+  EmptyStateFooter,
+  Spinner,
+} from '@patternfly/react-core';
+import CubesIcon from '@patternfly/react-icons/dist/esm/icons/cubes-icon';
+import ExclamationCircleIcon from '@patternfly/react-icons/dist/esm/icons/exclamation-circle-icon';
+import LockIcon from '@patternfly/react-icons/dist/esm/icons/lock-icon';
+import SearchIcon from '@patternfly/react-icons/dist/esm/icons/search-icon';
+import type { UseQueryResult } from '@tanstack/react-query';
+import type { ComponentType, ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ApiError } from './problem';
+
+export function Loading() {
+  const { t } = useTranslation();
+  return (
+    <div className="upm-loading">
+      <Spinner size="lg" aria-label={t('common.loading')} aria-valuetext={t('common.loading')} />
+    </div>
+  );
+}
+
+interface EmptyProps {
+  title: string;
+  icon?: ComponentType;
+  action?: ReactNode;
+  children?: ReactNode;
+}
+
+export function Empty({ title, icon = CubesIcon, action, children }: EmptyProps) {
+  return (
+    <EmptyState variant="sm" headingLevel="h2" titleText={title} icon={icon}>
+      {children && <EmptyStateBody className="upm-break">{children}</EmptyStateBody>}
+      {action && (
+        <EmptyStateFooter>
+          <EmptyStateActions>{action}</EmptyStateActions>
+        </EmptyStateFooter>
+      )}
+    </EmptyState>
+  );
+}
+
+function useProblemTitle(error?: ApiError | null) {
+  const { t } = useTranslation();
+  return t([`problem.title.${error?.reason}`, 'problem.title.other']);
+}
+
+/** Shows why a write failed. */
+export function ProblemAlert({ error }: { error?: ApiError | null }) {
+  const title = useProblemTitle(error);
+  if (!error) return null;
+  const further = error.errors.filter(({ detail }) => !error.message.includes(detail));
+  return (
+    <Alert variant="danger" isInline title={title} component="p" role="alert">
+      <p className="upm-message">{error.message}</p>
+      {further.map(({ field, detail }) => (
+        <p key={field + detail} className="upm-message">
+          {field}: {detail}
+        </p>
+      ))}
+    </Alert>
+  );
+}
+
+/** Stands in for content that could not be read. */
+export function ProblemState({ error, onRetry }: { error: ApiError; onRetry: () => void }) {
+  const { t } = useTranslation();
+  const title = useProblemTitle(error);
+  const icon = { 403: LockIcon, 404: SearchIcon }[error.status];
+  return (
+    <div role="alert">
+      <Empty
+        title={title}
+        icon={icon ?? ExclamationCircleIcon}
+        action={
+          !icon && (
+            <Button variant="secondary" onClick={onRetry}>
+              {t('common.retry')}
+            </Button>
+          )
+        }
+      >
+        {error.message}
+      </Empty>
+    </div>
+  );
+}
+
+interface Props<T> {
+  query: UseQueryResult<T>;
+  /** Shown instead of the children if the data has no `items`, or if `isEmpty` says so. */
+  empty?: ReactNode;
+  isEmpty?: (data: T) => boolean;
+  children: (data: T) => ReactNode;
+}
+
+const hasNoItems = (data: unknown) => (data as { items?: unknown[] }).items?.length === 0;
+
+/** Shows a query's data, or that it is loading, empty or failed. The last data stays on screen during an outage. */
+export function QueryState<T>({ query, empty, isEmpty = hasNoItems, children }: Props<T>) {
+  const { t } = useTranslation();
+  const { data, error } = query;
+  const retry = () => void query.refetch();
+  if (error && (data === undefined || [403, 404, 422].includes(error.status))) {
+    return <ProblemState error={error} onRetry={retry} />;
+  }
+  if (data === undefined) return <Loading />;
+  return (
+    <>
+      {error && (
+        <Alert
+          variant="warning"
+          isInline
+          component="p"
+          title={t('problem.outdated')}
+          actionLinks={<AlertActionLink onClick={retry}>{t('common.retry')}</AlertActionLink>}
+        >
+          {error.message}
+        </Alert>
+      )}
+      {empty && isEmpty(data) ? empty : children(data)}
+    </>
+  );
+}

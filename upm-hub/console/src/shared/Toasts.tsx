@@ -1,0 +1,52 @@
+import { Alert, AlertActionCloseButton, AlertGroup } from '@patternfly/react-core';
+import { useSyncExternalStore } from 'react';
+import { useTranslation } from 'react-i18next';
+
+interface Toast {
+  title: string;
+  detail?: string;
+  variant?: 'success' | 'info' | 'warning' | 'danger';
+}
+
+let toasts: (Toast & { id: number })[] = [];
+let lastId = 0;
+const listeners = new Set<() => void>();
+
+function publish(next: typeof toasts) {
+  toasts = next;
+  listeners.forEach((listener) => listener());
+}
+
+function subscribe(listener: () => void) {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}
+
+/** Reports a result in the corner of the screen. */
+export function notify(toast: Toast) {
+  publish([...toasts.slice(-2), { ...toast, id: ++lastId }]);
+}
+
+const dismiss = (id: number) => publish(toasts.filter((toast) => toast.id !== id));
+
+export function Toasts() {
+  const { t } = useTranslation();
+  const shown = useSyncExternalStore(subscribe, () => toasts);
+  return (
+    <AlertGroup isToast isLiveRegion hasAnimations={false} className="upm-toasts">
+      {shown.map(({ id, title, detail, variant = 'success' }) => (
+        <Alert
+          key={id}
+          variant={variant}
+          title={title}
+          component="p"
+          timeout={variant === 'danger' ? false : 8000}
+          onTimeout={() => dismiss(id)}
+          actionClose={<AlertActionCloseButton aria-label={t('common.dismiss')} onClose={() => dismiss(id)} />}
+        >
+          {detail && <p className="upm-message">{detail}</p>}
+        </Alert>
+      ))}
+    </AlertGroup>
+  );
+}

@@ -1,0 +1,28 @@
+import react from '@vitejs/plugin-react';
+import { defineConfig } from 'vitest/config';
+
+export default defineConfig({
+  plugins: [react()],
+  // The content security policy allows no data: URLs for scripts or fonts.
+  build: { assetsInlineLimit: 0, modulePreload: { polyfill: false }, reportCompressedSize: false },
+  server: { proxy: { '/api': { target: process.env.UPM_HUB_URL ?? 'http://localhost:8080' } } },
+  test: {
+    // The browser tests share one browser and one hub, so files run in turn in one worker.
+    fileParallelism: false,
+    isolate: false,
+    projects: [
+      { test: { name: 'unit', include: ['src/**/*.test.{ts,tsx}'], isolate: false } },
+      {
+        test: {
+          name: 'browser',
+          include: ['tests/**/*.test.ts'],
+          isolate: false,
+          fileParallelism: false,
+          testTimeout: 90_000,
+          hookTimeout: 60_000,
+          expect: { poll: { timeout: 15_000 } },
+        },
+      },
+    ],
+  },
+});
