@@ -223,7 +223,7 @@ rules:
   # Asks the runtime for plans. The name is matched as it stands in the request's path.
   - apiGroups: [""]
     resources: [services/proxy]
-    resourceNames: ["https:{{ include "upm.name" . }}-webhook:443"]
+    resourceNames: ["https:{{ include "upm.name" . }}-plan:443"]
     verbs: [create]
   # The digest of the one-time login link.
   - apiGroups: [""]

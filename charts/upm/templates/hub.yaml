@@ -67,7 +67,7 @@ spec:
             - name: UPM_HUB_CLUSTER_NAME
               value: {{ $hub.clusterName | quote }}
             - name: UPM_PLAN_SERVICE
-              value: {{ .Release.Namespace }}/{{ include "upm.name" . }}-webhook:443
+              value: {{ .Release.Namespace }}/{{ include "upm.name" . }}-plan:443
             - name: UPM_PLAN_TOKEN_FILE
               value: /var/run/secrets/upm/plan/token
             - name: UPM_HUB_TRUSTED_PROXIES
