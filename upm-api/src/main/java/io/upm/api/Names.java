@@ -21,6 +21,9 @@ public final class Names {
   /** Version of the kind FailoverRecord. */
   public static final String RECORD_VERSION = "v1alpha1";
 
+  /** Version of the topology kinds, which plugins declare. */
+  public static final String TOPOLOGY_VERSION = "v1alpha1";
+
   /** Version of the kind Engine. */
   public static final String ENGINE_VERSION = "v1alpha1";
 

@@ -3,6 +3,7 @@ package io.upm.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.host.codec.RecordCodec;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.BackupDescriptor;
@@ -29,6 +30,17 @@ public interface ActionContract extends PluginUnderTest {
           .hasSizeLessThan(2);
       JsonNode schema = RecordSchema.of(descriptor.parameters());
       assertThat(schema.path("type").asText()).as(descriptor.name()).isEqualTo("object");
+    }
+  }
+
+  /** The hub generates a form from each action's parameters. */
+  @Test
+  default void actionParametersFitInAForm() {
+    for (AgentAction<?> action : plugin().actions(Samples.agentContext())) {
+      Class<? extends Record> parameters = action.descriptor().parameters();
+      assertThat(new RecordCodec(parameters.getClassLoader()).form(parameters).unsupported())
+          .as("parameters of %s that a form can't show", action.descriptor().name())
+          .isEmpty();
     }
   }
 

@@ -136,6 +136,11 @@ public final class RecordCodec {
     return mapper.convertValue(value, MAP);
   }
 
+  /** Returns the schema of the form for a record. */
+  public FormSchema form(Class<? extends Record> type) {
+    return FormSchema.of(type, new RecordValidator(mapper));
+  }
+
   /** Validates a record that was not created by {@link #read}. */
   public List<Problem> check(Record value, String path) {
     return new RecordValidator(mapper).check(value.getClass(), write(value), path);

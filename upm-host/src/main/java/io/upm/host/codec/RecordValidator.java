@@ -191,7 +191,7 @@ final class RecordValidator {
   }
 
   /** Returns an enum's constants in their JSON form and order, or an empty list for other types. */
-  private List<String> choices(Class<?> type) {
+  List<String> choices(Class<?> type) {
     return !type.isEnum()
         ? List.of()
         : Arrays.stream(type.getEnumConstants())
@@ -203,13 +203,13 @@ final class RecordValidator {
     problems.add(new Problem(path, excerpt(value), allowed));
   }
 
-  private static List<Annotation> mergeAnnotations(List<Annotation> outer, AnnotatedType inner) {
+  static List<Annotation> mergeAnnotations(List<Annotation> outer, AnnotatedType inner) {
     var all = new HashSet<>(outer);
     all.addAll(List.of(inner.getAnnotations()));
     return List.copyOf(all);
   }
 
-  private static AnnotatedType argument(AnnotatedType type, int index) {
+  static AnnotatedType argument(AnnotatedType type, int index) {
     return type instanceof AnnotatedParameterizedType generic
         ? generic.getAnnotatedActualTypeArguments()[index]
         : ANYTHING;

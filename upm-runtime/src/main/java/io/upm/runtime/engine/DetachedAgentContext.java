@@ -8,7 +8,7 @@ import java.time.Clock;
 import java.util.Optional;
 
 /** The agent context for plugin calls in the runtime, where there is no database and no agent. */
-final class DetachedAgentContext implements AgentContext {
+public final class DetachedAgentContext implements AgentContext {
   @Override
   public ProcessRunner processes() {
     return (spec, input, limit) -> {

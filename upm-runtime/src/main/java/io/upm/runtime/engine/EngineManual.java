@@ -1,6 +1,8 @@
 package io.upm.runtime.engine;
 
 import io.upm.spi.config.Parameter;
+import io.upm.spi.config.ParameterCatalog;
+import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineSeries;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Mode;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -107,7 +110,7 @@ public record EngineManual(
         series,
         descriptor.modes().stream().map(EngineManual::mode).toList(),
         engine.actions(),
-        settings(engine, series));
+        settings(engine));
   }
 
   /** Finds a release series by its name, by a version, or by a version prefix. */
@@ -151,18 +154,25 @@ public record EngineManual(
     return new ModeEntry(mode.name(), mode.minimumUnits(), mode.topologyKind(), mode.description());
   }
 
-  /** Queries the plugin for the first and the last release of each series. */
-  private static List<Setting> settings(Engine engine, List<Series> all) {
+  private static List<Setting> settings(Engine engine) {
+    return seriesByParameter(engine.descriptor(), engine::parameters).entrySet().stream()
+        .map(entry -> setting(entry.getKey(), List.copyOf(entry.getValue())))
+        .toList();
+  }
+
+  /**
+   * Returns each parameter with the names of the release series whose first or last release has it.
+   */
+  public static Map<Parameter, Set<String>> seriesByParameter(
+      EngineDescriptor engine, Function<EngineVersion, ParameterCatalog> catalogs) {
     var series = new LinkedHashMap<Parameter, Set<String>>();
-    for (Series one : all) {
+    for (Series one : engine.series().stream().map(EngineManual::series).toList()) {
       Stream.of(one.lastRelease(), EngineVersion.parse(one.since()))
-          .flatMap(version -> engine.parameters(version).all().stream())
+          .flatMap(version -> catalogs.apply(version).all().stream())
           .forEach(parameter ->
               series.computeIfAbsent(parameter, any -> new LinkedHashSet<>()).add(one.name()));
     }
-    return series.entrySet().stream()
-        .map(entry -> setting(entry.getKey(), List.copyOf(entry.getValue())))
-        .toList();
+    return series;
   }
 
   private static Setting setting(Parameter parameter, List<String> series) {

@@ -50,6 +50,7 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
   private final RetiredPlugins retired;
   private final CircuitBreakers breakers = new CircuitBreakers();
   private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
+  private final List<Runnable> loadListeners = new CopyOnWriteArrayList<>();
   private final ReentrantLock scanning = new ReentrantLock();
   private final Map<String, PluginInstallation> installed = new TreeMap<>();
   private BuiltInPlugins builtIn = BuiltInPlugins.NONE;
@@ -224,6 +225,30 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     return List.copyOf(snapshot.engines().values());
   }
 
+  /**
+   * Returns the active version of each plugin, and the other versions that are in memory for a
+   * canary or for UnitSets that pin them. It loads nothing.
+   */
+  public List<LoadedVersion> loadedVersions() {
+    var versions = new ArrayList<LoadedVersion>();
+    for (PluginEngine engine : snapshot.engines().values()) {
+      PluginVersions siblings = engine.siblings();
+      versions.add(new LoadedVersion(engine.loaded(), true, siblings.isBundled(engine.plugin())));
+      siblings.inMemory().stream()
+          .filter(other -> !other.key().version().equals(engine.plugin().version()))
+          .forEach(other ->
+              versions.add(new LoadedVersion(other, false, siblings.isBundled(other.key()))));
+    }
+    return versions;
+  }
+
+  /** Calls the listener whenever {@link #loadedVersions} may have changed. It must not block. */
+  public void onLoadedVersionsChange(Runnable listener) {
+    loadListeners.add(listener);
+    onChange(_ -> listener.run());
+    onRetirement(_ -> listener.run());
+  }
+
   /** Returns the state of each archive, sorted by file name. */
   public List<PluginState> states() {
     return snapshot.states();
@@ -378,7 +403,8 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
                   overrides,
                   breakers,
                   activation.selectable(),
-                  builtIn.of(loaded.key().id()).stream().map(CandidateBuild::key).toList()),
+                  builtIn.of(loaded.key().id()).stream().map(CandidateBuild::key).toList(),
+                  () -> loadListeners.forEach(Runnable::run)),
               breakers.of(loaded.key()),
               canary));
     } else {

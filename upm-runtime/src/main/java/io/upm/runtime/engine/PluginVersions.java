@@ -25,18 +25,22 @@ final class PluginVersions {
   private final CircuitBreakers breakers;
   private final List<PluginArchive> archives;
   private final List<PluginKey> bundled;
+  private final Runnable onLoad;
   private final Map<String, Optional<PluginEngine>> requested = new ConcurrentHashMap<>();
 
   /**
    * @param archives the versions' archives, newest first
    * @param bundled the builds in the runtime's image
+   * @param onLoad called when an inactive version was loaded
    */
   PluginVersions(
       PluginHost host,
       ImageOverrides images,
       CircuitBreakers breakers,
       List<PluginArchive> archives,
-      List<PluginKey> bundled) {
+      List<PluginKey> bundled,
+      Runnable onLoad) {
+    this.onLoad = onLoad;
     this.host = host;
     this.images = images;
     this.breakers = breakers;
@@ -69,6 +73,25 @@ final class PluginVersions {
         .orElse(pinned);
   }
 
+  boolean isBundled(PluginKey key) {
+    return bundled.contains(key);
+  }
+
+  /** Returns the builds that serve a version and are in memory, whoever has loaded them. */
+  List<LoadedPlugin> inMemory() {
+    return host.loaded().stream()
+        .filter(plugin -> plugin.phase() == PluginPhase.ACTIVE)
+        .filter(plugin ->
+            archiveOf(plugin.key().version())
+                .filter(one -> one.key().equals(plugin.key()))
+                .isPresent())
+        .toList();
+  }
+
+  private Optional<PluginArchive> archiveOf(String version) {
+    return archives.stream().filter(archive -> archive.key().version().equals(version)).findFirst();
+  }
+
   /** Returns the plugins that were loaded on demand. */
   List<LoadedPlugin> loaded() {
     return requested.values().stream().flatMap(Optional::stream).map(PluginEngine::loaded).toList();
@@ -76,9 +99,7 @@ final class PluginVersions {
 
   /** Returns the engine of a version, or empty if that version is missing or cannot be loaded. */
   Optional<PluginEngine> find(String engine, String version) {
-    return archives.stream()
-        .filter(archive -> archive.key().version().equals(version))
-        .findFirst()
+    return archiveOf(version)
         .flatMap(archive ->
             requested.compute(
                 version,
@@ -94,6 +115,7 @@ final class PluginVersions {
   private Optional<PluginEngine> load(String engine, PluginArchive archive) {
     try {
       LoadedPlugin loaded = host.load(archive);
+      onLoad.run();
       return Optional.of(loaded)
           .filter(plugin -> plugin.descriptor().engine().equals(engine))
           .map(plugin ->

@@ -47,6 +47,15 @@ public interface AgentAction<P extends Record> {
   }
 
   /**
+   * Whether the action is a step that only a topology or a command of UPM runs, so that a console
+   * doesn't offer it. Actions that provision, check or delete something for the host are internal
+   * anyway.
+   */
+  default boolean internal() {
+    return false;
+  }
+
+  /**
    * Checks for failures that can be detected in advance, such as an unreachable peer, and changes
    * nothing. It is called before a running engine is stopped for the action, to avoid needless
    * downtime.

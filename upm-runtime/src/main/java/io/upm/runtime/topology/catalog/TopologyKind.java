@@ -5,7 +5,7 @@ import io.upm.api.Names;
 
 /** The API coordinates of a topology kind. */
 public final class TopologyKind {
-  static final String VERSION = "v1alpha1";
+  static final String VERSION = Names.TOPOLOGY_VERSION;
   public static final String API_VERSION = Names.GROUP + "/" + VERSION;
 
   private TopologyKind() {}

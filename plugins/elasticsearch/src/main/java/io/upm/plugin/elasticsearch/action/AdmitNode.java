@@ -43,6 +43,11 @@ public final class AdmitNode implements AgentAction<AdmitNode.Parameters> {
           String bootstrap) {}
 
   @Override
+  public boolean internal() {
+    return true;
+  }
+
+  @Override
   public ActionDescriptor<Parameters> descriptor() {
     return new ActionDescriptor<>(
         name,

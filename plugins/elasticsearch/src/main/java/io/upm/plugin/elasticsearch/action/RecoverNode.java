@@ -41,6 +41,11 @@ public final class RecoverNode implements AgentAction<RecoverNode.Parameters> {
           String cluster) {}
 
   @Override
+  public boolean internal() {
+    return true;
+  }
+
+  @Override
   public ActionDescriptor<Parameters> descriptor() {
     return new ActionDescriptor<>(
         NAME, Parameters.class, true, ActionDescriptor.Engine.STOPPED, false);

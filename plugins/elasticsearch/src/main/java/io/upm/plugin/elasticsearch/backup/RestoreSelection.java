@@ -6,6 +6,7 @@ import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.FormField;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.util.Map;
@@ -20,21 +21,25 @@ public record RestoreSelection(
         String source,
     @JsonPropertyDescription(BackupParameters.ENDPOINT)
         @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+        @FormField(advanced = true)
         @Nullable String endpoint,
-    @JsonPropertyDescription(REGION) @Nullable String region,
+    @JsonPropertyDescription(REGION) @FormField(advanced = true) @Nullable String region,
     @JsonPropertyDescription(
             "Indices and data streams, with commas between them. Wildcards and exclusions with - are allowed. The default is all.")
         @Nullable String indices,
     @JsonPropertyDescription("A regular expression for the names to change. The default is (.+).")
+        @FormField(advanced = true)
         @Nullable String renamePattern,
     @JsonPropertyDescription("The new name, such as restored-$1.")
         @Nullable String renameReplacement,
     @JsonPropertyDescription(
             "Whether aliases are restored. The default is true, unless indices are renamed.")
         @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
+        @FormField(advanced = true)
         @Nullable String includeAliases,
     @JsonPropertyDescription(
             "Index settings that are not restored, such as index.routing.allocation.require.*, with commas between them.")
+        @FormField(advanced = true)
         @Nullable String ignoreIndexSettings) {
   static final String REGION = "The region of the bucket. The default is us-east-1.";
 

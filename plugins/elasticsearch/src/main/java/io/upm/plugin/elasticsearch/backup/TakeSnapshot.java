@@ -15,6 +15,7 @@ import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.BackupDescriptor;
+import io.upm.spi.action.FormField;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.time.Duration;
@@ -50,8 +51,10 @@ public final class TakeSnapshot extends BackupAction<TakeSnapshot.Parameters> {
           String destination,
       @JsonPropertyDescription(BackupParameters.ENDPOINT)
           @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+          @FormField(advanced = true)
           @Nullable String endpoint,
-      @JsonPropertyDescription(RestoreSelection.REGION) @Nullable String region) {}
+      @JsonPropertyDescription(RestoreSelection.REGION) @FormField(advanced = true)
+          @Nullable String region) {}
 
   public TakeSnapshot(InstantSource clock) {
     super(ElasticsearchEngine.DESCRIPTOR, NAME, Parameters.class, clock);

@@ -48,6 +48,11 @@ public final class PlaceNode implements AgentAction<PlaceNode.Parameters> {
   }
 
   @Override
+  public boolean internal() {
+    return true;
+  }
+
+  @Override
   public ActionDescriptor<Parameters> descriptor() {
     return new ActionDescriptor<>(
         NAME, Parameters.class, false, ActionDescriptor.Engine.STOPPED, false);

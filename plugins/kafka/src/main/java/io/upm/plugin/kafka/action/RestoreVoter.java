@@ -38,6 +38,11 @@ public final class RestoreVoter implements AgentAction<RestoreVoter.PreviousVote
   }
 
   @Override
+  public boolean internal() {
+    return true;
+  }
+
+  @Override
   public ActionDescriptor<PreviousVoter> descriptor() {
     return new ActionDescriptor<>(
         NAME, PreviousVoter.class, true, ActionDescriptor.Engine.STOPPED, false);

@@ -11,6 +11,7 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.FormField;
 import io.upm.spi.action.ProvisionDescriptor;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotEmpty;
@@ -80,9 +81,11 @@ public final class ApplyKafkaUser implements AgentAction<ApplyKafkaUser.Declared
           @Nullable String consumerByteRate,
       @JsonPropertyDescription("Percentage of one thread's time that the user's requests may take.")
           @Pattern(regexp = RATE, message = RATE_REQUIREMENT)
+          @FormField(advanced = true)
           @Nullable String requestPercentage,
       @JsonPropertyDescription("Partitions per second that the user may create or delete.")
           @Pattern(regexp = RATE, message = RATE_REQUIREMENT)
+          @FormField(advanced = true)
           @Nullable String controllerMutationRate) {
     static final ClientQuotas NONE = new ClientQuotas(null, null, null, null);
   }

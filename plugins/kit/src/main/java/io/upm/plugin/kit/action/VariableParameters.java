@@ -2,6 +2,7 @@ package io.upm.plugin.kit.action;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.spi.action.FormField;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -16,12 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param username accepted from such callers and ignored, because the administrator account is used
  */
 public record VariableParameters(
-    @JsonPropertyDescription("The variables to set, with their values.")
+    @JsonPropertyDescription("The variables to set, with their values.") @FormField(text = true)
         Map<String, Object> variables,
     @JsonPropertyDescription("Name of a single variable, instead of variables.")
+        @FormField(hidden = true)
         @Nullable String key,
-    @JsonPropertyDescription("Value of that variable.") @Nullable Object value,
+    @JsonPropertyDescription("Value of that variable.") @FormField(hidden = true)
+        @Nullable Object value,
     @JsonPropertyDescription("Ignored. Variables are always set with the administrator account.")
+        @FormField(hidden = true)
         @Nullable String username) {
   /**
    * Returns all values as text, sorted by name. Many YAML parsers read {@code on} and {@code yes}

@@ -1,6 +1,7 @@
 package io.upm.plugin.kit.backup;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.spi.action.FormField;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -20,14 +21,18 @@ public record BackupParameters(
         @NotNull
         @Pattern(regexp = Place.FORM, message = Place.WORDS)
         String destination,
-    @JsonPropertyDescription(ENDPOINT) @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+    @JsonPropertyDescription(ENDPOINT)
+        @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+        @FormField(advanced = true)
         @Nullable String endpoint,
-    @JsonPropertyDescription(REGION) @Nullable String region,
+    @JsonPropertyDescription(REGION) @FormField(advanced = true) @Nullable String region,
     @JsonPropertyDescription(COMPRESSION)
         @Pattern(regexp = WantedEncoding.COMPRESSION, message = WantedEncoding.COMPRESSION_WORDS)
+        @FormField(advanced = true)
         @Nullable String compression,
     @JsonPropertyDescription(WantedEncoding.DESCRIPTION)
         @Pattern(regexp = WantedEncoding.ENCRYPTION, message = WantedEncoding.ENCRYPTION_WORDS)
+        @FormField(advanced = true)
         @Nullable String encryption) {
   public static final String DESTINATION = "Where to store backups: s3://bucket/folder/.";
   public static final String ENDPOINT = "URL of the S3 object store. Defaults to Amazon S3.";

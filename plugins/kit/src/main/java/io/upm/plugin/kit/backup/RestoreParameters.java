@@ -2,6 +2,7 @@ package io.upm.plugin.kit.backup;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.volume.DataExchange;
+import io.upm.spi.action.FormField;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +22,10 @@ public record RestoreParameters(
         String source,
     @JsonPropertyDescription(BackupParameters.ENDPOINT)
         @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+        @FormField(advanced = true)
         @Nullable String endpoint,
-    @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region,
+    @JsonPropertyDescription(BackupParameters.REGION) @FormField(advanced = true)
+        @Nullable String region,
     @JsonPropertyDescription(DataExchange.OVERWRITE)
         @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
         @Nullable String overwrite) {

@@ -2,6 +2,7 @@ package io.upm.plugin.kit.backup;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.FormField;
 import io.upm.spi.store.ObjectStore;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
@@ -19,8 +20,10 @@ public record SourceParameters(
         String source,
     @JsonPropertyDescription(BackupParameters.ENDPOINT)
         @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+        @FormField(advanced = true)
         @Nullable String endpoint,
-    @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region) {
+    @JsonPropertyDescription(BackupParameters.REGION) @FormField(advanced = true)
+        @Nullable String region) {
   public static final String SOURCE = "Location of the backup, as reported by the backup action.";
 
   /** Returns the object store that holds the backup. */

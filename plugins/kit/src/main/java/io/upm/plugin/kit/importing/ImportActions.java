@@ -53,6 +53,11 @@ public final class ImportActions {
       Operation operation, BiFunction<ImportParameters, ActionContext, Importer> importers)
       implements AgentAction<ImportParameters> {
     @Override
+    public boolean internal() {
+      return true;
+    }
+
+    @Override
     public ActionDescriptor<ImportParameters> descriptor() {
       boolean destructive = operation == Operation.ABORT;
       boolean cancellable = operation == Operation.START || operation == Operation.COMPARE;

@@ -63,6 +63,11 @@ public final class CutLog implements AgentAction<CutLog.Parameters> {
 
   /** The engine is normally down. If it is running, it must not be stopped for this action. */
   @Override
+  public boolean internal() {
+    return true;
+  }
+
+  @Override
   public ActionDescriptor<Parameters> descriptor() {
     return new ActionDescriptor<>(NAME, Parameters.class, true, Engine.ANY, false);
   }

@@ -12,6 +12,7 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.FormField;
 import jakarta.validation.constraints.NotBlank;
 import java.sql.SQLException;
 import java.util.Map;
@@ -45,6 +46,7 @@ public final class GtidPurge implements AgentAction<GtidPurge.Parameters> {
           @NotBlank
           String gtidSet,
       @JsonPropertyDescription("Ignored. The administrator account is always used.")
+          @FormField(hidden = true)
           @Nullable String username) {
     GtidSet gtids() {
       return GtidParameter.of("gtidSet", gtidSet)

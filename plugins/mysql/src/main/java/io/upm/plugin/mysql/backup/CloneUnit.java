@@ -21,6 +21,7 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.FormField;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Instance;
 import jakarta.validation.constraints.NotBlank;
@@ -61,9 +62,11 @@ public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
               "Set to true if the unit's own transactions are disposable. Its old data is"
                   + " then kept only until the next such clone.")
           @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
+          @FormField(hidden = true)
           @Nullable String diverged,
       @JsonPropertyDescription(
               "GTID set that the donor must have executed. If it hasn't, nothing is replaced.")
+          @FormField(hidden = true)
           @Nullable String holds) {
     private GtidSet requiredGtids() {
       return GtidParameter.of("holds", holds).orElse(GtidSet.EMPTY);

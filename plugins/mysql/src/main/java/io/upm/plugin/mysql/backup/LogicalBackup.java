@@ -12,6 +12,7 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.event.DisabledEvents;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.FormField;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.store.Feed;
@@ -57,17 +58,22 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Parameters> 
           String destination,
       @JsonPropertyDescription(BackupParameters.ENDPOINT)
           @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+          @FormField(advanced = true)
           @Nullable String endpoint,
-      @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region,
+      @JsonPropertyDescription(BackupParameters.REGION) @FormField(advanced = true)
+          @Nullable String region,
       @JsonPropertyDescription(BackupParameters.COMPRESSION)
           @Pattern(regexp = WantedEncoding.COMPRESSION, message = WantedEncoding.COMPRESSION_WORDS)
+          @FormField(advanced = true)
           @Nullable String compression,
       @JsonPropertyDescription(WantedEncoding.DESCRIPTION)
           @Pattern(regexp = WantedEncoding.ENCRYPTION, message = WantedEncoding.ENCRYPTION_WORDS)
+          @FormField(advanced = true)
           @Nullable String encryption,
       @JsonPropertyDescription(
               "full, database or table. Optional; it must agree with the parameters"
                   + " database and tables.")
+          @FormField(hidden = true)
           @Nullable String backupType,
       @JsonPropertyDescription(
               "Dumps only this database, which restore-database can load into a running"

@@ -21,6 +21,7 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.FormField;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.store.Feed;
 import jakarta.validation.constraints.NotNull;
@@ -65,8 +66,10 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
           String source,
       @JsonPropertyDescription(BackupParameters.ENDPOINT)
           @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+          @FormField(advanced = true)
           @Nullable String endpoint,
-      @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region,
+      @JsonPropertyDescription(BackupParameters.REGION) @FormField(advanced = true)
+          @Nullable String region,
       @JsonPropertyDescription(
               "Name of the database to restore into, which must be absent or empty."
                   + " Defaults to the original name.")

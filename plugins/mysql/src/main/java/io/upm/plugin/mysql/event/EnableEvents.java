@@ -55,6 +55,11 @@ public final class EnableEvents implements AgentAction<EnableEvents.Parameters> 
   }
 
   @Override
+  public boolean internal() {
+    return true;
+  }
+
+  @Override
   public ActionDescriptor<Parameters> descriptor() {
     return new ActionDescriptor<>(NAME, Parameters.class, false, Engine.RUNNING, false);
   }

@@ -23,6 +23,7 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.BackupDescriptor;
+import io.upm.spi.action.FormField;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.store.EncryptionKey;
@@ -88,15 +89,21 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
           String destination,
       @JsonPropertyDescription(BackupParameters.ENDPOINT)
           @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+          @FormField(advanced = true)
           @Nullable String endpoint,
-      @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region,
+      @JsonPropertyDescription(BackupParameters.REGION) @FormField(advanced = true)
+          @Nullable String region,
       @JsonPropertyDescription(BackupParameters.COMPRESSION)
           @Pattern(
               regexp = WantedEncoding.COMPRESSION + "|true|false",
               message = WantedEncoding.COMPRESSION_WORDS)
+          @FormField(
+              advanced = true,
+              choices = {"zstd", "gzip", "none"})
           @Nullable String compression,
       @JsonPropertyDescription(WantedEncoding.DESCRIPTION)
           @Pattern(regexp = WantedEncoding.ENCRYPTION, message = WantedEncoding.ENCRYPTION_WORDS)
+          @FormField(advanced = true)
           @Nullable String encryption,
       @JsonPropertyDescription(
               "full (the default), or incremental, which has the changes since the last"

@@ -13,6 +13,7 @@ import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
 import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.FormField;
 import io.upm.spi.store.Feed;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
@@ -46,13 +47,17 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Parameters> {
           String destination,
       @JsonPropertyDescription(BackupParameters.ENDPOINT)
           @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+          @FormField(advanced = true)
           @Nullable String endpoint,
-      @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region,
+      @JsonPropertyDescription(BackupParameters.REGION) @FormField(advanced = true)
+          @Nullable String region,
       @JsonPropertyDescription(BackupParameters.COMPRESSION)
           @Pattern(regexp = WantedEncoding.COMPRESSION, message = WantedEncoding.COMPRESSION_WORDS)
+          @FormField(advanced = true)
           @Nullable String compression,
       @JsonPropertyDescription(WantedEncoding.DESCRIPTION)
           @Pattern(regexp = WantedEncoding.ENCRYPTION, message = WantedEncoding.ENCRYPTION_WORDS)
+          @FormField(advanced = true)
           @Nullable String encryption,
       @JsonPropertyDescription("Name of the database.") @NotNull String database) {}
 

@@ -21,6 +21,7 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.FormField;
 import io.upm.spi.instance.Instance;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
@@ -55,8 +56,10 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
           String source,
       @JsonPropertyDescription(BackupParameters.ENDPOINT)
           @Pattern(regexp = Place.URL, message = Place.URL_WORDS)
+          @FormField(advanced = true)
           @Nullable String endpoint,
-      @JsonPropertyDescription(BackupParameters.REGION) @Nullable String region,
+      @JsonPropertyDescription(BackupParameters.REGION) @FormField(advanced = true)
+          @Nullable String region,
       @JsonPropertyDescription(DataExchange.OVERWRITE)
           @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
           @Nullable String overwrite,

@@ -8,6 +8,7 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.FormField;
 import io.upm.spi.action.ProvisionDescriptor;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
 import jakarta.validation.constraints.NotNull;
@@ -73,15 +74,19 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
           @Nullable String extensions,
       @JsonPropertyDescription("Maximum number of concurrent connections.")
           @Pattern(regexp = DeclaredNames.LIMIT, message = DeclaredNames.LIMIT_WORDS)
+          @FormField(advanced = true)
           @Nullable String connectionLimit,
       @JsonPropertyDescription("Encoding of the database. Immutable.")
           @Pattern(regexp = WORD, message = "the name of an encoding, such as UTF8")
+          @FormField(advanced = true)
           @Nullable String encoding,
       @JsonPropertyDescription("Locale provider of the database. Immutable.")
           @Pattern(regexp = "libc|icu|builtin", message = "libc, icu or, from 17 on, builtin")
+          @FormField(advanced = true)
           @Nullable String localeProvider,
       @JsonPropertyDescription("Locale of the database, which determines its collation. Immutable.")
           @Pattern(regexp = WORD, message = "the name of a locale, such as C or de-DE")
+          @FormField(advanced = true)
           @Nullable String locale) {}
 
   @Override

@@ -8,6 +8,7 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.FormField;
 import io.upm.spi.action.ProvisionDescriptor;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
 import jakarta.validation.constraints.NotBlank;
@@ -61,20 +62,27 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Pa
       @JsonPropertyDescription(
               "Role that the user's sessions run as, and that owns what they create.")
           @Pattern(regexp = DeclaredNames.ROLE, message = DeclaredNames.ROLE_WORDS)
+          @FormField(advanced = true)
           @Nullable String actsAs,
       @JsonPropertyDescription("Maximum number of concurrent connections.")
           @Pattern(regexp = DeclaredNames.LIMIT, message = DeclaredNames.LIMIT_WORDS)
+          @FormField(advanced = true)
           @Nullable String connectionLimit,
       @JsonPropertyDescription(
               "Key in the Secret with the name that clients log in with. When the name"
                   + " changes with the password, the previous pair stays valid for a while.")
+          @FormField(advanced = true)
           @Nullable String usernameKey,
       @JsonPropertyDescription("Whether the user may create databases.")
           @Pattern(regexp = RoleAttribute.VALUE, message = RoleAttribute.VALUE_WORDS)
+          @FormField(choices = {"true", "false"})
           @Nullable String createdb,
       @JsonPropertyDescription(
               "Whether the user may use replication connections and slots, and so read all data.")
           @Pattern(regexp = RoleAttribute.VALUE, message = RoleAttribute.VALUE_WORDS)
+          @FormField(
+              advanced = true,
+              choices = {"true", "false"})
           @Nullable String replication) {}
 
   @Override

@@ -22,6 +22,7 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.FormField;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Peer;
 import jakarta.validation.constraints.NotBlank;
@@ -83,20 +84,24 @@ public final class CloneStandby implements AgentAction<CloneStandby.Parameters> 
               "Host of the donor, if it is not a unit of the set. It must have the same"
                   + " users and passwords.")
           @Pattern(regexp = "[A-Za-z0-9._:-]+", message = "a DNS name or an address")
+          @FormField(advanced = true)
           @Nullable String host,
       @JsonPropertyDescription("Port of the donor, if it differs from the unit's.")
           @Pattern(regexp = "[1-9][0-9]{0,4}", message = "a port number")
+          @FormField(advanced = true)
           @Nullable String port,
       @JsonPropertyDescription(
               "What happens to the current data: keep (the default) moves it aside,"
                   + " delete deletes it once the copy is verified, and rewind tries pg_rewind"
                   + " first.")
           @Pattern(regexp = "keep|delete|rewind", message = "keep, delete or rewind")
+          @FormField(advanced = true)
           @Nullable String former,
       @JsonPropertyDescription(
               "Epoch of the PostgresReplication that requests the clone. The request is"
                   + " refused if the unit has seen a later epoch.")
           @Pattern(regexp = "[0-9]{1,18}", message = "a number")
+          @FormField(hidden = true)
           @Nullable String epoch) {}
 
   public CloneStandby(InstantSource clock) {

@@ -37,6 +37,11 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Para
           @Nullable String lower) {}
 
   @Override
+  public boolean internal() {
+    return true;
+  }
+
+  @Override
   public ActionDescriptor<Parameters> descriptor() {
     return new ActionDescriptor<>(
         NAME, Parameters.class, false, ActionDescriptor.Engine.STOPPED, false);

@@ -13,6 +13,7 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.FormField;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Instance;
 import jakarta.validation.constraints.NotBlank;
@@ -43,6 +44,7 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Paramete
           String version,
       @JsonPropertyDescription(
               "Comma-separated extensions that your image has and the official image lacks.")
+          @FormField(advanced = true)
           @Nullable String extensions) {}
 
   @Override

@@ -8,6 +8,7 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.FormField;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.ParameterCatalog;
 import java.util.List;
@@ -24,13 +25,20 @@ public final class ProxysqlSetVariable implements AgentAction<ProxysqlSetVariabl
 
   /** As {@link VariableParameters}, with the section that unit-operator's calls have. */
   public record Parameters(
-      @JsonPropertyDescription("Variables and their new values.") Map<String, Object> variables,
+      @JsonPropertyDescription("Variables and their new values.") @FormField(text = true)
+          Map<String, Object> variables,
       @JsonPropertyDescription("Name of a single variable, instead of variables.")
+          @FormField(hidden = true)
           @Nullable String key,
-      @JsonPropertyDescription("Value of that variable.") @Nullable Object value,
+      @JsonPropertyDescription("Value of that variable.") @FormField(hidden = true)
+          @Nullable Object value,
       @JsonPropertyDescription("The prefix of names that have none: mysql (the default) or admin.")
+          @FormField(
+              advanced = true,
+              choices = {"mysql", "admin"})
           @Nullable String section,
       @JsonPropertyDescription("Not used: the agent has a login of its own.")
+          @FormField(hidden = true)
           @Nullable String username) {}
 
   @Override

@@ -54,6 +54,11 @@ public record JoinEnsemble(InstantSource clock) implements AgentAction<JoinEnsem
   }
 
   @Override
+  public boolean internal() {
+    return true;
+  }
+
+  @Override
   public ActionDescriptor<Parameters> descriptor() {
     return new ActionDescriptor<>(
         NAME, Parameters.class, true, ActionDescriptor.Engine.STOPPED, false);

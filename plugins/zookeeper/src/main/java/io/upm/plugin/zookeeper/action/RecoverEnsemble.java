@@ -15,6 +15,7 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.FormField;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.nio.file.Files;
@@ -56,6 +57,7 @@ public record RecoverEnsemble(InstantSource clock)
           @Pattern(
               regexp = DataExchange.REPLACED + "[0-9TZ]+",
               message = "the name of a folder such as replaced-20260131T120000Z")
+          @FormField(advanced = true)
           @Nullable String from) {}
 
   @Override

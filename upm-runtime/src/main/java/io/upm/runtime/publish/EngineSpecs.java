@@ -1,0 +1,153 @@
+package io.upm.runtime.publish;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.EngineSpec;
+import io.upm.api.Names;
+import io.upm.host.codec.RecordCodec;
+import io.upm.host.plugin.LoadedPlugin;
+import io.upm.runtime.engine.DetachedAgentContext;
+import io.upm.runtime.engine.EngineManual;
+import io.upm.runtime.engine.LoadedVersion;
+import io.upm.spi.EnginePlugin;
+import io.upm.spi.action.BackupProfile;
+import io.upm.spi.action.ProvisionDescriptor.Subject;
+import io.upm.spi.config.Parameter;
+import io.upm.spi.engine.EngineDescriptor;
+import io.upm.spi.engine.Mode;
+import io.upm.spi.engine.ProxyDescriptor;
+import io.upm.spi.engine.SetDefaults;
+import io.upm.spi.topology.TopologyDescriptor;
+import java.math.BigDecimal;
+import java.time.Clock;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies a plugin's descriptors into an {@link EngineSpec}, which refers to no class of the plugin.
+ */
+final class EngineSpecs {
+  private static final long MIB = 1L << 20;
+
+  private EngineSpecs() {}
+
+  /**
+   * Asks the plugin for its descriptors.
+   *
+   * @throws RuntimeException as {@link LoadedPlugin#call} does
+   */
+  static EngineSpec of(LoadedVersion version) {
+    LoadedPlugin loaded = version.plugin();
+    var info =
+        new EngineSpec.PluginInfo(
+            loaded.key().id(), loaded.key().version(), version.active(), version.bundled());
+    return loaded.call("describe", plugin -> of(plugin, loaded.codec(), info));
+  }
+
+  static EngineSpec of(EnginePlugin plugin, RecordCodec codec, EngineSpec.PluginInfo info) {
+    EngineDescriptor engine = plugin.descriptor();
+    var actions = new ActionForms(plugin.actions(new DetachedAgentContext()), codec);
+    long minimumMemory = engine.minimum().memoryBytes();
+    return new EngineSpec(
+        engine.engine(),
+        engine.displayName(),
+        info,
+        engine.series().stream()
+            .map(one ->
+                new EngineSpec.Series(one.name(), one.since().toString(), one.until().toString()))
+            .toList(),
+        plugin.unitSetDefaults().map(EngineSpecs::defaults).orElse(null),
+        minimumMemory == 0 ? null : memory(minimumMemory),
+        engine.modes().stream().map(mode -> mode(mode, plugin.backupProfile(mode.name()))).toList(),
+        plugin.proxy().map(ProxyDescriptor::backendEngine).orElse(null),
+        actions.actions(),
+        plugin.topologies(Clock::systemUTC).stream()
+            .map(manager -> topology(manager.descriptor(), codec))
+            .toList(),
+        EngineManual.seriesByParameter(engine, plugin::parameters).entrySet().stream()
+            .map(entry -> parameter(entry.getKey(), List.copyOf(entry.getValue())))
+            .toList(),
+        actions.provisioning(Subject.DATABASE, hasOwners(plugin)).orElse(null),
+        actions.provisioning(Subject.USER, /* owner= */ false).orElse(null));
+  }
+
+  private static boolean hasOwners(EnginePlugin plugin) {
+    return plugin.ownership("example", "example").isPresent();
+  }
+
+  private static EngineSpec.Defaults defaults(SetDefaults defaults) {
+    return new EngineSpec.Defaults(
+        defaults.version(),
+        emptyToNull(defaults.singleUnitMode()),
+        emptyToNull(defaults.replicatedMode()),
+        memory(defaults.resources().memoryBytes()),
+        defaults.resources().cpuMillis() + "m",
+        defaults.tls());
+  }
+
+  private static String memory(long bytes) {
+    long mebibytes = Math.ceilDiv(bytes, MIB);
+    return mebibytes % 1024 == 0 ? mebibytes / 1024 + "Gi" : mebibytes + "Mi";
+  }
+
+  private static EngineSpec.Mode mode(Mode mode, Optional<BackupProfile> backups) {
+    return new EngineSpec.Mode(
+        mode.name(),
+        mode.minimumUnits(),
+        emptyToNull(mode.topologyKind()),
+        mode.description(),
+        backups.map(BackupProfile::action).orElse(null),
+        emptyToNull(backups.map(BackupProfile::logAction).orElse("")),
+        backups.filter(profile -> !profile.archiveSettings().isEmpty()).isPresent());
+  }
+
+  /** The operations follow from the well-known fields that {@link TopologyDescriptor} lists. */
+  private static EngineSpec.Topology topology(TopologyDescriptor<?> topology, RecordCodec codec) {
+    JsonNode fields = codec.form(topology.spec()).json().path("properties");
+    List<JsonNode> nodeFields =
+        fields
+            .valueStream()
+            .map(field -> field.at("/items/properties"))
+            .filter(item -> item.has("name"))
+            .toList();
+    boolean promotion = fields.at("/promotion/properties").has("to");
+    boolean swapsSource =
+        fields.at("/source/properties").has("name") || fields.at("/primary/properties").has("name");
+    boolean namesPrimary = fields.at("/primary/type").asText().equals("string") && promotion;
+    return new EngineSpec.Topology(
+        topology.kind(),
+        Names.GROUP + "/" + Names.TOPOLOGY_VERSION,
+        topology.plural(),
+        topology.roles(),
+        !nodeFields.isEmpty() && (swapsSource || namesPrimary),
+        promotion,
+        nodeFields.stream().anyMatch(node -> node.has("isolated")));
+  }
+
+  private static EngineSpec.Parameter parameter(Parameter parameter, List<String> series) {
+    return new EngineSpec.Parameter(
+        parameter.name(),
+        parameter.type().name().toLowerCase(Locale.ROOT),
+        emptyToNull(parameter.unit()),
+        plain(parameter.range().minimum()),
+        plain(parameter.range().maximum()),
+        parameter.range().values(),
+        parameter.allowed(),
+        parameter.defaultValue(),
+        parameter.impact().name().toLowerCase(Locale.ROOT),
+        Objects.toString(parameter.served().since(), null),
+        Objects.toString(parameter.served().until(), null),
+        series,
+        parameter.description());
+  }
+
+  private static @Nullable String plain(@Nullable BigDecimal number) {
+    return number == null ? null : number.toPlainString();
+  }
+
+  private static @Nullable String emptyToNull(String text) {
+    return text.isEmpty() ? null : text;
+  }
+}
