@@ -1,7 +1,6 @@
 package io.upm.cli.author;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.upm.cli.command.CrashLog;
 import io.upm.cli.support.ChangeSignal;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
@@ -12,6 +11,7 @@ import io.upm.view.StatusView.Concern;
 import io.upm.view.StatusView.UnitRow;
 import io.upm.view.operation.Poller;
 import io.upm.view.status.ClusterReader;
+import io.upm.view.status.CrashLog;
 import io.upm.view.status.StatusAssembly;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -70,7 +70,7 @@ final class PluginTryWait {
 
   private Poller.Result<StatusView> check(Snapshot snapshot) {
     StatusView view =
-        new CrashLog(client).addTo(StatusAssembly.assemble(snapshot), snapshot.units());
+        CrashLog.readingFrom(client).addTo(StatusAssembly.assemble(snapshot), snapshot.units());
     fatalProblem(view)
         .ifPresent(message -> {
           throw new CliException(ExitCodes.FAILURE, message);

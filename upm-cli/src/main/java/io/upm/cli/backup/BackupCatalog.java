@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.cli.support.CliException;
 import io.upm.spi.store.BackupManifest;
+import io.upm.view.backup.StoredBackup;
+import io.upm.view.backup.StoredSet;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;

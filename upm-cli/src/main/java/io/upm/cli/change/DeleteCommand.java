@@ -103,7 +103,7 @@ public final class DeleteCommand implements Callable<Integer> {
     }
   }
 
-  /** A source keeps its logs for an import that nobody has aborted, until its disk is full. */
+  /** A source keeps its logs for an import that was not aborted, until its disk is full. */
   private static void requireNoImport(KubernetesClient client, UnitSet set) {
     String setName = set.getMetadata().getName();
     String namespace = set.getMetadata().getNamespace();

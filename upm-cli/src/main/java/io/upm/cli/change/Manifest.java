@@ -11,7 +11,7 @@ import io.upm.api.Names;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.view.Fields;
-import java.util.Locale;
+import io.upm.view.operation.DeclaredName;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
@@ -21,20 +21,15 @@ import org.yaml.snakeyaml.Yaml;
 record Manifest(String apiVersion, String kind, String name, ObjectNode spec) {
   private static final int MAX_SET_NAME_LENGTH = 50;
 
-  /** Leaves room for the suffix of the owner's name. */
-  private static final int MAX_DATABASE_NAME_LENGTH = 57;
-
   static Manifest unitSet(String name, ObjectNode spec) {
     return new Manifest(Names.API_VERSION, "UnitSet", name, spec);
   }
 
-  /** The object is named after the set too, because two sets may have databases of one name. */
   static Manifest database(String set, String database, String owner) {
-    String name = (set + "-" + database).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
     return new Manifest(
         Names.GROUP + "/" + Names.PROVISION_VERSION,
         "Database",
-        name.substring(0, Math.min(name.length(), MAX_DATABASE_NAME_LENGTH)).replaceFirst("-$", ""),
+        DeclaredName.of(set, database),
         JsonNodeFactory.instance
             .objectNode()
             .put("unitSet", set)

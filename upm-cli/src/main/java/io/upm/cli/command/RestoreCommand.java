@@ -12,15 +12,16 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.BackupStore;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
-import io.upm.cli.backup.RestoreChoice;
-import io.upm.cli.backup.RestoreManifest;
-import io.upm.cli.backup.StoredSet;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.Quantities;
 import io.upm.cli.support.WaitOptions;
 import io.upm.cli.text.BackupText;
+import io.upm.view.backup.LogFlush;
+import io.upm.view.backup.RestoreChoice;
+import io.upm.view.backup.RestoreManifest;
+import io.upm.view.backup.StoredSet;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -240,7 +241,7 @@ public final class RestoreCommand implements Callable<Integer> {
         && original.isPresent()
         && source.namespace().equals(namespace)
         && RestoreChoice.needsNewestLogs(source, backup, until, Instant.now())
-        && new LogFlush(client, original.get(), err)
+        && new LogFlush(client, original.get(), err, warning -> err.println("Warning: " + warning))
             .flushTo(store.getMetadata().getName(), source)) {
       source = source(stores.read(client, store, selector, err), store, selector);
     }

@@ -15,6 +15,7 @@ import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
 import io.upm.view.ViewException;
 import io.upm.view.status.ClusterReader;
+import io.upm.view.status.CrashLog;
 import io.upm.view.status.StatusAssembly;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -114,7 +115,7 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private static StatusView assemble(KubernetesClient client, Snapshot snapshot) {
-    return new CrashLog(client).addTo(StatusAssembly.assemble(snapshot), snapshot.units());
+    return CrashLog.readingFrom(client).addTo(StatusAssembly.assemble(snapshot), snapshot.units());
   }
 
   private void print(StatusView view) {

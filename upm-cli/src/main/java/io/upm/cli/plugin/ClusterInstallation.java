@@ -12,6 +12,7 @@ import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
 import io.upm.view.operation.Patches;
+import io.upm.view.plugin.PluginInstallProgress;
 import java.io.PrintWriter;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

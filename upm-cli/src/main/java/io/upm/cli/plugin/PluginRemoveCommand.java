@@ -6,6 +6,7 @@ import io.upm.api.UnitSet;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.view.plugin.PluginUsage;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,12 +1,9 @@
 package io.upm.cli.plugin;
 
-import io.upm.api.Plugin;
 import io.upm.api.PluginPackageStatus.VersionStatus;
-import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
-import java.util.List;
+import io.upm.view.plugin.RollbackTarget;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,7 +40,7 @@ public final class PluginRollbackCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     return action.applyAndWait((client, installation) -> {
-      VersionStatus target = target(installation.find(), version);
+      VersionStatus target = RollbackTarget.of(installation.find(), version);
       action
           .out()
           .printf(
@@ -52,36 +49,5 @@ public final class PluginRollbackCommand implements Callable<Integer> {
       action.out().flush();
       return installation.setDesiredVersion(target.version(), target.digest(), null);
     });
-  }
-
-  /**
-   * Returns the build to roll back to.
-   *
-   * @throws CliException if there is none
-   */
-  static VersionStatus target(Plugin plugin, @Nullable String version) {
-    String id = plugin.getMetadata().getName();
-    String activeDigest = plugin.getStatus() == null ? null : plugin.getStatus().digest();
-    List<VersionStatus> others =
-        plugin.getStatus() == null
-            ? List.of()
-            : plugin.getStatus().versions().stream()
-                .filter(one -> !one.digest().equals(activeDigest))
-                .toList();
-    return others.stream()
-        .filter(one -> version == null || one.version().equals(version))
-        .findFirst()
-        .orElseThrow(() ->
-            new CliException(
-                ExitCodes.NOT_FOUND,
-                "no other %s of plugin %s is cached. Available versions: %s"
-                    .formatted(
-                        version == null ? "version" : "build of version " + version,
-                        id,
-                        others.isEmpty()
-                            ? "none"
-                            : others.stream()
-                                .map(VersionStatus::version)
-                                .collect(Collectors.joining(", ")))));
   }
 }

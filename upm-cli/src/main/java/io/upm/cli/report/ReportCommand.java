@@ -6,7 +6,7 @@ import io.upm.api.Unit;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
-import io.upm.runtime.plan.Redaction;
+import io.upm.view.plan.Redaction;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;

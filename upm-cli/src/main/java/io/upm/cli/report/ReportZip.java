@@ -1,6 +1,6 @@
 package io.upm.cli.report;
 
-import io.upm.runtime.plan.Redaction;
+import io.upm.view.plan.Redaction;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,33 +1,20 @@
 package io.upm.cli.support;
 
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import io.upm.view.ViewException;
+import io.upm.view.operation.QuantityText;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads sizes and CPU amounts as people type them, and returns Kubernetes quantities. */
+/** The converters for options whose values are {@linkplain QuantityText quantities}. */
 public final class Quantities {
   private Quantities() {}
 
-  /**
-   * Reads a size. Only Kubernetes' own {@code 10G} is decimal; {@code 10GB} and {@code 10g} mean
-   * {@code 10Gi}.
-   */
+  /** Reads a size. */
   public static final class Size implements ITypeConverter<String> {
-    private static final Pattern PATTERN =
-        Pattern.compile("(?i)(\\d{1,9}(?:\\.\\d{1,3})?) *([MGTP])(i?B?)");
-
     @Override
     public String convert(String text) {
-      Matcher size = PATTERN.matcher(text.strip());
-      if (!size.matches() || Double.parseDouble(size.group(1)) == 0) {
-        throw new TypeConversionException(
-            "'%s' is not a size such as 512Mi or 10Gi".formatted(text));
-      }
-      String unit = size.group(2).toUpperCase(Locale.ROOT);
-      boolean decimal = size.group(3).isEmpty() && unit.equals(size.group(2));
-      return size.group(1) + unit + (decimal ? "" : "i");
+      return read(text, QuantityText::size);
     }
   }
 
@@ -35,18 +22,15 @@ public final class Quantities {
   public static final class Cpu implements ITypeConverter<String> {
     @Override
     public String convert(String text) {
-      String amount = text.strip().toLowerCase(Locale.ROOT).replaceFirst(" +m$", "m");
-      if (!amount.matches("\\d{1,4}(\\.\\d{1,3})?|\\d{1,7}m") || !amount.matches(".*[1-9].*")) {
-        throw new TypeConversionException(
-            "'%s' is not a CPU amount such as 2, 0.5 or 500m".formatted(text));
-      }
-      // No node could run such a Pod, and the set would be down until the value is corrected.
-      if (amount.matches("\\d{3,}")) {
-        throw new TypeConversionException(
-            "'%1$s' is ambiguous: write %1$sm for millicores, or %1$s.0 for cores"
-                .formatted(amount));
-      }
-      return amount;
+      return read(text, QuantityText::cpu);
+    }
+  }
+
+  private static String read(String text, UnaryOperator<String> parser) {
+    try {
+      return parser.apply(text);
+    } catch (ViewException e) {
+      throw new TypeConversionException(e.getMessage());
     }
   }
 }

@@ -1,8 +1,8 @@
 package io.upm.cli.text;
 
-import io.upm.cli.backup.StoredBackup;
-import io.upm.cli.backup.StoredSet;
 import io.upm.cli.text.Table.Column;
+import io.upm.view.backup.StoredBackup;
+import io.upm.view.backup.StoredSet;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;

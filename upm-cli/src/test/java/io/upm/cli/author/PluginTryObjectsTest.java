@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.upm.cli.command.CrashLog;
 import io.upm.view.StatusView;
 import io.upm.view.StatusView.Concern;
 import io.upm.view.Views;
+import io.upm.view.status.CrashLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.BackupStoreSpec;
-import io.upm.cli.backup.StoredBackup.Content;
 import io.upm.cli.command.StatusCommand;
 import io.upm.testkit.engine.S3Server;
+import io.upm.view.backup.StoredBackup;
+import io.upm.view.backup.StoredBackup.Content;
+import io.upm.view.backup.StoredSet;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.TestManifests;
-import io.upm.cli.backup.StoredBackup.Content;
-import io.upm.cli.support.CliException;
 import io.upm.cli.text.BackupText;
+import io.upm.view.ViewException;
+import io.upm.view.backup.RestoreChoice;
+import io.upm.view.backup.RestoreManifest;
+import io.upm.view.backup.StoredBackup;
+import io.upm.view.backup.StoredBackup.Content;
+import io.upm.view.backup.StoredSet;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +85,7 @@ class RestoreChoiceTest {
       String set, String id, String until, String message) {
     assertThatThrownBy(
             () -> RestoreChoice.of(Objects.requireNonNull(SETS.get(set)), id, until, NOW))
-        .isInstanceOf(CliException.class)
+        .isInstanceOf(ViewException.class)
         .hasMessageContaining(message);
   }
 

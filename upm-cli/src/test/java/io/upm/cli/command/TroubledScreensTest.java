@@ -7,6 +7,7 @@ import io.upm.cli.text.StatusText;
 import io.upm.cli.text.Style;
 import io.upm.view.Snapshots;
 import io.upm.view.StatusView;
+import io.upm.view.status.CrashLog;
 import io.upm.view.status.StatusAssembly;
 import java.time.Instant;
 import java.util.stream.Stream;

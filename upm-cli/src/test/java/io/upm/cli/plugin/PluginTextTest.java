@@ -11,6 +11,8 @@ import io.upm.api.PluginPackageStatus;
 import io.upm.api.PluginPackageStatus.Phase;
 import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.cli.text.PluginText;
+import io.upm.view.plugin.PluginInstallProgress;
+import io.upm.view.plugin.RollbackTarget;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -96,9 +98,9 @@ class PluginTextTest {
             entry("1.1.0", "b", Phase.RECLAIMED, null),
             entry("1.0.0", "a", Phase.RECLAIMED, null));
 
-    assertThat(PluginRollbackCommand.target(plugin, null).digest()).isEqualTo("b");
-    assertThat(PluginRollbackCommand.target(plugin, "1.0.0").digest()).isEqualTo("a");
-    assertThatThrownBy(() -> PluginRollbackCommand.target(plugin, "1.2.0"))
+    assertThat(RollbackTarget.of(plugin, null).digest()).isEqualTo("b");
+    assertThat(RollbackTarget.of(plugin, "1.0.0").digest()).isEqualTo("a");
+    assertThatThrownBy(() -> RollbackTarget.of(plugin, "1.2.0"))
         .hasMessage(
             "no other build of version 1.2.0 of plugin toy is cached. Available versions: 1.1.0, 1.0.0");
   }

@@ -6,6 +6,7 @@ import io.upm.runtime.engine.Engine;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.instance.Instance;
+import io.upm.view.plan.Redaction;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

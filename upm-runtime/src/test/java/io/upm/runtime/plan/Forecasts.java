@@ -19,6 +19,7 @@ import io.upm.runtime.unitset.AddOnDecision;
 import io.upm.runtime.unitset.Forecast;
 import io.upm.runtime.unitset.ObservedSet;
 import io.upm.spi.config.ConfigFile;
+import io.upm.view.plan.FieldChanges;
 import io.upm.view.plan.PlanView.ObjectPlan;
 import io.upm.view.plan.PlanView.Verb;
 import java.time.Instant;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.upm.api.TestManifests;
+import io.upm.view.plan.FieldChanges;
 import io.upm.view.plan.PlanView.Fate;
 import io.upm.view.plan.PlanView.FieldChange;
 import io.upm.view.plan.PlanView.ObjectPlan;

@@ -1,6 +1,9 @@
 package io.upm.view.operation;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -26,40 +29,29 @@ public final class Patches {
 
   /** Triggers a rolling restart of a set, as a spec change would. */
   public void restartSet(String name, Instant now) {
-    patch(UnitSet.class, name, restartPatch(now));
+    patch(UnitSet.class, name, setRestart(now));
   }
 
   /** Triggers the replacement of one Unit's Pod. */
   public void restartUnit(String name, Instant now) {
-    ObjectNode patch = JsonNodeFactory.instance.objectNode();
-    patch.putObject("spec").set("template", restartPatch(now));
-    patch(Unit.class, name, patch);
+    patch(Unit.class, name, unitRestart(now));
   }
 
   public void setStartup(String unit, boolean running) {
-    ObjectNode patch = JsonNodeFactory.instance.objectNode();
-    patch.putObject("spec").put("startup", running);
-    patch(Unit.class, unit, patch);
+    patch(Unit.class, unit, startup(running));
   }
 
   /** Lets a unit start without the data that was lost with its volume. */
   public void acceptDataLoss(String unit, String dataClaim) {
-    ObjectNode patch = JsonNodeFactory.instance.objectNode();
-    patch.putObject("metadata").putObject("annotations").put(Names.ANNOTATION_GIVEN_UP, dataClaim);
-    patch(Unit.class, unit, patch);
+    patch(Unit.class, unit, dataLossAcceptance(dataClaim));
   }
 
   public void setPause(String set, boolean pause) {
-    ObjectNode patch = JsonNodeFactory.instance.objectNode();
-    patch.putObject("spec").put("pause", pause);
-    patch(UnitSet.class, set, patch);
+    patch(UnitSet.class, set, pause(pause));
   }
 
-  /** Sets {@code spec.hibernate}, or removes it. */
   public void setHibernate(String set, boolean hibernate) {
-    ObjectNode patch = JsonNodeFactory.instance.objectNode();
-    patch.putObject("spec").put("hibernate", hibernate ? Boolean.TRUE : null);
-    patch(UnitSet.class, set, patch);
+    patch(UnitSet.class, set, hibernation(hibernate));
   }
 
   /** Applies an edit of a set's spec. */
@@ -67,12 +59,41 @@ public final class Patches {
     patch(UnitSet.class, edit.editedSet(), edit.patch());
   }
 
-  private static ObjectNode restartPatch(Instant now) {
+  public static ObjectNode setRestart(Instant now) {
+    return annotation(Names.ANNOTATION_RESTART, now.truncatedTo(ChronoUnit.SECONDS).toString());
+  }
+
+  public static ObjectNode unitRestart(Instant now) {
+    return specField("template", setRestart(now));
+  }
+
+  public static ObjectNode startup(boolean running) {
+    return specField("startup", BooleanNode.valueOf(running));
+  }
+
+  public static ObjectNode dataLossAcceptance(String dataClaim) {
+    return annotation(Names.ANNOTATION_GIVEN_UP, dataClaim);
+  }
+
+  public static ObjectNode pause(boolean pause) {
+    return specField("pause", BooleanNode.valueOf(pause));
+  }
+
+  /** Returns the patch that sets {@code spec.hibernate}, or removes it. */
+  public static ObjectNode hibernation(boolean hibernate) {
+    return specField("hibernate", hibernate ? BooleanNode.TRUE : NullNode.getInstance());
+  }
+
+  /** Returns the patch that replaces one field of a spec. A null node removes the field. */
+  public static ObjectNode specField(String name, JsonNode value) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
-    patch
-        .putObject("metadata")
-        .putObject("annotations")
-        .put(Names.ANNOTATION_RESTART, now.truncatedTo(ChronoUnit.SECONDS).toString());
+    patch.putObject("spec").set(name, value);
+    return patch;
+  }
+
+  private static ObjectNode annotation(String key, String value) {
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
+    patch.putObject("metadata").putObject("annotations").put(key, value);
     return patch;
   }
 

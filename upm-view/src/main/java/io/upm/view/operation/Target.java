@@ -56,7 +56,7 @@ public record Target(
     this(namespace, name, set, whole, units, pods, source, Optional.empty());
   }
 
-  static Target of(Snapshot snapshot, String namespace, String name, boolean whole) {
+  public static Target of(Snapshot snapshot, String namespace, String name, boolean whole) {
     return new Target(
         namespace,
         name,

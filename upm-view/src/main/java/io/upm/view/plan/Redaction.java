@@ -1,4 +1,4 @@
-package io.upm.runtime.plan;
+package io.upm.view.plan;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;

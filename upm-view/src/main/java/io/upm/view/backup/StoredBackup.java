@@ -1,4 +1,4 @@
-package io.upm.cli.backup;
+package io.upm.view.backup;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -45,7 +45,7 @@ public record StoredBackup(
   }
 
   /** Parses a manifest. Returns empty if it isn't one. */
-  static Optional<StoredBackup> of(String id, String location, JsonNode manifest) {
+  public static Optional<StoredBackup> of(String id, String location, JsonNode manifest) {
     JsonNode position = manifest.path("position");
     boolean continues = position.has(BackupDescriptor.BASE);
     Content content =

@@ -1,4 +1,4 @@
-package io.upm.cli.plugin;
+package io.upm.view.plugin;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.ConditionTypes;
@@ -13,11 +13,11 @@ import java.util.Optional;
  * @param rejected whether it can't become active until the user changes something
  * @param message the progress message
  */
-record PluginInstallProgress(boolean done, boolean rejected, String message) {
+public record PluginInstallProgress(boolean done, boolean rejected, String message) {
   /** The runtime retries this failure automatically. */
   private static final String RETRIED_REASON = "FetchFailed";
 
-  static PluginInstallProgress of(Plugin plugin) {
+  public static PluginInstallProgress of(Plugin plugin) {
     Optional<Condition> ready =
         Optional.ofNullable(plugin.getStatus())
             .filter(

@@ -1,4 +1,4 @@
-package io.upm.cli.text;
+package io.upm.view.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,6 @@
-package io.upm.cli.backup;
+package io.upm.view.backup;
 
-import io.upm.cli.support.CliException;
-import io.upm.cli.support.ExitCodes;
+import io.upm.view.ViewException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -38,7 +37,7 @@ public record RestoreChoice(StoredBackup base, String until) {
    * @param id the backup that the user named; empty for the newest one that fits
    * @param until the target as the user wrote it; empty for the named backup alone, or for the
    *     latest state if none is named
-   * @throws CliException if the target can't be restored
+   * @throws ViewException if the target can't be restored
    */
   public static RestoreChoice of(StoredSet set, String id, String until, Instant now) {
     List<StoredBackup> bases = bases(set, id.strip());
@@ -54,8 +53,8 @@ public record RestoreChoice(StoredBackup base, String until) {
       return atTime(set, bases, time.get(), now);
     }
     if (id.isBlank() || target.matches("\\d{4}-\\d\\d-.*")) {
-      throw new CliException(
-          ExitCodes.USAGE,
+      throw new ViewException(
+          ViewException.Kind.INVALID,
           ("--until: \"%s\" is not allowed: use a time with its zone, such as 2026-11-22T14:03:59Z or"
                   + " \"2026-11-22 15:03:59 Europe/Berlin\", or latest. Abbreviations other than UTC are ambiguous. A log position also needs --backup.")
               .formatted(target));
@@ -86,8 +85,8 @@ public record RestoreChoice(StoredBackup base, String until) {
                 backup -> id.isEmpty() || id.equals(backup.id()) || id.equals(backup.location()))
             .toList();
     if (bases.isEmpty()) {
-      throw new CliException(
-          ExitCodes.NOT_FOUND,
+      throw new ViewException(
+          ViewException.Kind.NOT_FOUND,
           "%s has no full or incremental backup%s. To list its backups, run: upm backups %s"
               .formatted(set.path(), id.isEmpty() ? "" : " \"" + id + "\"", set.path()));
     }
@@ -131,9 +130,9 @@ public record RestoreChoice(StoredBackup base, String until) {
                     .formatted(base.time(), base.id())));
   }
 
-  private static CliException refusal(Instant time, String reason) {
-    return new CliException(
-        ExitCodes.FAILURE, "--until: %s can't be restored: %s".formatted(time, reason));
+  private static ViewException refusal(Instant time, String reason) {
+    return new ViewException(
+        ViewException.Kind.REFUSED, "--until: %s can't be restored: %s".formatted(time, reason));
   }
 
   private static Optional<Instant> parseTime(String text) {

@@ -1,4 +1,4 @@
-package io.upm.runtime.plan;
+package io.upm.view.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.upm.cli.text;
+package io.upm.view.status;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 public record LogLine(String source, String text) {
   public static final String ALL = "all";
-  static final String AGENT = "agent";
+  public static final String AGENT = "agent";
   public static final String ENGINE = "engine";
 
   /** Matches the log format of the agent and of the launcher. */

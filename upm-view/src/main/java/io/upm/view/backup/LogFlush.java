@@ -1,4 +1,4 @@
-package io.upm.cli.command;
+package io.upm.view.backup;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -15,13 +15,13 @@ import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
-import io.upm.cli.backup.StoredSet;
 import io.upm.spi.action.BackupProfile;
 import io.upm.view.operation.Poller;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -29,7 +29,8 @@ import java.util.function.Supplier;
  * mistake of the last minutes, which the archive doesn't have yet. A failure is only reported,
  * because the set may be broken, and that may be the reason for the restore.
  */
-record LogFlush(KubernetesClient client, UnitSet set, PrintWriter progress) {
+public record LogFlush(
+    KubernetesClient client, UnitSet set, PrintWriter progress, Consumer<String> warnings) {
   private static final int DEADLINE_SECONDS = 90;
   private static final int KEEP_CALL_SECONDS = 3600;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -39,7 +40,7 @@ record LogFlush(KubernetesClient client, UnitSet set, PrintWriter progress) {
    *
    * @return whether the bucket may have changed
    */
-  boolean flushTo(String store, StoredSet stored) throws InterruptedException {
+  public boolean flushTo(String store, StoredSet stored) throws InterruptedException {
     UnitSetStatus status = set.getStatus();
     Optional<String> obstacle = obstacle(set, store);
     if (obstacle.isPresent()) {
@@ -72,7 +73,7 @@ record LogFlush(KubernetesClient client, UnitSet set, PrintWriter progress) {
   }
 
   /** Returns why a set can't archive its logs in a store now. */
-  static Optional<String> obstacle(UnitSet set, String store) {
+  public static Optional<String> obstacle(UnitSet set, String store) {
     SetBackupSpec backup = set.getSpec().backup();
     if (backup == null || !backup.archivesLogs() || !backup.store().equals(store)) {
       return Optional.of("its spec.backup doesn't archive logs in the store " + store);
@@ -169,10 +170,9 @@ record LogFlush(KubernetesClient client, UnitSet set, PrintWriter progress) {
   }
 
   private void warn(String cause) {
-    progress.printf(
-        "Warning: the restore may lack the last changes, because %s couldn't archive its newest logs: %s%n",
-        name(), cause);
-    progress.flush();
+    warnings.accept(
+        "the restore may lack the last changes, because %s couldn't archive its newest logs: %s"
+            .formatted(name(), cause));
   }
 
   private String name() {

@@ -1,12 +1,11 @@
-package io.upm.cli.backup;
+package io.upm.view.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Names;
-import io.upm.cli.support.CliException;
-import io.upm.cli.support.ExitCodes;
 import io.upm.spi.action.BackupDescriptor;
+import io.upm.view.ViewException;
 import java.util.List;
 
 /** Builds the manifest of a UnitSet that starts from a backup. Has no side effects. */
@@ -47,15 +46,15 @@ public final class RestoreManifest {
    * Returns the manifest.
    *
    * @param given the fields of the spec that the user chose; the backup determines the others
-   * @throws CliException if they are of another engine than the backup
+   * @throws ViewException if they are of another engine than the backup
    */
   public static ObjectNode build(
       JsonNode metadata, JsonNode given, String store, StoredSet source, RestoreChoice choice) {
     StoredBackup base = choice.base();
     String type = given.path("type").asText(base.type());
     if (!type.equals(base.type())) {
-      throw new CliException(
-          ExitCodes.FAILURE,
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
           "spec.type is \"%s\", but backup %s is of %s".formatted(type, base.id(), base.type()));
     }
     ObjectNode manifest =

@@ -1,4 +1,4 @@
-package io.upm.cli.plugin;
+package io.upm.view.plugin;
 
 import io.upm.api.Plugin;
 import io.upm.api.PluginPackageStatus;

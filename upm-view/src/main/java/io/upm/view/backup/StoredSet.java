@@ -1,4 +1,4 @@
-package io.upm.cli.backup;
+package io.upm.view.backup;
 
 import java.time.Instant;
 import java.util.Comparator;
@@ -30,7 +30,8 @@ public record StoredSet(
 
   /**
    * Returns the last backup of the database that had this name before the one of {@code backup}. An
-   * empty set that was recreated after a disaster has the newest backup, which nobody wants.
+   * empty set that was recreated after a disaster has the newest backup, which is the wrong one to
+   * restore.
    */
   public Optional<StoredBackup> lastOfPreviousGeneration(StoredBackup backup) {
     return backups.reversed().stream()

@@ -1,4 +1,4 @@
-package io.upm.cli.plugin;
+package io.upm.view.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

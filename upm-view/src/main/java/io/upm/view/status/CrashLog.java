@@ -1,10 +1,9 @@
-package io.upm.cli.command;
+package io.upm.view.status;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.EngineContainer;
 import io.upm.api.Unit;
-import io.upm.cli.text.LogLine;
 import io.upm.view.StatusView;
 import io.upm.view.StatusView.Concern;
 import io.upm.view.advice.ProblemFinder;
@@ -39,10 +38,34 @@ public final class CrashLog {
   /** Matches the frames of a JVM stack trace, which don't explain the failure. */
   private static final Pattern STACK_FRAME = Pattern.compile("at \\S+\\(.*|\\.\\.\\. \\d+ .*");
 
-  private final KubernetesClient client;
+  /** Reads the last lines of a container's log. */
+  @FunctionalInterface
+  public interface LogTail {
+    /** Returns empty if the user may not read the log, or there is none. */
+    Optional<String> read(Unit unit, String container, int lines);
+  }
 
-  public CrashLog(KubernetesClient client) {
-    this.client = client;
+  private final LogTail logs;
+
+  public CrashLog(LogTail logs) {
+    this.logs = logs;
+  }
+
+  public static CrashLog readingFrom(KubernetesClient client) {
+    return new CrashLog((unit, container, lines) -> {
+      try {
+        return Optional.of(
+            client
+                .pods()
+                .inNamespace(unit.getMetadata().getNamespace())
+                .withName(unit.getMetadata().getName())
+                .inContainer(container)
+                .tailingLines(lines)
+                .getLog());
+      } catch (KubernetesClientException e) {
+        return Optional.empty();
+      }
+    });
   }
 
   /** Returns the status with a log excerpt in the message of each crashed engine. */
@@ -69,7 +92,7 @@ public final class CrashLog {
         .orElse(concern);
   }
 
-  static Concern appendExcerpt(Concern concern, String logLines) {
+  public static Concern appendExcerpt(Concern concern, String logLines) {
     return concern.withMessage("%s. Engine log: %s".formatted(concern.message(), logLines));
   }
 
@@ -79,18 +102,7 @@ public final class CrashLog {
    */
   private Optional<String> readExcerpt(Unit unit) {
     String container = EngineContainer.of(unit).map(EngineContainer::type).orElse("");
-    try {
-      return excerpt(
-          client
-              .pods()
-              .inNamespace(unit.getMetadata().getNamespace())
-              .withName(unit.getMetadata().getName())
-              .inContainer(container)
-              .tailingLines(TAIL_LINES)
-              .getLog());
-    } catch (KubernetesClientException e) {
-      return Optional.empty();
-    }
+    return logs.read(unit, container, TAIL_LINES).flatMap(CrashLog::excerpt);
   }
 
   /**
