@@ -71,6 +71,18 @@ rules:
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create, patch]
+  # Checks who requests a plan.
+  - apiGroups: [authentication.k8s.io]
+    resources: [tokenreviews]
+    verbs: [create]
+  - apiGroups: [authorization.k8s.io]
+    resources: [subjectaccessreviews]
+    verbs: [create]
+  # Lists the plugins' topology kinds in a role of the hub. Kubernetes lets nobody grant more than they have.
+  - apiGroups: [rbac.authorization.k8s.io]
+    resources: [clusterroles]
+    resourceNames: [upm-hub-topologies]
+    verbs: [get, patch]
   {{- if .Values.webhook.enabled }}
   # Writes the CA bundle into the webhook configuration.
   - apiGroups: [admissionregistration.k8s.io]

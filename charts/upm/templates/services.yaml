@@ -13,6 +13,20 @@ spec:
     - name: metrics
       port: 8080
       targetPort: metrics
+---
+# Serves POST /plan for the hub. It shares the webhook's port, but exists without the webhook too.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "upm.name" . }}-plan
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "upm.labels" . | nindent 4 }}
+spec:
+  selector: {{- include "upm.selector" . | nindent 4 }}
+  ports:
+    - name: plan
+      port: 443
+      targetPort: webhook
 {{- if .Values.webhook.enabled }}
 ---
 apiVersion: v1

@@ -35,9 +35,12 @@ import io.upm.runtime.plugin.InstalledPlugins;
 import io.upm.runtime.plugin.PluginReconciler;
 import io.upm.runtime.plugin.PluginSettings;
 import io.upm.runtime.plugin.source.PluginTrust;
+import io.upm.runtime.preview.PlanEndpoint;
+import io.upm.runtime.preview.PlanRequests;
 import io.upm.runtime.project.ProjectReconciler;
 import io.upm.runtime.provision.DatabaseReconciler;
 import io.upm.runtime.provision.DatabaseUserReconciler;
+import io.upm.runtime.publish.EnginePublisher;
 import io.upm.runtime.topology.TopologyLoops;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.unit.UnitReconciler;
@@ -142,14 +145,15 @@ public final class Main {
                     controllers::livenessFailure,
                     this::notReady,
                     () -> scrape(sets, units, agents, schedules));
+            var publisher = new EnginePublisher(client, plugins);
             var scheduler = Executors.newSingleThreadScheduledExecutor()) {
           scheduleWebhookMaintenance(scheduler, client, authority, webhook);
           schedulePublishingEngines(
               scheduler, new ServedEngines(client, plugins, config.namespace()), plugins);
           topologies.prepare();
           controllers.startInformers();
-          election.start(
-              leader -> onLeaderChange(leader, deadLeaderDetector, topologies, controllers));
+          election.start(leader ->
+              onLeaderChange(leader, deadLeaderDetector, topologies, controllers, publisher));
           webhook.server().start();
           started = true;
           LOG.info(
@@ -190,7 +194,8 @@ public final class Main {
       String leader,
       DeadLeaderDetector deadLeaderDetector,
       TopologyLoops topologies,
-      Controllers controllers) {
+      Controllers controllers,
+      EnginePublisher publisher) {
     if (stopping) {
       return;
     }
@@ -198,6 +203,7 @@ public final class Main {
       LOG.info("This replica, {}, is now the leader", leader);
       topologies.start();
       controllers.startReconciling();
+      publisher.start();
     } else {
       LOG.info("{} is the leader", leader.isEmpty() ? "nobody" : leader);
     }
@@ -223,6 +229,7 @@ public final class Main {
             authority,
             clock,
             "%s-webhook.%s.svc".formatted(NAME, config.namespace()),
+            "%s-plan.%s.svc".formatted(NAME, config.namespace()),
             "%s.%s.svc".formatted(NAME, config.namespace()));
     var validator =
         new AdmissionValidator(
@@ -233,6 +240,11 @@ public final class Main {
             SetLookup.using(client));
     var server = new WebhookServer(config.webhookPort(), certificate.context(), validator);
     server.reviewEvictions(topologies::refuseEviction);
+    var plans =
+        new PlanRequests(
+            client, plugins, installed, config.workDirectory().resolveSibling("upm-plans"));
+    server.addHandler(
+        PlanEndpoint.PATH, new PlanEndpoint(client, clock, plans, PlanEndpoint.PlanLimits.DEFAULT));
     return new Webhook(server, certificate);
   }
 

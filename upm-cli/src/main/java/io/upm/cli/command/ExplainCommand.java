@@ -8,6 +8,7 @@ import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineManual;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
+import io.upm.runtime.plan.WorkDirectories;
 import io.upm.spi.engine.EngineVersion;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -86,7 +87,7 @@ public final class ExplainCommand implements Callable<Integer> {
       explain(directory.find(engine).orElseThrow(() -> pluginNotFound(engine)));
       return ExitCodes.OK;
     } finally {
-      Planning.deleteRecursively(work);
+      WorkDirectories.delete(work);
     }
   }
 

@@ -6,6 +6,7 @@ import io.upm.host.plugin.PluginFault;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
+import io.upm.runtime.plan.WorkDirectories;
 import io.upm.spi.PluginException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ public final class LocalPlugins {
         return ask(linkArchivesNamed(type, work), work.resolve("named"), type, question)
             .or(() -> ask(directory, work.resolve("all"), type, question));
       } finally {
-        Planning.deleteRecursively(work);
+        WorkDirectories.delete(work);
       }
     } catch (IOException e) {
       throw new CliException(

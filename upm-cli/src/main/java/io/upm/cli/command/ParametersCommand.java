@@ -7,6 +7,7 @@ import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineManual;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
+import io.upm.runtime.plan.WorkDirectories;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -80,7 +81,7 @@ public final class ParametersCommand implements Callable<Integer> {
       out.flush();
       return ExitCodes.OK;
     } finally {
-      Planning.deleteRecursively(work);
+      WorkDirectories.delete(work);
     }
   }
 

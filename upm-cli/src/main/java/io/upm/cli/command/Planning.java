@@ -17,6 +17,7 @@ import io.upm.runtime.plan.DryRun;
 import io.upm.runtime.plan.PlanInput;
 import io.upm.runtime.plan.PlanReader;
 import io.upm.runtime.plan.SetForecast;
+import io.upm.runtime.plan.WorkDirectories;
 import io.upm.view.Fields;
 import io.upm.view.plan.FieldChanges;
 import io.upm.view.plan.PlanView;
@@ -26,16 +27,13 @@ import io.upm.view.plan.PlanView.Verb;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.yaml.snakeyaml.reader.UnicodeReader;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -116,7 +114,7 @@ public final class Planning {
       }
       return view.hasChanges() ? ExitCodes.CHANGES : ExitCodes.OK;
     } finally {
-      deleteRecursively(work);
+      WorkDirectories.delete(work);
     }
   }
 
@@ -212,17 +210,7 @@ public final class Planning {
     }
     PlanInput input = reader.read(desired);
     warnIfPluginDiffers(input);
-    var forecast = new SetForecast(input);
-    return new ObjectPlan(
-        desired.getKind(),
-        desired.getMetadata().getNamespace(),
-        desired.getMetadata().getName(),
-        change.verb(),
-        change.fields(),
-        forecast.problems(),
-        forecast.notes(),
-        forecast.units(),
-        forecast.files());
+    return new SetForecast(input).plan(change.verb(), change.fields());
   }
 
   /** The API server can't dry-run an object in a namespace that doesn't exist yet. */
@@ -284,19 +272,5 @@ public final class Planning {
           case YAML -> Serialization.asYaml(view);
         });
     out.flush();
-  }
-
-  public static void deleteRecursively(Path directory) throws IOException {
-    try (Stream<Path> paths = Files.walk(directory)) {
-      paths
-          .sorted(Comparator.reverseOrder())
-          .forEach(path -> {
-            try {
-              Files.delete(path);
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-          });
-    }
   }
 }

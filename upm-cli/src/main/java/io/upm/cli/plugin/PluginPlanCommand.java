@@ -1,10 +1,8 @@
 package io.upm.cli.plugin;
 
-import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Plugin;
-import io.upm.api.UnitSet;
 import io.upm.cli.command.Planning;
 import io.upm.cli.command.StatusCommand;
 import io.upm.cli.support.CliException;
@@ -14,27 +12,21 @@ import io.upm.cli.text.PlanText;
 import io.upm.cli.text.Style;
 import io.upm.host.archive.PluginArchive;
 import io.upm.host.archive.PluginArchiveException;
-import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
-import io.upm.runtime.engine.PluginEngine;
 import io.upm.runtime.engine.PluginInstallation;
-import io.upm.runtime.engine.PluginState;
 import io.upm.runtime.plan.PlanReader;
-import io.upm.runtime.plan.PluginForecast;
+import io.upm.runtime.plan.PluginPlanner;
+import io.upm.runtime.plan.WorkDirectories;
 import io.upm.runtime.plugin.PluginBuilds;
 import io.upm.runtime.plugin.PluginSettings;
 import io.upm.runtime.plugin.source.PluginTrust;
 import io.upm.view.plan.PlanView;
 import io.upm.view.plan.PlanView.Fate;
-import io.upm.view.plan.PlanView.ObjectPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -125,7 +117,7 @@ public final class PluginPlanCommand implements Callable<Integer> {
     } catch (PluginArchiveException e) {
       throw new CliException(ExitCodes.FAILURE, String.valueOf(e.getMessage()));
     } finally {
-      Planning.deleteRecursively(work);
+      WorkDirectories.delete(work);
     }
   }
 
@@ -144,17 +136,15 @@ public final class PluginPlanCommand implements Callable<Integer> {
     PluginArchive next = nextArchive(builds, object);
     Map<String, String> images = object.map(one -> one.getSpec().images()).orElse(Map.of());
     ImageOverrides overrides = PlanReader.overrides(client);
-    try (var before = new PluginDirectory(plugins, work.resolve("before"), overrides);
-        var after = new PluginDirectory(work.resolve("none"), work.resolve("after"), overrides)) {
-      Optional<PluginArchive> serving = activeArchive(builds, object);
-      serving.ifPresent(archive -> install(before, archive, images));
-      install(after, next, images);
-      return new PlanView(plans(client, new PluginPair(before, after)));
+    try (var active = new PluginDirectory(plugins, work.resolve("before"), overrides)) {
+      activeArchive(builds, object)
+          .ifPresent(archive ->
+              active.install(archive.key().id(), PluginInstallation.of(archive, images)));
+      return new PluginPlanner(client, active).plan(next, images, work.resolve("after"));
+    } catch (PluginPlanner.UnusableBuildException e) {
+      throw new CliException(ExitCodes.FAILURE, String.valueOf(e.getMessage()));
     }
   }
-
-  /** The current and the new plugin build. */
-  private record PluginPair(PluginDirectory before, PluginDirectory after) {}
 
   private PluginArchive nextArchive(PluginBuilds builds, Optional<Plugin> object)
       throws InterruptedException {
@@ -202,53 +192,6 @@ public final class PluginPlanCommand implements Callable<Integer> {
                   + " Specify its zip file with --present.")
               .formatted(id, e.getMessage()));
     }
-  }
-
-  private static void install(
-      PluginDirectory directory, PluginArchive archive, Map<String, String> images) {
-    directory.install(
-        archive.key().id(),
-        new PluginInstallation(
-            Optional.of(archive.key()), List.of(archive), images, Optional.empty()));
-  }
-
-  private List<ObjectPlan> plans(KubernetesClient client, PluginPair pair) {
-    PluginEngine next =
-        pair.after().engines().stream()
-            .findFirst()
-            .orElseThrow(() ->
-                new CliException(
-                    ExitCodes.FAILURE,
-                    pair.after().states().stream()
-                        .map(PluginState::problem)
-                        .filter(problem -> !problem.isEmpty())
-                        .findFirst()
-                        .orElse("version %s of plugin %s can't be loaded".formatted(version, id))));
-    String engine = next.descriptor().engine();
-    Optional<Engine> current =
-        pair.before().find(engine).filter(one -> one.plugin().id().equals(id));
-    var reader = new PlanReader(client, pair.after());
-    var plans = new ArrayList<ObjectPlan>();
-    for (UnitSet set : sets(client, engine)) {
-      plans.add(
-          new PluginForecast(set, current, next).plan(reader.read(set).withCurrentEngine(current)));
-    }
-    return plans;
-  }
-
-  /**
-   * Returns the sets that use the active plugin version. A set that pins a version is not affected.
-   */
-  private static List<UnitSet> sets(KubernetesClient client, String engine) {
-    KubernetesResourceList<UnitSet> all = client.resources(UnitSet.class).inAnyNamespace().list();
-    return all.getItems().stream()
-        .filter(set -> set.getSpec() != null && engine.equals(set.getSpec().type()))
-        .filter(set -> set.getSpec().pluginVersion().isEmpty())
-        .filter(set -> set.getMetadata().getDeletionTimestamp() == null)
-        .sorted(
-            Comparator.comparing((UnitSet set) -> set.getMetadata().getNamespace())
-                .thenComparing(set -> set.getMetadata().getName()))
-        .toList();
   }
 
   private void print(PlanView view) {

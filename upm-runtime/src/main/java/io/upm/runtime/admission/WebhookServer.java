@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.upm.spi.Problem;
@@ -66,6 +67,11 @@ public final class WebhookServer implements AutoCloseable {
         "/evict",
         exchange ->
             serve(exchange, (request, response) -> evict(request, response, evictionBlocker)));
+  }
+
+  /** Also serves a path that is not a webhook. */
+  public void addHandler(String path, HttpHandler handler) {
+    server.createContext(path, handler);
   }
 
   public void start() {

@@ -64,11 +64,33 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
    * @param work where archives are unpacked; used only by this object
    */
   public PluginDirectory(Path directory, Path work, ImageOverrides images) {
+    this(directory, images, host(work));
+    rescan();
+  }
+
+  private PluginDirectory(Path directory, ImageOverrides images, PluginHost host) {
     this.directory = directory;
     this.images = images;
-    this.host = new PluginHost(work, EnginePlugin.SPI_VERSION, Optional.of(Containment.SHARED));
+    this.host = host;
     this.retired = new RetiredPlugins(host, RECLAIM_TIMEOUT);
-    rescan();
+  }
+
+  private static PluginHost host(Path work) {
+    return new PluginHost(work, EnginePlugin.SPI_VERSION, Optional.of(Containment.SHARED));
+  }
+
+  /**
+   * Returns a separate registry with the same image overrides, in which only this build is loaded.
+   * The caller closes it.
+   *
+   * @param pluginImages the {@code spec.images} of the build's Plugin object
+   * @param work where the build is unpacked; used only by the result
+   */
+  public PluginDirectory isolated(
+      PluginArchive build, Map<String, String> pluginImages, Path work) {
+    var isolated = new PluginDirectory(directory, images, host(work));
+    isolated.install(build.key().id(), PluginInstallation.of(build, pluginImages));
+    return isolated;
   }
 
   /**

@@ -26,6 +26,12 @@ public record PluginInstallation(
     images = Map.copyOf(images);
   }
 
+  /** Returns the installation of a single build, which is active. */
+  public static PluginInstallation of(PluginArchive build, Map<String, String> images) {
+    return new PluginInstallation(
+        Optional.of(build.key()), List.of(build), images, Optional.empty());
+  }
+
   List<PluginKey> keys() {
     return archives.stream().map(PluginArchive::key).toList();
   }

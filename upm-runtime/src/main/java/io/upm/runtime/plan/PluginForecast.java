@@ -12,6 +12,7 @@ import io.upm.view.plan.PlanView.FileChange;
 import io.upm.view.plan.PlanView.ObjectPlan;
 import io.upm.view.plan.PlanView.UnitPlan;
 import io.upm.view.plan.PlanView.Verb;
+import io.upm.view.plan.Redaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +95,10 @@ public final class PluginForecast {
       Optional<Parameter> after,
       Optional<String> configured) {
     if (before.isPresent() && after.isEmpty()) {
-      String use = configured.map("set to "::concat).orElse("known");
+      String use =
+          configured
+              .map(value -> Redaction.isSecret(name) ? "set" : "set to " + value)
+              .orElse("known");
       return Optional.of(new FieldChange("parameter " + name, use, "dropped"));
     }
     if (before.isEmpty()) {

@@ -23,8 +23,11 @@ import io.upm.spi.config.Impact;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.view.plan.PlanView.Fate;
+import io.upm.view.plan.PlanView.FieldChange;
 import io.upm.view.plan.PlanView.FileChange;
+import io.upm.view.plan.PlanView.ObjectPlan;
 import io.upm.view.plan.PlanView.UnitPlan;
+import io.upm.view.plan.PlanView.Verb;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -57,6 +60,21 @@ public final class SetForecast {
     this.before =
         input.view().units().stream()
             .collect(Collectors.toMap(unit -> unit.getMetadata().getName(), unit -> unit));
+  }
+
+  /** Returns the whole plan, with the given change to the object itself. */
+  public ObjectPlan plan(Verb verb, List<FieldChange> fields) {
+    UnitSet set = input.view().set();
+    return new ObjectPlan(
+        set.getKind(),
+        set.getMetadata().getNamespace(),
+        set.getMetadata().getName(),
+        verb,
+        fields,
+        problems(),
+        notes(),
+        units(),
+        files());
   }
 
   public List<String> problems() {

@@ -3,19 +3,26 @@ package io.upm.runtime.plugin;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.upm.api.Names;
+import io.upm.api.Plugin;
+import io.upm.host.archive.PluginArchive;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.engine.PluginLoadCheck;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.ServedKinds;
 import io.upm.runtime.metrics.RuntimeMetrics;
+import io.upm.runtime.plugin.source.DesiredBuild;
 import io.upm.runtime.plugin.source.PluginCache;
+import io.upm.runtime.plugin.source.PluginRejectedException;
 import io.upm.runtime.plugin.source.PullSecrets;
 import io.upm.runtime.plugin.source.SourceFetcher;
 import io.upm.runtime.plugin.trust.SignatureVerifier;
 import io.upm.runtime.plugin.trust.TckRule;
+import io.upm.spi.Problem;
+import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -26,6 +33,7 @@ public final class InstalledPlugins implements AutoCloseable {
   private final InstantSource clock;
   private final PluginDirectory plugins;
   private final DesiredBuilds desiredBuilds;
+  private final PluginVerifier verifier;
   private final PluginDownloads downloads;
   private final PluginFollower follower;
 
@@ -47,17 +55,15 @@ public final class InstalledPlugins implements AutoCloseable {
     var cache = new PluginCache(settings.cache(), clock);
     var signatures = new SignatureVerifier(settings.trust().keys());
     this.desiredBuilds = new DesiredBuilds(settings.trust().signaturePolicy());
-    this.downloads =
-        new PluginDownloads(
-            new PluginVerifier(
-                cache,
-                new SourceFetcher(
-                    settings.trust(), new PullSecrets(client, settings.namespace())::forBuild),
-                signatures,
-                new PluginLoadCheck(settings.work()),
-                new TckRule(settings.trust().tckPolicy(), signatures)),
-            new FetchMeters(registry),
-            clock);
+    this.verifier =
+        new PluginVerifier(
+            cache,
+            new SourceFetcher(
+                settings.trust(), new PullSecrets(client, settings.namespace())::forBuild),
+            signatures,
+            new PluginLoadCheck(settings.work()),
+            new TckRule(settings.trust().tckPolicy(), signatures));
+    this.downloads = new PluginDownloads(verifier, new FetchMeters(registry), clock);
     this.follower =
         new PluginFollower(client, plugins, downloads, cache, desiredBuilds, metrics::removePlugin);
   }
@@ -83,6 +89,28 @@ public final class InstalledPlugins implements AutoCloseable {
    */
   public Set<String> catchUp() {
     return follower.catchUp();
+  }
+
+  /**
+   * Fetches and verifies the build that a Plugin's spec selects, as the reconciler would, but
+   * doesn't activate it. A cached build is not downloaded again.
+   *
+   * @throws IOException if it can't be fetched or would be rejected; the message says why
+   */
+  public PluginArchive verify(Plugin plugin) throws IOException, InterruptedException {
+    Optional<Problem> problem = PluginRules.check(plugin);
+    if (problem.isPresent()) {
+      throw new IOException(problem.get().sentence());
+    }
+    DesiredBuild desired = desiredBuilds.fromSpec(plugin);
+    try {
+      return verifier.run(desired, (_, _) -> {}).archive();
+    } catch (PluginRejectedException e) {
+      throw new IOException(e.sentence(), e);
+    } catch (IOException e) {
+      throw new IOException(
+          "%s can't be fetched: %s".formatted(desired.source().text(), e.getMessage()), e);
+    }
   }
 
   /** Creates the reconciler, which runs only in the leader. */

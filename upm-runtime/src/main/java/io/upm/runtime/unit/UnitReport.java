@@ -164,9 +164,21 @@ final class UnitReport {
 
   private UnitStatus.ConfigSyncStatus configSync(List<Condition> conditions) {
     Optional<Condition> applied = Conditions.find(conditions, ConditionTypes.CONFIG_APPLIED);
+    ParameterStates parameters = parameterStates();
     return new UnitStatus.ConfigSyncStatus(
         applied.map(Condition::getStatus).orElse(Conditions.UNKNOWN),
-        applied.map(Condition::getLastTransitionTime).orElseGet(() -> time(view.now())));
+        applied.map(Condition::getLastTransitionTime).orElseGet(() -> time(view.now())),
+        parameters.pendingRestart(),
+        parameters.drifted(),
+        parameters.effective());
+  }
+
+  /** Keeps the previous values while the runtime is connecting to the agent. */
+  private ParameterStates parameterStates() {
+    UnitStatus.ConfigSyncStatus before = last == null ? null : last.configSyncStatus();
+    return agentState == AgentState.CONNECTING && before != null
+        ? new ParameterStates(before.pendingRestart(), before.drifted(), before.effective())
+        : report().map(report -> ParameterStates.of(report.config())).orElse(ParameterStates.NONE);
   }
 
   /** Returns what the decision waits for, or else why the Unit isn't ready. */

@@ -33,7 +33,8 @@ public interface LiveParameters {
    *
    * @param configuration the configuration that was applied last
    * @return one sentence for each parameter, with its value, its expected value, and how to revert
-   *     it
+   *     it. It starts with {@code NAME is "VALUE"}, or with {@code NAME differs} if the value may
+   *     be secret. The Unit's status lists those names and values
    * @throws io.upm.spi.PluginException of kind TRANSIENT if the engine can't be queried
    */
   List<String> drift(Instance instance, Path configuration);

@@ -167,7 +167,7 @@ public final class Redaction {
   }
 
   /** Whether a name suggests that its value is secret. */
-  static boolean isSecret(String name) {
+  public static boolean isSecret(String name) {
     return SECRET_FIELD_NAME.matcher(name).matches() && !REFERENCE.matcher(name).matches();
   }
 }

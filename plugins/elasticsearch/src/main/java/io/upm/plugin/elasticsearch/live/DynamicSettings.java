@@ -178,10 +178,12 @@ public final class DynamicSettings implements LiveParameters {
             actual.containsKey(ARCHIVED + parameter.getKey())
                 ? "This version doesn't accept %s, and has archived it. Remove it from spec.parameters"
                     .formatted(parameter.getKey())
-                : "%s is %s in the cluster settings, but the parameter is %s. Change the parameter, or set it back with PUT _cluster/settings"
+                : "%s is %s in the cluster settings, but the parameter is \"%s\". Change the parameter, or set it back with PUT _cluster/settings"
                     .formatted(
                         parameter.getKey(),
-                        actual.getOrDefault(parameter.getKey(), "not set"),
+                        actual.containsKey(parameter.getKey())
+                            ? '"' + actual.get(parameter.getKey()) + '"'
+                            : "not set",
                         parameter.getValue()))
         .toList();
   }

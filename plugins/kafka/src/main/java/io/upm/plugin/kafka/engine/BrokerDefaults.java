@@ -98,7 +98,7 @@ record BrokerDefaults(Accounts accounts) implements LiveParameters {
               desired.containsKey(one.getKey())
                   && !one.getValue().text().equals(desired.get(one.getKey())))
           .map(one ->
-              ("%s is %s for all brokers, but should be %s: revert it with"
+              ("%s is \"%s\" for all brokers, but should be \"%s\": revert it with"
                       + " kafka-configs.sh --entity-type brokers --entity-default")
                   .formatted(one.getKey(), one.getValue().text(), desired.get(one.getKey())))
           .toList();

@@ -288,7 +288,7 @@ class SingleNodeIT {
     assertThat(live.drift(unit.instance(), next)).isEmpty();
     assertThat(live.drift(unit.instance(), inForce))
         .hasSize(4)
-        .anyMatch(said -> said.startsWith("log.retention.ms is -1 for all brokers"));
+        .anyMatch(said -> said.startsWith("log.retention.ms is \"-1\" for all brokers"));
     eventually(() ->
         assertThat(settings(ConfigResource.Type.BROKER, "0"))
             .containsEntry("log.retention.ms", "-1")

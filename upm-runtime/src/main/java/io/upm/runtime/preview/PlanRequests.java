@@ -1,0 +1,142 @@
+package io.upm.runtime.preview;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.Plugin;
+import io.upm.api.UnitSet;
+import io.upm.host.archive.PluginArchive;
+import io.upm.runtime.engine.PluginDirectory;
+import io.upm.runtime.plan.PlanInput;
+import io.upm.runtime.plan.PlanReader;
+import io.upm.runtime.plan.PluginPlanner;
+import io.upm.runtime.plan.SetForecast;
+import io.upm.runtime.plan.WorkDirectories;
+import io.upm.runtime.plugin.InstalledPlugins;
+import io.upm.view.plan.PlanView;
+import io.upm.view.plan.PlanView.ObjectPlan;
+import io.upm.view.plan.PlanView.Verb;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Computes the plan that a request's body asks for, with the runtime's own plugins. */
+public final class PlanRequests {
+  private static final JsonMapper JSON = new JsonMapper();
+  private static final String UNIT_SET = "unitSet";
+  private static final String PLUGIN = "plugin";
+
+  private final KubernetesClient client;
+  private final PluginDirectory plugins;
+  private final InstalledPlugins installed;
+  private final Path work;
+
+  /**
+   * @param work where planned plugin builds are unpacked; used only by this object
+   */
+  public PlanRequests(
+      KubernetesClient client, PluginDirectory plugins, InstalledPlugins installed, Path work) {
+    this.client = client;
+    this.plugins = plugins;
+    this.installed = installed;
+    this.work = work;
+  }
+
+  PlanView plan(byte[] body) throws RefusedRequestException, IOException, InterruptedException {
+    JsonNode request = parse(body);
+    if (request.size() != 1 || !(request.has(UNIT_SET) || request.has(PLUGIN))) {
+      throw badRequest("The body must be {\"unitSet\": OBJECT} or {\"plugin\": OBJECT} in JSON.");
+    }
+    // Another replica may have just activated a plugin, and all must give the same answer.
+    installed.catchUp();
+    return request.has(UNIT_SET)
+        ? plan(read(request, UNIT_SET, UnitSet.class))
+        : plan(read(request, PLUGIN, Plugin.class));
+  }
+
+  private PlanView plan(UnitSet desired) throws RefusedRequestException {
+    String namespace = desired.getMetadata().getNamespace();
+    requireName(UNIT_SET + ".metadata.namespace", namespace);
+    PlanInput input = new PlanReader(client, plugins).read(desired);
+    Verb verb = input.before().isPresent() ? Verb.CHANGE : Verb.CREATE;
+    return new PlanView(List.of(new SetForecast(input).plan(verb, List.of())));
+  }
+
+  private PlanView plan(Plugin desired) throws IOException, InterruptedException {
+    PluginArchive build;
+    try {
+      build = installed.verify(desired);
+    } catch (IOException e) {
+      return rejected(desired, e);
+    }
+    Path directory = Files.createTempDirectory(Files.createDirectories(work), "plan");
+    try {
+      return new PluginPlanner(client, plugins).plan(build, desired.getSpec().images(), directory);
+    } catch (PluginPlanner.UnusableBuildException e) {
+      return rejected(desired, e);
+    } finally {
+      WorkDirectories.delete(directory);
+    }
+  }
+
+  private static PlanView rejected(Plugin plugin, Exception reason) {
+    return new PlanView(
+        List.of(
+            new ObjectPlan(
+                plugin.getKind(),
+                "",
+                plugin.getMetadata().getName(),
+                Verb.NOTHING,
+                List.of(),
+                List.of(String.valueOf(reason.getMessage())),
+                List.of(),
+                List.of(),
+                List.of())));
+  }
+
+  /** The parser's message is dropped, because it quotes the body. */
+  private static JsonNode parse(byte[] body) {
+    try {
+      return JSON.readTree(body);
+    } catch (IOException e) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  private <T extends CustomResource<?, ?>> T read(JsonNode request, String field, Class<T> kind)
+      throws RefusedRequestException {
+    JsonNode tree = request.path(field);
+    String invalid =
+        "%s is not a valid %s. Send the result of a server-side dry run."
+            .formatted(field, kind.getSimpleName());
+    if (!tree.path("kind").asText().equals(kind.getSimpleName())
+        || !tree.path("spec").isObject()
+        || !tree.at("/metadata/generation").isNumber()) {
+      throw badRequest(invalid);
+    }
+    requireName(field + ".metadata.name", tree.at("/metadata/name").textValue());
+    try {
+      return client.getKubernetesSerialization().convertValue(tree, kind);
+    } catch (IllegalArgumentException e) {
+      throw badRequest(invalid);
+    }
+  }
+
+  /** Names become part of the paths of the runtime's own requests. */
+  private static void requireName(String field, @Nullable String name)
+      throws RefusedRequestException {
+    if (name == null || !name.matches("[a-z0-9][a-z0-9.-]{0,252}")) {
+      throw badRequest(
+          "%s must be a name of lower-case letters, digits, dashes and dots.".formatted(field));
+    }
+  }
+
+  private static RefusedRequestException badRequest(String message) {
+    return new RefusedRequestException(HttpURLConnection.HTTP_BAD_REQUEST, message);
+  }
+}
