@@ -90,6 +90,10 @@ public final class HubDatabase implements AutoCloseable {
     Flyway.configure().dataSource(source).locations("classpath:migrations").load().migrate();
   }
 
+  public boolean isMigrated() {
+    return migrated.isDone() && !migrated.isCompletedExceptionally();
+  }
+
   /** Waits for the migrations, and throws if they have failed. */
   public void awaitMigration() {
     try {

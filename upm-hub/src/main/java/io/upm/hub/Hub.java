@@ -1,0 +1,126 @@
+package io.upm.hub;
+
+import io.upm.hub.api.ApiRoutes;
+import io.upm.hub.api.ChangeFeed;
+import io.upm.hub.api.HubAccess;
+import io.upm.hub.audit.AuditLog;
+import io.upm.hub.http.HubServer;
+import io.upm.hub.identity.HubIdentity;
+import io.upm.hub.store.HubDatabase;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+
+/** A running hub. It connects the packages, and stops them in the reverse order of their start. */
+public final class Hub implements AutoCloseable {
+  private final Deque<Runnable> stops;
+  private final HubServer server;
+  private final ApiRoutes routes;
+
+  private Hub(Deque<Runnable> stops, HubServer server, ApiRoutes routes) {
+    this.stops = stops;
+    this.server = server;
+    this.routes = routes;
+  }
+
+  /** Returns once the store is migrated and both ports are open. */
+  public static Hub start(HubSettings settings, HubFeatures.Factory features) {
+    return start(settings, features, InstantSource.system());
+  }
+
+  static Hub start(HubSettings settings, HubFeatures.Factory factory, InstantSource clock) {
+    var stops = new ArrayDeque<Runnable>();
+    try {
+      HubDatabase database = HubDatabase.open(settings.dataDirectory());
+      stops.push(database::close);
+      var feed = new ChangeFeed();
+      // The features need the audit log, whose readers they authorize.
+      var access = new CompletableFuture<HubAccess>();
+      var audit =
+          new AuditLog(
+              database,
+              feed,
+              (caller, permission) -> access.join().allows(caller, permission),
+              clock);
+      HubFeatures features = factory.start(settings, audit, feed, database);
+      stops.push(features::close);
+      access.complete(features.access());
+
+      var identity =
+          new HubIdentity(
+              new HubIdentity.Options(settings.publicUrl(), settings.oidc(), version()),
+              database,
+              audit,
+              feed,
+              features.access(),
+              clock);
+      stops.push(identity::close);
+      var server =
+          new HubServer(
+              new HubServer.Options(
+                  settings.port(),
+                  settings.adminPort(),
+                  settings.publicUrl(),
+                  settings.trustedProxies(),
+                  settings.consoleDirectory()),
+              identity.authenticator(),
+              database,
+              feed,
+              clock);
+      stops.push(server::close);
+
+      var routes = new ApiRoutes();
+      identity.addRoutes(routes, features::loginSecret, features::removeRolesOf);
+      audit.addRoutes(routes);
+      server.addRoutes(routes);
+      features.addRoutes(routes);
+      server.start(
+          routes,
+          new HubServer.Health(() -> database.isMigrated() && features.ready(), features::gauges));
+      database.awaitMigration();
+      return new Hub(stops, server, routes);
+    } catch (RuntimeException e) {
+      stops.forEach(Runnable::run);
+      throw e;
+    }
+  }
+
+  /** Returns the version of the jar, or "development" for classes in a folder. */
+  static String version() {
+    try (InputStream file =
+        Hub.class.getResourceAsStream("/META-INF/maven/io.upm/upm-hub/pom.properties")) {
+      var properties = new Properties();
+      if (file != null) {
+        properties.load(file);
+      }
+      return properties.getProperty("version", "development");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public int port() {
+    return server.port();
+  }
+
+  public int adminPort() {
+    return server.adminPort();
+  }
+
+  public List<ApiRoutes.Entry> routes() {
+    return routes.entries();
+  }
+
+  @Override
+  public synchronized void close() {
+    while (!stops.isEmpty()) {
+      stops.pop().run();
+    }
+  }
+}

@@ -1,0 +1,14 @@
+package io.upm.hub.api;
+
+import java.util.Optional;
+
+/** Finds out who has sent a request. */
+public interface CallAuthenticator {
+  /**
+   * @param readOnly whether the request has a token that may only read
+   */
+  record Authenticated(Caller caller, boolean readOnly) {}
+
+  /** Returns nothing if the session or token is missing, unknown, expired or revoked. */
+  Optional<Authenticated> authenticate(ApiCall call);
+}

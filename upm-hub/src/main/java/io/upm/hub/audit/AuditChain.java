@@ -1,0 +1,121 @@
+package io.upm.hub.audit;
+
+import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.ApiProblem.Reason;
+import io.upm.hub.store.HubDatabase;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Appends rows to the hash chain, and verifies it.
+ *
+ * <p>Rows are numbered from 1 without gaps, and each hash covers its row and the previous hash. The
+ * head has the last number and hash, so that rows that are removed from the end are noticed too.
+ */
+final class AuditChain {
+  private static final int PAGE_SIZE = 200;
+
+  /** The schema {@code AuditVerification}. */
+  record Verification(boolean intact, long rows, String head, String message) {}
+
+  private record Head(long sequence, String hash, long lastRow) {}
+
+  private record Link(long sequence, AuditRow row, String hash) {}
+
+  private final HubDatabase database;
+
+  AuditChain(HubDatabase database) {
+    this.database = database;
+  }
+
+  /** Returns the row's sequence number. */
+  long append(AuditRow row) {
+    return database.write(handle -> {
+      handle.execute("UPDATE audit_head SET seq = seq + 1 WHERE id = 1");
+      Head head =
+          readHead(handle)
+              .orElseThrow(() ->
+                  new ApiProblem(
+                      Reason.STORE_UNAVAILABLE,
+                      "The head of the audit log is missing, so the hub refuses changes. Restore its store from a backup."));
+      String hash = row.hash(head.sequence(), head.hash());
+      handle.execute(
+          """
+          INSERT INTO audit_log (seq, completes, logged_at, user_name, via, address, action_name,
+            cluster_name, project_name, object_name, summary, diff, outcome, message, row_hash)
+          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+          """,
+          Stream.concat(row.columns(head.sequence()).stream(), Stream.of(hash)).toArray());
+      handle.execute("UPDATE audit_head SET row_hash = ? WHERE id = 1", hash);
+      return head.sequence();
+    });
+  }
+
+  Verification verify() {
+    return database
+        .read(AuditChain::readHead)
+        .map(this::verifyUpTo)
+        .orElseGet(() -> broken(0, "", "The head of the chain is missing."));
+  }
+
+  private Verification verifyUpTo(Head head) {
+    long verified = 0;
+    String hash = "";
+    for (List<Link> page = readPage(Long.MIN_VALUE, head);
+        !page.isEmpty();
+        page = readPage(verified, head)) {
+      for (Link link : page) {
+        if (link.sequence() != verified + 1) {
+          return broken(verified, hash, "Row %d is missing.".formatted(verified + 1));
+        }
+        if (!link.row().hash(link.sequence(), hash).equals(link.hash())) {
+          return broken(
+              verified,
+              hash,
+              "Row %d doesn't match its hash, so it was changed.".formatted(link.sequence()));
+        }
+        verified = link.sequence();
+        hash = link.hash();
+      }
+    }
+    if (verified < head.sequence()) {
+      return broken(
+          verified,
+          hash,
+          "Rows %d to %d were removed from the end.".formatted(verified + 1, head.sequence()));
+    }
+    if (head.lastRow() != head.sequence() || !hash.equals(head.hash())) {
+      return broken(verified, hash, "The last row doesn't match the head of the chain.");
+    }
+    return new Verification(
+        /* intact= */ true, verified, hash, "All %d rows match their hashes.".formatted(verified));
+  }
+
+  private static Verification broken(long verified, String hash, String message) {
+    return new Verification(/* intact= */ false, verified, hash, message);
+  }
+
+  /** One statement reads both tables, so that a concurrent append can't come between them. */
+  private static Optional<Head> readHead(Handle handle) {
+    return handle
+        .select(
+            "SELECT seq, row_hash, (SELECT MAX(seq) FROM audit_log) FROM audit_head WHERE id = 1")
+        .map((row, _) -> new Head(row.getLong(1), row.getString(2), row.getLong(3)))
+        .findOne();
+  }
+
+  private List<Link> readPage(long after, Head head) {
+    return database.read(handle ->
+        handle
+            .select(
+                "SELECT * FROM audit_log WHERE seq > ? AND seq <= ? ORDER BY seq LIMIT ?",
+                after,
+                head.sequence(),
+                PAGE_SIZE)
+            .map((row, _) ->
+                new Link(row.getLong("seq"), AuditRow.read(row), row.getString("row_hash")))
+            .list());
+  }
+}

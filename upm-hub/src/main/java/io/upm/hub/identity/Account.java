@@ -1,0 +1,103 @@
+package io.upm.hub.identity;
+
+import io.upm.hub.api.Caller;
+import io.upm.hub.store.StoreKeys;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A local or OIDC user.
+ *
+ * @param passwordHash null for an OIDC user
+ * @param subjectDigest of the OIDC issuer and subject; null for a local user
+ * @param groups sorted, and without the group of all users
+ */
+record Account(
+    String id,
+    String name,
+    String displayName,
+    @Nullable String passwordHash,
+    @Nullable String subjectDigest,
+    boolean disabled,
+    List<String> groups,
+    Instant created,
+    @Nullable Instant lastLogin) {
+  /** The schema {@code User}. */
+  record View(
+      String name,
+      String displayName,
+      String source,
+      boolean disabled,
+      List<String> groups,
+      Instant created,
+      @Nullable Instant lastLogin) {}
+
+  Account {
+    groups = groups.stream().distinct().sorted().toList();
+  }
+
+  static Account local(String name, String displayName, List<String> groups, Instant now) {
+    return new Account(
+        StoreKeys.newId(now),
+        name,
+        displayName,
+        null,
+        null,
+        /* disabled= */ false,
+        groups,
+        now,
+        null);
+  }
+
+  static Account oidc(String name, String displayName, String subjectDigest, Instant now) {
+    return new Account(
+        StoreKeys.newId(now),
+        name,
+        displayName,
+        null,
+        subjectDigest,
+        /* disabled= */ false,
+        List.of(),
+        now,
+        null);
+  }
+
+  Account with(String newDisplayName, boolean nowDisabled, List<String> newGroups) {
+    return new Account(
+        id,
+        name,
+        newDisplayName,
+        passwordHash,
+        subjectDigest,
+        nowDisabled,
+        newGroups,
+        created,
+        lastLogin);
+  }
+
+  boolean isLocal() {
+    return subjectDigest == null;
+  }
+
+  String source() {
+    return isLocal() ? "local" : "oidc";
+  }
+
+  List<String> oidcGroups() {
+    return groups.stream().filter(AccountNames::isOidcGroup).toList();
+  }
+
+  Caller asCaller(String via, String address) {
+    return new Caller(name, groups, via, address);
+  }
+
+  View view() {
+    return new View(name, displayName, source(), disabled, groups, created, lastLogin);
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

@@ -1,0 +1,139 @@
+package io.upm.hub.identity;
+
+import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.ApiProblem.Reason;
+import io.upm.hub.api.AuditTrail;
+import io.upm.hub.api.AuditTrail.Intent;
+import io.upm.hub.api.Caller;
+import io.upm.hub.api.ChangeFeed;
+import io.upm.hub.api.HubAccess;
+import io.upm.hub.api.HubPermission;
+import io.upm.hub.api.TokenBuckets;
+import io.upm.hub.store.HubDatabase;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jdbi.v3.core.Handle;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Audits the changes of this package, and notifies those whom they affect. */
+final class IdentityChanges {
+  private static final Logger LOG = LoggerFactory.getLogger(IdentityChanges.class);
+  private static final int FAILED_LOGIN_BURST = 60;
+  private static final Duration FAILED_LOGIN_INTERVAL = Duration.ofSeconds(10);
+
+  private final HubDatabase database;
+  private final AuditTrail audit;
+  private final ChangeFeed feed;
+  private final HubAccess access;
+  private final SignedInUsers users;
+  private final TokenBuckets failedLogins;
+
+  IdentityChanges(
+      HubDatabase database,
+      AuditTrail audit,
+      ChangeFeed feed,
+      HubAccess access,
+      SignedInUsers users,
+      InstantSource clock) {
+    this.database = database;
+    this.audit = audit;
+    this.feed = feed;
+    this.access = access;
+    this.users = users;
+    this.failedLogins = new TokenBuckets(FAILED_LOGIN_BURST, FAILED_LOGIN_INTERVAL, clock);
+  }
+
+  /** Runs a transaction that changes the account which is the intent's object. */
+  void apply(Caller caller, Intent intent, Consumer<Handle> transaction) {
+    run(caller, intent, List.of(intent.object()), () -> database.change(transaction));
+  }
+
+  void run(Caller caller, Intent intent, Collection<String> affected, Runnable change) {
+    var _ =
+        audit.record(
+            caller,
+            intent,
+            () -> {
+              change.run();
+              users.forget(affected);
+              return true;
+            });
+    publish(affected);
+  }
+
+  /**
+   * @param method how the user has signed in, such as "a password"
+   * @param transaction returns the secret of the new session
+   */
+  String signIn(String name, String address, String method, Function<Handle, String> transaction) {
+    String secret =
+        audit.record(
+            visitor(name, address),
+            Intent.inHub("session.create", name, "Sign in with %s.".formatted(method), ""),
+            () -> database.write(transaction));
+    publish(List.of(name));
+    return secret;
+  }
+
+  /** Anybody can cause these entries, so their rate is limited. */
+  void recordFailedLogin(String name, String address, String method, String why) {
+    if (failedLogins.tryTake("")) {
+      recordRefusal(
+          visitor(name, address),
+          Intent.inHub("session.create", name, "Sign in with %s.".formatted(method), ""),
+          new ApiProblem(Reason.FORBIDDEN, why));
+    } else {
+      LOG.warn("A login of {} from {} has failed, and was not audited: {}", name, address, why);
+    }
+  }
+
+  /** Refuses a write of a caller who may not manage users, and audits the attempt. */
+  void requireManager(ApiCall call, String action, String object) {
+    try {
+      access.require(call.caller(), HubPermission.MANAGE_USERS);
+    } catch (ApiProblem problem) {
+      if (problem.reason() == Reason.FORBIDDEN && !call.dryRun()) {
+        recordRefusal(
+            call.caller(), Intent.inHub(action, object, "Manage users and groups.", ""), problem);
+      }
+      throw problem;
+    }
+  }
+
+  void requireManager(Caller caller) {
+    access.require(caller, HubPermission.MANAGE_USERS);
+  }
+
+  void recordRefusal(Caller caller, Intent intent, ApiProblem refusal) {
+    try {
+      Boolean _ =
+          audit.record(
+              caller,
+              intent,
+              () -> {
+                throw refusal;
+              });
+    } catch (ApiProblem e) {
+      if (e.reason() == Reason.STORE_UNAVAILABLE) {
+        LOG.warn("The refused {} of {} was not audited.", intent.action(), caller.name());
+      }
+    }
+  }
+
+  private void publish(Collection<String> affected) {
+    feed.publish(
+        "users",
+        caller ->
+            affected.contains(caller.name()) || access.allows(caller, HubPermission.MANAGE_USERS));
+  }
+
+  private static Caller visitor(String name, String address) {
+    return new Caller(name, List.of(), SignedIn.VIA_SESSION, address);
+  }
+}

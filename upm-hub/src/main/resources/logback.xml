@@ -1,0 +1,22 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<configuration>
+  <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
+    <!-- One JSON object per line, so that a user's text can't forge a line. -->
+    <encoder class="ch.qos.logback.classic.encoder.JsonEncoder">
+      <withFormattedMessage>true</withFormattedMessage>
+      <withMessage>false</withMessage>
+      <withArguments>false</withArguments>
+      <withContext>false</withContext>
+      <withMDC>false</withMDC>
+      <withNanoseconds>false</withNanoseconds>
+      <withSequenceNumber>false</withSequenceNumber>
+      <withThreadName>false</withThreadName>
+    </encoder>
+  </appender>
+  <logger name="org.eclipse.jetty" level="WARN"/>
+  <logger name="org.flywaydb" level="WARN"/>
+  <logger name="io.javalin" level="WARN"/>
+  <root level="INFO">
+    <appender-ref ref="console"/>
+  </root>
+</configuration>
