@@ -7,13 +7,14 @@ import { startI18n } from './i18n';
 import { router } from './router';
 import { queryClient } from './shared/queries';
 import './shared/shared.css';
+import './shell/shell.css';
 
-await startI18n();
-
-createRoot(document.getElementById('root')!).render(
-  <StrictMode>
-    <QueryClientProvider client={queryClient}>
-      <RouterProvider router={router} />
-    </QueryClientProvider>
-  </StrictMode>,
+void startI18n().then(() =>
+  createRoot(document.getElementById('root')!).render(
+    <StrictMode>
+      <QueryClientProvider client={queryClient}>
+        <RouterProvider router={router} />
+      </QueryClientProvider>
+    </StrictMode>,
+  ),
 );

@@ -1,8 +1,38 @@
-import { lazy } from 'react';
+import { lazy, Suspense, type ComponentType } from 'react';
 import { createBrowserRouter } from 'react-router';
+import { Loading } from './shared/QueryState';
+import { CrashPage, NotFoundPage } from './shell/ErrorPages';
+import { Shell } from './shell/Shell';
 
-const DatabasePage = lazy(() => import('./database/DatabasePage'));
+/** Each page is a chunk of its own, which keeps the first load small. */
+function page(path: string, load: () => Promise<{ default: ComponentType }>) {
+  const Page = lazy(load);
+  const element = (
+    <Suspense key={path} fallback={<Loading />}>
+      <Page />
+    </Suspense>
+  );
+  return { path, element, errorElement: <CrashPage /> };
+}
 
 export const router = createBrowserRouter([
-  { path: '/databases/:cluster/:project/:name/*', element: <DatabasePage /> },
+  page('/login', () => import('./login/LoginPage')),
+  {
+    element: <Shell />,
+    errorElement: <CrashPage />,
+    children: [
+      page('/', () => import('./overview/OverviewPage')),
+      page('/databases', () => import('./databases/DatabasesPage')),
+      page('/databases/new', () => import('./create/CreateDatabasePage')),
+      page('/databases/:cluster/:project/:name/*', () => import('./database/DatabasePage')),
+      page('/projects', () => import('./projects/ProjectsPage')),
+      page('/projects/:cluster/:project', () => import('./projects/ProjectPage')),
+      page('/plugins', () => import('./plugins/PluginsPage')),
+      page('/nodes', () => import('./nodes/NodesPage')),
+      page('/users/:tab?', () => import('./users/UsersPage')),
+      page('/audit', () => import('./audit/AuditPage')),
+      page('/account', () => import('./account/AccountPage')),
+      { path: '*', element: <NotFoundPage /> },
+    ],
+  },
 ]);

@@ -40,7 +40,7 @@ export function staleKeys(eventKey: string): QueryKey[] {
   const [kind, cluster = '', project = '', name = ''] = eventKey.split('/');
   switch (kind) {
     case 'unitsets':
-      return [keys.unitSet({ cluster, project, name }), keys.fleet()];
+      return [keys.unitSet({ cluster, project, name }), keys.fleet(), keys.projects('list'), keys.plugins(cluster)];
     case 'projects':
       return [keys.projects(), keys.fleet()];
     case 'engines':

@@ -7,3 +7,10 @@ export const databasePath = ({ cluster, project, name }: UnitSetRef, ...tab: str
   join('databases', cluster, project, name, ...tab);
 
 export const projectPath = (cluster: string, project: string) => join('projects', cluster, project);
+
+export const loginPath = (next: string) => (next === '/' ? '/login' : `/login?${new URLSearchParams({ next })}`);
+
+/** Returns where to go after a login. Anything but a page of the console becomes the overview. */
+export function safeNextPath(next: string | null): string {
+  return next && /^\/(?![/\\]|login\b|api\/)[^\s\\]*$/.test(next) ? next : '/';
+}

@@ -68,10 +68,10 @@ export const usePermissions = (cluster?: string, project?: string) =>
     getPermissions({ query: { cluster, project }, signal }),
   );
 
-export const useProjects = () => useApi(keys.projects(), (signal) => listProjects({ signal }));
+export const useProjects = () => useApi(keys.projects('list'), (signal) => listProjects({ signal }));
 
 export const useEngines = (cluster: string) =>
-  useApi(keys.engines(cluster), (signal) => listEngines({ path: { cluster }, signal }));
+  useApi(keys.engines(cluster), (signal) => listEngines({ path: { cluster }, signal }), { enabled: cluster !== '' });
 
 export const useEngine = (cluster: string, engine: string, pluginVersion?: string) =>
   useApi(

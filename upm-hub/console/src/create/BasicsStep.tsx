@@ -1,0 +1,84 @@
+import { Button } from '@patternfly/react-core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Engine } from '../api';
+import { CreateProjectDialog } from '../projects/CreateProjectDialog';
+import { useAccess } from '../shared/access';
+import { ChoiceField } from '../shared/ChoiceField';
+import { Monogram } from '../shared/EngineName';
+import { SelectField, TextField } from '../shared/Field';
+import type { Form } from '../shared/form';
+import { offeredEngines, selectEngine, type Draft } from './draft';
+
+export interface StepProps {
+  cluster: string;
+  form: Form<Draft>;
+  engines: Engine[];
+  engine: Engine;
+}
+
+export function BasicsStep({
+  cluster,
+  form: { values, bind, update },
+  engines,
+  engine,
+  projects,
+}: Omit<StepProps, 'engine'> & { engine?: Engine; projects: string[] }) {
+  const { t } = useTranslation();
+  const { can } = useAccess(cluster);
+  const [creatingProject, setCreatingProject] = useState(false);
+  const newProject = (
+    <Button variant="link" isInline onClick={() => setCreatingProject(true)}>
+      {t('projects.create')}
+    </Button>
+  );
+  const seriesHelp = engine?.series
+    .map(({ name, since, until }) => t('create.series', { name, since, until }))
+    .join(t('common.separator'));
+  return (
+    <>
+      <ChoiceField
+        name="engine"
+        label={t('common.engine')}
+        tiles
+        value={values.engine}
+        onChange={(type) => update(selectEngine(engines.find((candidate) => candidate.type === type)!))}
+        choices={offeredEngines(engines).map(({ type, displayName, series }) => ({
+          value: type,
+          label: displayName,
+          description: series.map(({ name }) => name).join(', '),
+          icon: <Monogram type={type} name={displayName} />,
+        }))}
+      />
+      <div className="upm-fields">
+        <SelectField
+          {...bind('project')}
+          onChange={(project) => update({ project, store: '' })}
+          label={t('common.project')}
+          required
+          help={can('manageProjects') && newProject}
+          options={[
+            { value: '', label: projects.length ? t('create.pickProject') : t('projects.none'), disabled: true },
+            ...new Set([...projects, values.project].filter(Boolean)),
+          ]}
+        />
+        <TextField {...bind('name')} label={t('common.name')} help={t('create.nameHelp')} required />
+      </div>
+      {engine && (
+        <TextField
+          {...bind('version')}
+          label={t('common.version')}
+          required={!engine.defaults}
+          help={t('create.versionHelp', { series: seriesHelp })}
+        />
+      )}
+      {creatingProject && (
+        <CreateProjectDialog
+          cluster={cluster}
+          onCreated={(project) => update({ project, store: '' })}
+          onClose={() => setCreatingProject(false)}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,128 @@
+import type { Engine, EngineMode, NewUnitSet } from '../api';
+import { optional, toMap, type Pair } from '../shared/form';
+
+/** What the user has typed into the wizard. */
+export const EMPTY_DRAFT = {
+  project: '',
+  engine: '',
+  name: '',
+  version: '',
+  /** Empty until the user picks one. Until then it follows the number of units. */
+  mode: '',
+  units: '1',
+  cpu: '',
+  memory: '',
+  storageSize: '10Gi',
+  storageClass: '',
+  antiAffinity: 'soft' as NonNullable<NewUnitSet['antiAffinity']>,
+  serviceType: 'ClusterIP' as NonNullable<NewUnitSet['serviceType']>,
+  nodeSelector: [] as Pair[],
+  backup: true,
+  store: '',
+  schedule: '',
+  timeZone: '',
+  keepFor: '14d',
+  archiveLogs: true,
+  verify: false,
+  database: '',
+  owner: '',
+  proxy: '',
+  parameters: [] as Pair[],
+  spec: '',
+};
+
+export type Draft = typeof EMPTY_DRAFT;
+
+/** The fields of each step, under the names that the API reports errors for. */
+export const STEPS = {
+  basics: ['project', 'engine', 'name', 'version'],
+  size: ['mode', 'units', 'cpu', 'memory', 'storageSize', 'storageClass'],
+  placement: ['antiAffinity', 'nodeSelector', 'serviceType'],
+  backup: ['backup'],
+  options: ['database', 'owner', 'proxy', 'parameters', 'spec'],
+  review: [],
+} satisfies Record<string, string[]>;
+
+export type Step = keyof typeof STEPS;
+
+/** Returns the changes for picking an engine: its defaults, and nothing that belonged to the previous one. */
+export function selectEngine({ type, defaults, minimumMemory }: Engine): Partial<Draft> {
+  return {
+    engine: type,
+    version: defaults?.version ?? '',
+    cpu: defaults?.cpu ?? '',
+    memory: defaults?.memory ?? minimumMemory ?? '',
+    mode: '',
+    database: '',
+    owner: '',
+    proxy: '',
+    parameters: [],
+  };
+}
+
+export function selectMode(mode: EngineMode, draft: Draft): Partial<Draft> {
+  return { mode: mode.name, units: String(Math.max(mode.minimumUnits, parseUnits(draft.units) ?? 1)) };
+}
+
+export function findMode({ modes, defaults }: Engine, draft: Draft): EngineMode | undefined {
+  const preferred = (parseUnits(draft.units) ?? 1) > 1 ? defaults?.replicatedMode : defaults?.singleUnitMode;
+  return modes.find(({ name }) => name === (draft.mode || preferred)) ?? modes[0];
+}
+
+export const parseUnits = (text: string) => (/^\d{1,6}$/.test(text.trim()) ? Number(text) : undefined);
+
+/** Returns the further fields of the spec, or undefined if the text is not a JSON object. */
+export function parseSpec(text: string): Record<string, unknown> | undefined {
+  try {
+    const value: unknown = JSON.parse(text.trim() || '{}');
+    return typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export const hasLogBackups = (mode?: EngineMode) => Boolean(mode && (mode.archivesLogs || mode.logAction));
+
+/** Returns the request, or undefined while a field is missing or cannot be put into one. */
+export function toRequest(draft: Draft, engine: Engine | undefined): NewUnitSet | undefined {
+  const units = parseUnits(draft.units);
+  const spec = parseSpec(draft.spec);
+  if (!engine || !draft.project || !draft.name.trim() || units === undefined || !spec) return undefined;
+  const mode = findMode(engine, draft);
+  const backup = {
+    store: draft.store,
+    schedule: optional(draft.schedule),
+    timeZone: optional(draft.timeZone),
+    keepFor: optional(draft.keepFor),
+    archiveLogs: hasLogBackups(mode) && !draft.archiveLogs ? false : undefined,
+    verify: draft.verify || undefined,
+  };
+  return {
+    name: draft.name.trim(),
+    engine: engine.type,
+    version: optional(draft.version),
+    mode: mode?.name,
+    units,
+    cpu: optional(draft.cpu),
+    memory: optional(draft.memory),
+    storageSize: optional(draft.storageSize),
+    storageClass: optional(draft.storageClass),
+    antiAffinity: draft.antiAffinity,
+    serviceType: draft.serviceType,
+    nodeSelector: toMap(draft.nodeSelector),
+    backup: draft.backup && draft.store && mode?.backupAction ? backup : undefined,
+    database: optional(draft.database),
+    owner: optional(draft.database) && engine.databases?.owner ? optional(draft.owner) : undefined,
+    proxy: optional(draft.proxy),
+    parameters: toMap(draft.parameters),
+    spec: Object.keys(spec).length ? spec : undefined,
+  };
+}
+
+/** Returns the engines to offer. Proxies are an option of their database, and companions of an engine come last. */
+export function offeredEngines(engines: Engine[]): Engine[] {
+  const isCompanion = (engine: Engine) => Number(!engine.modes.some((mode) => mode.topologyKind));
+  return engines
+    .filter((engine) => !engine.proxyFor)
+    .toSorted((a, b) => isCompanion(a) - isCompanion(b) || a.displayName.localeCompare(b.displayName, 'en'));
+}

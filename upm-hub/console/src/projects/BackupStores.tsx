@@ -1,0 +1,77 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { deleteBackupStore } from '../api';
+import { ActionButton } from '../shared/ActionButton';
+import { BackupStoreDialog } from '../shared/BackupStoreDialog';
+import { ChangeDialog } from '../shared/ChangeDialog';
+import { DataTable } from '../shared/DataTable';
+import { NONE } from '../shared/format';
+import { useBackupStores } from '../shared/queries';
+import { QueryState } from '../shared/QueryState';
+import { Section } from '../shared/Section';
+
+export interface ProjectSectionProps {
+  path: { cluster: string; project: string };
+  cannotOwn: string | false;
+}
+
+export function BackupStores({ path, cannotOwn }: ProjectSectionProps) {
+  const { t } = useTranslation();
+  const [creating, setCreating] = useState(false);
+  const [deleting, setDeleting] = useState<string>();
+  return (
+    <Section
+      title={t('store.title')}
+      actions={
+        <ActionButton variant="secondary" disabledReason={cannotOwn} onClick={() => setCreating(true)}>
+          {t('store.create')}
+        </ActionButton>
+      }
+    >
+      <QueryState
+        query={useBackupStores(path.cluster, path.project)}
+        empty={<p className="upm-subtle">{t('store.none')}</p>}
+      >
+        {({ items }) => (
+          <DataTable
+            label={t('store.title')}
+            rows={items}
+            rowKey={(store) => store.name}
+            columns={[
+              { title: t('common.name'), cell: (store) => store.name },
+              { title: t('store.bucket'), cell: (store) => [store.bucket, store.prefix].filter(Boolean).join('/') },
+              { title: t('store.endpoint'), cell: (store) => store.endpoint ?? 'Amazon S3' },
+              { title: t('store.region'), cell: (store) => store.region ?? NONE },
+              { title: t('store.encrypted'), cell: (store) => (store.encrypted ? t('common.yes') : t('common.no')) },
+              {
+                title: t('common.actions'),
+                kind: 'actions',
+                cell: (store) => (
+                  <ActionButton
+                    variant="link"
+                    size="sm"
+                    isDanger
+                    disabledReason={cannotOwn}
+                    onClick={() => setDeleting(store.name)}
+                  >
+                    {t('common.delete')}
+                  </ActionButton>
+                ),
+              },
+            ]}
+          />
+        )}
+      </QueryState>
+      {creating && <BackupStoreDialog {...path} onClose={() => setCreating(false)} />}
+      {deleting && (
+        <ChangeDialog
+          title={t('store.delete', { name: deleting })}
+          submitLabel={t('common.delete')}
+          danger
+          request={(options) => deleteBackupStore({ path: { ...path, id: deleting }, ...options })}
+          onClose={() => setDeleting(undefined)}
+        />
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,57 @@
+import ClipboardListIcon from '@patternfly/react-icons/dist/esm/icons/clipboard-list-icon';
+import DatabaseIcon from '@patternfly/react-icons/dist/esm/icons/database-icon';
+import FolderIcon from '@patternfly/react-icons/dist/esm/icons/folder-icon';
+import PlugIcon from '@patternfly/react-icons/dist/esm/icons/plug-icon';
+import ServerIcon from '@patternfly/react-icons/dist/esm/icons/server-icon';
+import TachometerAltIcon from '@patternfly/react-icons/dist/esm/icons/tachometer-alt-icon';
+import UsersIcon from '@patternfly/react-icons/dist/esm/icons/users-icon';
+import { useTranslation } from 'react-i18next';
+import { NavLink } from 'react-router';
+import { useAccess } from '../shared/access';
+
+export function Navigation({ onNavigate }: { onNavigate: () => void }) {
+  const { t } = useTranslation();
+  const { can, projectsWith } = useAccess();
+  const groups = [
+    {
+      name: 'workloads',
+      links: [
+        { to: '/', name: 'overview', Icon: TachometerAltIcon, shown: true },
+        { to: '/databases', name: 'databases', Icon: DatabaseIcon, shown: true },
+        { to: '/projects', name: 'projects', Icon: FolderIcon, shown: true },
+      ],
+    },
+    {
+      name: 'administration',
+      links: [
+        { to: '/plugins', name: 'plugins', Icon: PlugIcon, shown: can('readPlugins') },
+        { to: '/nodes', name: 'nodes', Icon: ServerIcon, shown: can('readNodes') },
+        {
+          to: '/users',
+          name: 'users',
+          Icon: UsersIcon,
+          shown: can('manageUsers') || can('grantRoles') || projectsWith('grantRoles').length > 0,
+        },
+        { to: '/audit', name: 'audit', Icon: ClipboardListIcon, shown: can('readAudit') },
+      ].filter((link) => link.shown),
+    },
+  ].filter((group) => group.links.length > 0);
+  return (
+    <nav id="navigation" className="upm-navigation" aria-label={t('nav.label')}>
+      {groups.map(({ name, links }) => (
+        <div key={name}>
+          <p id={`nav-${name}`}>{t(`nav.${name}`)}</p>
+          <ul aria-labelledby={`nav-${name}`}>
+            {links.map(({ to, name, Icon }) => (
+              <li key={to}>
+                <NavLink to={to} end={to === '/'} onClick={onNavigate}>
+                  <Icon /> {t(`nav.${name}`)}
+                </NavLink>
+              </li>
+            ))}
+          </ul>
+        </div>
+      ))}
+    </nav>
+  );
+}

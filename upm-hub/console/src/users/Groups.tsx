@@ -1,0 +1,98 @@
+import { Button } from '@patternfly/react-core';
+import PlusIcon from '@patternfly/react-icons/dist/esm/icons/plus-icon';
+import UsersIcon from '@patternfly/react-icons/dist/esm/icons/users-icon';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { setGroupMembers, type Group } from '../api';
+import { ActionButton } from '../shared/ActionButton';
+import { DataTable } from '../shared/DataTable';
+import { TextField } from '../shared/Field';
+import { toList, useForm } from '../shared/form';
+import { FormDialog } from '../shared/FormDialog';
+import { Empty, QueryState } from '../shared/QueryState';
+import { Section } from '../shared/Section';
+import { GrantRoleDialog } from './GrantRoleDialog';
+import { useGroups } from './queries';
+
+function GroupDialog({ group, taken, onClose }: { group?: Group; taken: string[]; onClose: () => void }) {
+  const { t } = useTranslation();
+  const { values, bind } = useForm({ group: group?.name ?? '', members: group?.members.join(', ') ?? '' });
+  const name = values.group.trim();
+  const members = toList(values.members);
+  // The request sets all members, so it would silently replace those of an existing group.
+  const exists = !group && taken.includes(name.toLowerCase()) && t('groups.exists', { name });
+  return (
+    <FormDialog
+      title={group ? t('groups.edit', { name }) : t('groups.create')}
+      submitLabel={group ? t('common.save') : t('common.create')}
+      incomplete={exists || (!group && (!name || members.length === 0) && t('groups.incomplete'))}
+      request={() => setGroupMembers({ path: { group: name }, body: { members } })}
+      doneMessage={t('groups.saved', { name })}
+      onClose={onClose}
+    >
+      {!group && <TextField {...bind('group')} label={t('common.name')} error={exists || undefined} required />}
+      <TextField
+        {...bind('members')}
+        label={t('groups.members')}
+        help={t('groups.membersHelp')}
+        rows={3}
+        required={!group}
+      />
+    </FormDialog>
+  );
+}
+
+export function Groups() {
+  const { t } = useTranslation();
+  const groups = useGroups();
+  const [editing, setEditing] = useState<{ group?: Group }>();
+  const [granting, setGranting] = useState<string>();
+  const actions = (group: Group) => (
+    <>
+      <Button variant="link" size="sm" onClick={() => setGranting(group.name)}>
+        {t('roles.grant')}
+      </Button>
+      <ActionButton
+        variant="link"
+        size="sm"
+        disabledReason={group.source === 'oidc' && t('groups.fromProvider')}
+        onClick={() => setEditing({ group })}
+      >
+        {t('common.edit')}
+      </ActionButton>
+    </>
+  );
+  return (
+    <Section>
+      <div className="upm-row upm-spread">
+        <p className="upm-subtle">{t('groups.description')}</p>
+        <Button icon={<PlusIcon />} onClick={() => setEditing({})}>
+          {t('groups.create')}
+        </Button>
+      </div>
+      <QueryState query={groups} empty={<Empty title={t('groups.none')} icon={UsersIcon} />}>
+        {({ items }) => (
+          <DataTable
+            label={t('users.tabs.groups')}
+            rows={items}
+            rowKey={({ name }) => name}
+            columns={[
+              { title: t('common.name'), cell: ({ name }) => <strong>{name}</strong> },
+              { title: t('users.source'), cell: ({ source }) => t(`users.sources.${source}`) },
+              { title: t('groups.members'), cell: ({ members }) => members.join(', ') },
+              { title: t('common.actions'), kind: 'actions', cell: actions },
+            ]}
+          />
+        )}
+      </QueryState>
+      {editing && (
+        <GroupDialog
+          group={editing.group}
+          taken={groups.data?.items.map(({ name }) => name) ?? []}
+          onClose={() => setEditing(undefined)}
+        />
+      )}
+      {granting && <GrantRoleDialog subjectKind="group" subject={granting} onClose={() => setGranting(undefined)} />}
+    </Section>
+  );
+}
