@@ -3,8 +3,12 @@ import { defineConfig } from 'vitest/config';
 
 export default defineConfig({
   plugins: [react()],
-  // The content security policy allows no data: URLs for scripts or fonts.
-  build: { assetsInlineLimit: 0, modulePreload: { polyfill: false }, reportCompressedSize: false },
+  build: {
+    assetsInlineLimit: 0,
+    chunkSizeWarningLimit: 700,
+    modulePreload: { polyfill: false },
+    reportCompressedSize: false,
+  },
   server: { proxy: { '/api': { target: process.env.UPM_HUB_URL ?? 'http://localhost:8080' } } },
   test: {
     // The browser tests share one browser and one hub, so files run in turn in one worker.
@@ -16,6 +20,7 @@ export default defineConfig({
         test: {
           name: 'browser',
           include: ['tests/**/*.test.ts'],
+          globalSetup: 'tests/globalSetup.ts',
           isolate: false,
           fileParallelism: false,
           testTimeout: 90_000,

@@ -1,6 +1,6 @@
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
-import { grantRole, type NewRoleBinding, type Role } from '../api';
+import { grantRole, type NewRoleBinding } from '../api';
 import { useAccess } from '../shared/access';
 import { ChangeDialog } from '../shared/ChangeDialog';
 import { ChoiceField } from '../shared/ChoiceField';
@@ -20,7 +20,12 @@ export function GrantRoleDialog({ subjectKind = 'user', subject = '', project: p
   const { can, projectsWith } = useAccess();
   const clusters = useClusters().data?.items ?? [];
   const known = { user: useUsers().data?.items, group: useGroups().data?.items };
-  const { values, bind } = useForm({ subjectKind, subject, scope: '', role: 'viewer' as Role });
+  const { values, bind } = useForm<Pick<NewRoleBinding, 'subjectKind' | 'subject' | 'role'> & { scope: string }>({
+    subjectKind,
+    subject,
+    scope: '',
+    role: 'viewer',
+  });
   // A scope is CLUSTER/PROJECT, or CLUSTER alone. The narrow ones come first, so that the default grants little.
   const scopes = [
     ...projectsWith('grantRoles').map(({ cluster, name }) => ({

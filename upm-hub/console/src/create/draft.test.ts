@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import type { Engine } from '../api';
+import { EMPTY_DRAFT, findMode, offeredEngines, selectEngine, selectMode, toRequest } from './draft';
+
+const single = { name: 'single', minimumUnits: 1, description: '', archivesLogs: false };
+const quorum = {
+  name: 'quorum',
+  minimumUnits: 3,
+  description: '',
+  archivesLogs: true,
+  backupAction: 'copy',
+  topologyKind: 'Quorum',
+};
+const engine: Engine = {
+  type: 'demo',
+  displayName: 'Demo',
+  plugin: { id: 'demo', version: '1.0.0', active: true, bundled: true },
+  series: [],
+  defaults: {
+    version: '2.1',
+    singleUnitMode: 'single',
+    replicatedMode: 'quorum',
+    memory: '1Gi',
+    cpu: '100m',
+    tls: true,
+  },
+  modes: [single, quorum],
+  actions: [],
+  topologies: [],
+  parameters: [],
+};
+const draft = { ...EMPTY_DRAFT, ...selectEngine(engine), project: 'shop', name: ' orders ', store: 's3' };
+
+test('the mode follows the number of units until the user picks one', () => {
+  expect(findMode(engine, draft)).toBe(single);
+  expect(findMode(engine, { ...draft, units: ' 3' })).toBe(quorum);
+  expect(findMode(engine, { ...draft, units: '3', mode: 'single' })).toBe(single);
+  expect(findMode({ ...engine, defaults: undefined }, draft)).toBe(single);
+});
+
+test("picking a mode raises the units to the mode's minimum, and never lowers them", () => {
+  expect(selectMode(quorum, draft).units).toBe('3');
+  expect(selectMode(quorum, { ...draft, units: '5' }).units).toBe('5');
+});
+
+test("the request has the engine's defaults, and backups only in a mode that has them", () => {
+  expect(toRequest(draft, engine)).toMatchObject({
+    name: 'orders',
+    version: '2.1',
+    memory: '1Gi',
+    units: 1,
+    backup: undefined,
+  });
+  expect(toRequest({ ...draft, units: '3', archiveLogs: false }, engine)?.backup).toEqual({
+    store: 's3',
+    keepFor: '14d',
+    archiveLogs: false,
+  });
+  expect(toRequest({ ...draft, units: '3', backup: false }, engine)?.backup).toBeUndefined();
+});
+
+test.each([{ name: ' ' }, { project: '' }, { units: 'three' }, { spec: '[1]' }, { spec: '{' }])(
+  'there is no request with %j',
+  (change) => {
+    expect(toRequest({ ...draft, ...change }, engine)).toBeUndefined();
+  },
+);
+
+test('proxies are not offered, and engines without a topology come last', () => {
+  const dashboard = { ...engine, displayName: 'A dashboard', modes: [] };
+  expect(offeredEngines([dashboard, { ...engine, proxyFor: 'demo' }, engine])).toEqual([engine, dashboard]);
+});
