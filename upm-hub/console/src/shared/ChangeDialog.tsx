@@ -4,10 +4,11 @@ import { useId, useState, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Change, FieldError } from '../api';
 import { ActionButton } from './ActionButton';
-import { findObstacle, useApplyChange, type ChangeRequest } from './change';
+import { useApplyChange, type ChangeRequest } from './change';
 import { ChangePreview } from './ChangePreview';
 import { Dialog } from './Dialog';
 import { TextField } from './Field';
+import { findObstacle } from './obstacle';
 import { Loading } from './QueryState';
 
 export interface ChangeDialogProps {

@@ -23,14 +23,6 @@ const RESULT_VARIANTS: Record<Change['state'], 'success' | 'info'> = {
 const newIdempotencyKey = () =>
   Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
 
-/** Returns the translation key of the reason why a planned change cannot be applied, if there is one. */
-export function findObstacle(change: Change, typed: string): string | undefined {
-  if (change.managedBy) return 'change.managed';
-  if (change.plan.some((object) => object.problems.length > 0)) return 'change.refused';
-  if (change.confirmation && typed.trim() !== change.confirmation) return 'change.typeToConfirm';
-  return undefined;
-}
-
 /** Applies a change and reports the result. The mutation's variable is the plan that the user has seen. */
 export function useApplyChange(request: ChangeRequest, onDone: (change: Change) => void) {
   const { t } = useTranslation();

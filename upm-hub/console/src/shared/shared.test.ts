@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Change } from '../api';
-import { findObstacle } from './change';
+import { findObstacle } from './obstacle';
 import { buildFilter, matchesWords } from './filter';
 import { toList, toMap } from './form';
 import { formatBytes, formatDuration, formatRelative } from './format';

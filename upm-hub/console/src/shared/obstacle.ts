@@ -1,0 +1,9 @@
+import type { Change } from '../api';
+
+/** Returns the translation key of the reason why a planned change cannot be applied, if there is one. */
+export function findObstacle(change: Change, typed: string): string | undefined {
+  if (change.managedBy) return 'change.managed';
+  if (change.plan.some((object) => object.problems.length > 0)) return 'change.refused';
+  if (change.confirmation && typed.trim() !== change.confirmation) return 'change.typeToConfirm';
+  return undefined;
+}

@@ -1,0 +1,84 @@
+import { expect, test } from 'vitest';
+import type { UnitSetDetail } from '../src/api';
+import { api, button, checkPage, field, openAs, reviewAndApply, see, uniqueName } from './browser';
+
+test('the wizard creates a project, a backup store and a database with a proxy', async () => {
+  const project = uniqueName('team');
+  const page = await openAs('admin', '/databases/new');
+  const yaml = page.getByRole('group', { name: 'YAML' });
+  await checkPage(page, 'create-empty');
+  await page.getByRole('radio', { name: 'PostgreSQL' }).check();
+  await button(page, 'Create project').click();
+  await field(page.getByRole('dialog'), 'Name').fill(project);
+  await reviewAndApply(page, 'Create');
+  await field(page, 'Name').fill('ledger');
+  await see(yaml.getByText('name: ledger'));
+  await checkPage(page, 'create-basics');
+
+  await button(page, 'Next').click();
+  await field(page, 'Units').fill('3');
+  expect(await page.getByRole('radio', { name: 'rpl_sync' }).isChecked()).toBe(true);
+  await field(page, 'Storage size').fill('20 GB');
+  await see(yaml.getByText('rpl_sync'));
+  await checkPage(page, 'create-size');
+
+  await button(page, 'Next').click();
+  await button(page, 'Add label').click();
+  await field(page, 'Label 1').fill('disk');
+  await field(page, 'Value 1').fill('ssd');
+  await checkPage(page, 'create-placement');
+
+  await button(page, 'Next').click();
+  await button(page, 'Create backup store').click();
+  await field(page.getByRole('dialog'), 'Name').fill('vault');
+  await field(page, 'Bucket').fill('backups');
+  await checkPage(page, 'create-store');
+  await reviewAndApply(page, 'Create');
+  await field(page, 'Retention').fill('30d');
+  await checkPage(page, 'create-backup');
+
+  await button(page, 'Next').click();
+  await field(page, 'Initial database').fill('books');
+  await field(page, 'Proxy').selectOption('PgBouncer');
+  await checkPage(page, 'create-options');
+
+  await button(page, 'Next').click();
+  await see(yaml.getByText('books'));
+  await checkPage(page, 'create-review');
+  const request = page.waitForRequest((sent) => sent.method() === 'POST' && !sent.url().includes('dryRun'));
+  await button(page, 'Create database').click();
+  expect((await request).headers()['idempotency-key']).toMatch(/^[0-9a-f]{32}$/);
+  await page.waitForURL(`/databases/local/${project}/ledger`);
+
+  const path = `/clusters/local/projects/${project}`;
+  const { row, spec } = await api<UnitSetDetail>('admin', 'GET', `${path}/unitsets/ledger`);
+  expect(row).toMatchObject({ engine: 'postgresql', mode: 'rpl_sync', units: 3 });
+  expect(spec).toMatchObject({ backup: { store: 'vault', keepFor: '30d' }, proxy: { type: 'pgbouncer' } });
+  await page.goto('about:blank');
+  await api('admin', 'DELETE', `${path}/unitsets/ledger?confirm=ledger`);
+  await api('admin', 'DELETE', `${path}?confirm=${project}`);
+});
+
+test('invalid input is marked at its field and its step, and cannot be submitted', async () => {
+  const page = await openAs('olivia', '/databases/new');
+  await page.getByRole('radio', { name: 'MySQL', exact: true }).check();
+  expect(await field(page, 'Project').inputValue()).toBe('shop');
+  await field(page, 'Name').fill('carts');
+  await button(page, 'Next').click();
+  await field(page, 'Memory').fill('plenty');
+  await expect.poll(() => field(page, 'Memory').getAttribute('aria-invalid')).toBe('true');
+  await checkPage(page, 'create-invalid');
+  await button(page, 'Skip to review').click();
+  await see(page.getByRole('button', { name: /Size and mode.*Check your input/ }));
+  expect(await button(page, 'Create database').getAttribute('aria-disabled')).toBe('true');
+});
+
+test('an engine from an installed plugin is offered, and needs a version if it has no default', async () => {
+  const page = await openAs('olivia', '/databases/new');
+  await page.getByRole('radio', { name: 'etcd' }).check();
+  await field(page, 'Name').fill('locks');
+  await field(page, 'Version').fill('1.0');
+  await expect.poll(() => field(page, 'Version').getAttribute('aria-invalid')).toBe('true');
+  await field(page, 'Version').fill('3.6.5');
+  await see(page.getByRole('group', { name: 'YAML' }).getByText('type: etcd'));
+});
