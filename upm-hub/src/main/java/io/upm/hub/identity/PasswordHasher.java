@@ -11,6 +11,7 @@ import java.text.Normalizer;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -75,18 +76,28 @@ final class PasswordHasher {
             .withParallelism(Integer.parseInt(parts.group(3)))
             .withSalt(Base64.getDecoder().decode(parts.group(4)))
             .build();
-    var result = new byte[HASH_BYTES];
     awaitTurn();
     try {
-      var generator = new Argon2BytesGenerator();
-      generator.init(parameters);
-      // Keyboards differ in how they compose the same character.
-      generator.generateBytes(
-          Normalizer.normalize(password, Normalizer.Form.NFKC).getBytes(UTF_8), result);
+      // A virtual thread would keep its carrier from all other requests meanwhile.
+      return parts.group()
+          + encode(
+              CompletableFuture.supplyAsync(
+                      () -> argon2(parameters, password),
+                      task -> Thread.ofPlatform().name("argon2").start(task))
+                  .join());
     } finally {
       running.release();
     }
-    return parts.group() + encode(result);
+  }
+
+  private static byte[] argon2(Argon2Parameters parameters, String password) {
+    var generator = new Argon2BytesGenerator();
+    generator.init(parameters);
+    var result = new byte[HASH_BYTES];
+    // Keyboards differ in how they compose the same character.
+    generator.generateBytes(
+        Normalizer.normalize(password, Normalizer.Form.NFKC).getBytes(UTF_8), result);
+    return result;
   }
 
   private void awaitTurn() {

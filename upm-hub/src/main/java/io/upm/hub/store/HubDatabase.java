@@ -31,7 +31,7 @@ import org.sqlite.SQLiteDataSource;
  *
  * <p>Statements must run unchanged on SQLite and MySQL 8, with several replicas of the hub: ids are
  * UUIDv7 as text, times are milliseconds, names are in lower case, and there are no upserts or JSON
- * operators. A row is claimed by a conditional UPDATE or DELETE, or by its unique key.
+ * operators. A row is claimed by a conditional statement, or by its unique key.
  */
 public final class HubDatabase implements AutoCloseable {
   public static final String FILE_NAME = "hub.db";
