@@ -1,7 +1,92 @@
-import { useParams } from 'react-router';
+import { lazy, Suspense, useState, type ComponentType } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Navigate, NavLink, useParams } from 'react-router';
+import { getUnitSet } from '../api';
+import { keys, type UnitSetRef } from '../shared/keys';
 import { PageHeader } from '../shared/PageHeader';
+import { databasePath } from '../shared/paths';
+import { useApi } from '../shared/queries';
+import { Loading, QueryState } from '../shared/QueryState';
+import { DatabaseContext, useDatabase, useOwnEngine, type PageDialog } from './context';
+import './database.css';
+import { DatabaseHeader } from './DatabaseHeader';
+
+/** The keys are the last segment of a tab's URL. The summary has none. */
+const TABS = new Map<string, ComponentType>([
+  ['summary', lazy(() => import('./summary/SummaryTab'))],
+  ['events', lazy(() => import('./events/EventsTab'))],
+  ['logs', lazy(() => import('./logs/LogsTab'))],
+  ['metrics', lazy(() => import('./metrics/MetricsTab'))],
+  ['operations', lazy(() => import('./operations/OperationsTab'))],
+  ['backups', lazy(() => import('./backups/BackupsTab'))],
+  ['parameters', lazy(() => import('./parameters/ParametersTab'))],
+  ['access', lazy(() => import('./access/AccessTab'))],
+]);
+
+const PageDialogs = lazy(() => import('./PageDialogs'));
 
 export default function DatabasePage() {
-  const { name = '' } = useParams();
-  return <PageHeader title={name} />;
+  const { cluster = '', project = '', name = '', '*': rest = '' } = useParams();
+  const path = { cluster, project, name };
+  const tab = rest.split('/')[0] || 'summary';
+  if (!TABS.has(tab)) return <Navigate to={databasePath(path)} replace />;
+  return <Database key={databasePath(path)} path={path} tab={tab} />;
+}
+
+function Database({ path, tab }: { path: UnitSetRef; tab: string }) {
+  const { t } = useTranslation('database');
+  const [dialog, setDialog] = useState<PageDialog>();
+  const query = useApi(keys.unitSet(path), (signal) => getUnitSet({ path, signal }));
+  const gone = query.error && [403, 404].includes(query.error.status);
+  return (
+    <>
+      {(!query.data || gone) && (
+        <PageHeader title={path.name} parents={[{ label: t('header.databases'), to: '/databases' }]} />
+      )}
+      <QueryState query={query}>
+        {(detail) => (
+          <DatabaseContext value={{ path, detail, open: setDialog }}>
+            <DatabaseHeader tabTitle={t(`tab.${tab}`)} />
+            <TabBar current={tab} />
+            {[...TABS].map(
+              ([id, Tab]) =>
+                id === tab && (
+                  <Suspense key={id} fallback={<Loading />}>
+                    <Tab />
+                  </Suspense>
+                ),
+            )}
+            <Suspense>{dialog && <PageDialogs dialog={dialog} onClose={() => setDialog(undefined)} />}</Suspense>
+          </DatabaseContext>
+        )}
+      </QueryState>
+    </>
+  );
+}
+
+function TabBar({ current }: { current: string }) {
+  const { t } = useTranslation('database');
+  const { path, detail } = useDatabase();
+  const engine = useOwnEngine().data;
+  const lacking: Record<string, boolean | undefined> = {
+    access: engine && !engine.databases && !engine.users,
+    backups: engine && !engine.actions.some((action) => action.purpose === 'backup'),
+  };
+  const running = detail.status.calls.length;
+  return (
+    <nav aria-label={t('tab.label')} className="upm-db-tabs">
+      {[...TABS.keys()]
+        .filter((tab) => tab === current || !lacking[tab])
+        .map((tab) => (
+          <NavLink key={tab} to={tab === 'summary' ? databasePath(path) : databasePath(path, tab)} end>
+            {t(tab === 'access' && engine && !engine.databases ? 'access.users' : `tab.${tab}`)}
+            {tab === 'operations' && running > 0 && (
+              <span className="upm-db-count" aria-hidden="true">
+                {running}
+              </span>
+            )}
+          </NavLink>
+        ))}
+    </nav>
+  );
 }

@@ -1,0 +1,148 @@
+import { Alert, Divider, Dropdown, DropdownItem, DropdownList, Label, MenuToggle } from '@patternfly/react-core';
+import { useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
+import type { OperationOffer } from '../api';
+import { ActionButton } from '../shared/ActionButton';
+import { HealthLabel } from '../shared/HealthLabel';
+import { PageHeader } from '../shared/PageHeader';
+import { databasePath, projectPath } from '../shared/paths';
+import { useDatabase, useDenial, useOperations, useOwnEngine, type PageDialog } from './context';
+import { useOfferDenial, useOfferText } from './operations/offers';
+
+const WRITABLE_COLORS = { yes: 'green', no: 'red', unknown: 'grey' } as const;
+
+/** Each pair is an operation and its opposite. The one that is possible now is shown. */
+const BUTTONS = [['switchover'], ['restart', 'start']];
+const MENU = [['scale'], ['resize'], ['upgrade'], ['stop', 'start'], ['pause', 'resume']];
+
+function pickOffers(offers: OperationOffer[], pairs: string[][]): OperationOffer[] {
+  return pairs.flatMap((ids) => {
+    const pair = ids.flatMap((id) => offers.filter((offer) => offer.id === id));
+    return pair.find((offer) => offer.available) ?? pair.slice(0, 1);
+  });
+}
+
+export function DatabaseHeader({ tabTitle }: { tabTitle: string }) {
+  const { t } = useTranslation('database');
+  const { path, detail, open } = useDatabase();
+  const { row, writable, status } = detail;
+  const engine = useOwnEngine().data;
+  const offers = useOperations().data?.offers ?? [];
+  const { titleOf } = useOfferText();
+  const denialOf = useOfferDenial();
+  const expectsWrites = !['changing', 'stopped'].includes(row.health);
+  return (
+    <>
+      <PageHeader
+        title={path.name}
+        documentTitle={`${path.name} · ${tabTitle}`}
+        parents={[{ label: t('header.databases'), to: '/databases' }]}
+        status={
+          <>
+            <HealthLabel health={row.health} stale={row.stale} />
+            {!row.stale && (writable !== 'unknown' || row.health !== 'healthy') && (
+              <Label
+                variant="outline"
+                icon={
+                  <span
+                    className={`upm-db-dot upm-db-${writable === 'no' && !expectsWrites ? 'grey' : WRITABLE_COLORS[writable]}`}
+                  />
+                }
+              >
+                {t(`header.writable.${writable}`)}
+              </Label>
+            )}
+            {status.subject.paused && <Label color="purple">{t('header.paused')}</Label>}
+            {detail.managedBy && <Label variant="outline">{t('header.managedBy', { tool: detail.managedBy })}</Label>}
+          </>
+        }
+        description={
+          <div className="upm-db-facts">
+            <span>
+              {engine?.displayName ?? row.engine} {row.version}
+            </span>
+            {row.mode && <span>{row.mode}</span>}
+            <span>{t('header.readyUnits', { ready: row.readyUnits, units: row.units })}</span>
+            <span>
+              {t('header.project')} <Link to={projectPath(path.cluster, path.project)}>{path.project}</Link>
+            </span>
+            {detail.proxyOf && (
+              <span>
+                {t('header.proxyOf')} <Link to={databasePath({ ...path, name: detail.proxyOf })}>{detail.proxyOf}</Link>
+              </span>
+            )}
+          </div>
+        }
+        actions={
+          <>
+            {pickOffers(offers, BUTTONS).map((offer) => (
+              <ActionButton
+                key={offer.id}
+                variant="secondary"
+                disabledReason={denialOf(offer)}
+                onClick={() => open({ kind: 'operation', operation: offer.id })}
+              >
+                {titleOf(offer)}
+              </ActionButton>
+            ))}
+            <MoreActions offers={pickOffers(offers, MENU)} />
+          </>
+        }
+      />
+      {row.stale && (
+        <Alert variant="warning" isInline component="p" title={t('header.stale', { cluster: path.cluster })} />
+      )}
+    </>
+  );
+}
+
+function MoreActions({ offers }: { offers: OperationOffer[] }) {
+  const { t } = useTranslation('database');
+  const { open } = useDatabase();
+  const { titleOf } = useOfferText();
+  const denialOf = useOfferDenial();
+  const notOwner = useDenial('own');
+  const [isOpen, setOpen] = useState(false);
+  const toggle = useRef<HTMLButtonElement>(null);
+  const item = (label: string, dialog: PageDialog, denial: string | false) => (
+    <DropdownItem
+      key={label}
+      isAriaDisabled={Boolean(denial)}
+      isDanger={dialog.kind === 'delete'}
+      description={denial || undefined}
+      onClick={() => {
+        setOpen(false);
+        // The dialog returns the focus to the element that had it, and the menu's items are gone by then.
+        toggle.current?.focus();
+        open(dialog);
+      }}
+    >
+      {label}
+    </DropdownItem>
+  );
+  return (
+    <Dropdown
+      isOpen={isOpen}
+      onOpenChange={setOpen}
+      popperProps={{ position: 'end', maxWidth: '22rem', preventOverflow: true, appendTo: 'inline' }}
+      toggle={{
+        toggleRef: toggle,
+        toggleNode: (
+          <MenuToggle ref={toggle} isExpanded={isOpen} onClick={() => setOpen(!isOpen)}>
+            {t('header.more')}
+          </MenuToggle>
+        ),
+      }}
+    >
+      <DropdownList>
+        {offers.map((offer) => item(titleOf(offer), { kind: 'operation', operation: offer.id }, denialOf(offer)))}
+        {offers.length > 0 && <Divider component="li" />}
+        {item(t('manifest.view'), { kind: 'manifest' }, false)}
+        {item(t('manifest.edit'), { kind: 'spec' }, notOwner)}
+        <Divider component="li" />
+        {item(t('common.delete'), { kind: 'delete' }, notOwner)}
+      </DropdownList>
+    </Dropdown>
+  );
+}

@@ -1,0 +1,164 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import {
+  changeDatabaseUser,
+  createDatabase,
+  createDatabaseUser,
+  deleteDatabase,
+  deleteDatabaseUser,
+  type Database,
+  type DatabaseUser,
+  type Grant,
+  type Provisioning,
+} from '../../api';
+import { useIncomplete } from '../../forms/fieldState';
+import { asList, asText, asValues, type Schema, type Values } from '../../forms/schema';
+import { SchemaForm } from '../../forms/SchemaForm';
+import type { ChangeOptions } from '../../shared/change';
+import { ChangeDialog } from '../../shared/ChangeDialog';
+import { optional } from '../../shared/form';
+import { useDatabase, useOwnEngine } from '../context';
+import { RadioField } from '../RadioField';
+
+interface Props {
+  provisioning: Provisioning;
+  onClose: () => void;
+}
+
+/** Builds a form from the fields that the engine has, in this order. */
+function formOf(required: string[], fields: Record<string, Schema | false | undefined>): Schema {
+  const present = Object.entries(fields).flatMap(([name, field], order) =>
+    field ? [[name, { ...field, 'x-order': order }] as const] : [],
+  );
+  const needsOptions = fields.options && fields.options.required?.length;
+  return {
+    type: 'object',
+    required: needsOptions ? [...required, 'options'] : required,
+    properties: Object.fromEntries(present),
+  };
+}
+
+/** The options of a Database or DatabaseUser are text. */
+function optionsOf(values: Values): Record<string, string> {
+  return Object.fromEntries(Object.entries(asValues(values.options)).map(([name, value]) => [name, asText(value)]));
+}
+
+export function DatabaseDialog({ provisioning, onClose }: Props) {
+  const { t } = useTranslation('database');
+  const { path } = useDatabase();
+  // It says what a database is in this engine, such as a topic.
+  const description = useOwnEngine().data?.actions.find(({ name }) => name === 'apply-database')?.description;
+  const [values, setValues] = useState<Values>({});
+  const schema = formOf(['name'], {
+    name: { title: t('common.name') },
+    owner: provisioning.owner && { title: t('access.owner'), description: t('access.ownerHelp') },
+    options: provisioning.options && { ...provisioning.options, title: t('access.options') },
+  });
+  const body = { name: asText(values.name), owner: optional(asText(values.owner)), options: optionsOf(values) };
+  return (
+    <ChangeDialog
+      title={t('access.createDatabase')}
+      description={description}
+      submitLabel={t('common.create')}
+      incomplete={useIncomplete(schema, values)}
+      request={(options) => createDatabase({ path, body, ...options })}
+      onClose={onClose}
+    >
+      {(errors) => <SchemaForm schema={schema} value={values} onChange={setValues} errors={errors} />}
+    </ChangeDialog>
+  );
+}
+
+export function UserDialog({
+  provisioning,
+  user,
+  databases,
+  onClose,
+}: Props & { user?: DatabaseUser; databases: string[] }) {
+  const { t } = useTranslation('database');
+  const { path } = useDatabase();
+  const [values, setValues] = useState<Values>(user ? { grants: user.grants, options: user.options } : {});
+  // A manifest may spell a privilege in another way, which must not be lost by an edit.
+  const privileges = [
+    ...new Set([...provisioning.privileges, ...(user?.grants.flatMap((grant) => grant.privileges) ?? [])]),
+  ];
+  const grant = formOf(['database', 'privileges'], {
+    database: { title: t('access.database'), examples: databases },
+    privileges: {
+      type: 'array',
+      title: t('access.privileges'),
+      items: provisioning.privileges.length > 0 ? { enum: privileges } : {},
+    },
+  });
+  const schema = formOf(['name'], {
+    name: !user && { title: t('common.name') },
+    host: !user && provisioning.host && { title: t('access.host'), description: t('access.hostHelp') },
+    grants: provisioning.grants && {
+      type: 'array',
+      title: t('access.grants'),
+      description: t('access.grantsHelp'),
+      items: grant,
+    },
+    options: provisioning.options && { ...provisioning.options, title: t('access.options') },
+  });
+  const change = { grants: asList(values.grants) as Grant[], options: optionsOf(values) };
+  const request = (options: ChangeOptions) =>
+    user
+      ? changeDatabaseUser({ path: { ...path, id: user.name }, body: change, ...options })
+      : createDatabaseUser({
+          path,
+          body: { ...change, name: asText(values.name), host: optional(asText(values.host)) },
+          ...options,
+        });
+  return (
+    <ChangeDialog
+      title={user ? t('access.editUser', { name: user.inEngine }) : t('access.createUser')}
+      description={!user && t('access.passwordHelp')}
+      submitLabel={t(user ? 'common.save' : 'common.create')}
+      incomplete={useIncomplete(schema, values)}
+      request={request}
+      onClose={onClose}
+    >
+      {(errors) => <SchemaForm schema={schema} value={values} onChange={setValues} errors={errors} />}
+    </ChangeDialog>
+  );
+}
+
+interface RemoveProps {
+  kind: 'Database' | 'DatabaseUser';
+  object: Database | DatabaseUser;
+  onClose: () => void;
+}
+
+export function RemoveDialog({ kind, object, onClose }: RemoveProps) {
+  const { t } = useTranslation('database');
+  const { path } = useDatabase();
+  const [choice, setChoice] = useState<'keep' | 'drop'>(object.dropsOnDelete ? 'drop' : 'keep');
+  const remove = kind === 'Database' ? deleteDatabase : deleteDatabaseUser;
+  return (
+    <ChangeDialog
+      title={t(`access.delete${kind}`, { name: object.inEngine })}
+      submitLabel={t('common.delete')}
+      danger={choice === 'drop'}
+      request={({ query, headers }) =>
+        remove({ path: { ...path, id: object.name }, headers, query: { ...query, drop: choice === 'drop' } })
+      }
+      onClose={onClose}
+    >
+      <RadioField
+        label={t('access.inEngine')}
+        value={choice}
+        onChange={setChoice}
+        options={[
+          {
+            value: 'keep',
+            label: t('access.keep'),
+            help: t(object.dropsOnDelete ? 'access.alwaysDrops' : 'access.keepHelp'),
+            disabled: object.dropsOnDelete,
+          },
+          { value: 'drop', label: t('access.drop'), help: t(`access.drop${kind}Help`) },
+        ]}
+      />
+    </ChangeDialog>
+  );
+}

@@ -1,0 +1,78 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { createBackup, type BackupPolicy, type EngineAction } from '../../api';
+import { useIncomplete } from '../../forms/fieldState';
+import { isEmpty, labelOf, propertiesOf, type Values } from '../../forms/schema';
+import { SchemaForm } from '../../forms/SchemaForm';
+import { ChangeDialog } from '../../shared/ChangeDialog';
+import { CheckField, SelectField } from '../../shared/Field';
+import { useDatabase, useOwnEngine } from '../context';
+import { dataBackupActions, remainingParameters } from './backupSchemas';
+import { useStoreChoice } from './useStoreChoice';
+
+interface Props {
+  actions: EngineAction[];
+  policy?: BackupPolicy;
+  onClose: () => void;
+}
+
+export function BackupDialog({ actions, policy, onClose }: Props) {
+  const { t } = useTranslation('database');
+  const { path, detail } = useDatabase();
+  const offered = dataBackupActions(actions, useOwnEngine().data, detail.row.mode);
+  const { store, field, missing, creation } = useStoreChoice(policy?.store);
+  const [actionName, setActionName] = useState(policy?.action);
+  const [parameters, setParameters] = useState<Values>({});
+  const [verify, setVerify] = useState(false);
+  const [keep, setKeep] = useState(false);
+  const action = offered.find(({ name }) => name === actionName) ?? offered[0];
+  const schema = remainingParameters(action);
+  const incomplete = useIncomplete(schema, parameters);
+  if (creation) return creation;
+  const body = {
+    store,
+    action: action?.name,
+    parameters: isEmpty(parameters) ? undefined : parameters,
+    verify: verify || undefined,
+    keep: keep || undefined,
+  };
+  return (
+    <ChangeDialog
+      title={t('backups.nowTitle', { name: path.name })}
+      submitLabel={t('backups.now')}
+      incomplete={missing || incomplete}
+      request={(options) => createBackup({ path, body, ...options })}
+      onClose={onClose}
+    >
+      {(errors) => (
+        <>
+          {field}
+          {offered.length > 1 && (
+            <SelectField
+              name="action"
+              label={t('backups.method')}
+              help={action?.description}
+              value={action?.name ?? ''}
+              options={offered.map(({ name }) => ({ value: name, label: labelOf(name) }))}
+              onChange={(name) => {
+                setActionName(name);
+                setParameters({});
+              }}
+            />
+          )}
+          {propertiesOf(schema).length > 0 && (
+            <SchemaForm
+              key={action?.name}
+              schema={schema}
+              value={parameters}
+              onChange={setParameters}
+              errors={errors}
+            />
+          )}
+          <CheckField label={t('backups.verify')} help={t('backups.verifyHelp')} value={verify} onChange={setVerify} />
+          <CheckField label={t('backups.keep')} help={t('backups.keepHelp')} value={keep} onChange={setKeep} />
+        </>
+      )}
+    </ChangeDialog>
+  );
+}

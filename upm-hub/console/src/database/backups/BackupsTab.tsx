@@ -1,0 +1,257 @@
+import { Button, Label } from '@patternfly/react-core';
+import ArchiveIcon from '@patternfly/react-icons/dist/esm/icons/archive-icon';
+import { useState, type ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { discardBackup, listBackups, listBackupSchedules, type Backup, type BackupList } from '../../api';
+import { labelOf } from '../../forms/schema';
+import { ActionButton } from '../../shared/ActionButton';
+import { ChangeDialog } from '../../shared/ChangeDialog';
+import { DataTable } from '../../shared/DataTable';
+import { NONE, useFormat } from '../../shared/format';
+import { keys } from '../../shared/keys';
+import { useApi } from '../../shared/queries';
+import { Empty, QueryState } from '../../shared/QueryState';
+import { Section } from '../../shared/Section';
+import { Time } from '../../shared/Time';
+import { useDatabase, useDenial } from '../context';
+import { PhaseLabel } from '../controls';
+import { BackupDialog } from './BackupDialog';
+import { RestoreDialog } from './RestoreDialog';
+import { ScheduleSection } from './ScheduleSection';
+import './backups.css';
+
+type OpenDialog = { kind: 'backup' } | { kind: 'restore'; backup?: Backup } | { kind: 'discard'; backup: Backup };
+
+function useBackups(cursor?: string) {
+  const { path } = useDatabase();
+  return useApi(keys.unitSet(path, 'backups', cursor), (signal) => listBackups({ path, query: { cursor }, signal }));
+}
+
+export default function BackupsTab() {
+  const { t } = useTranslation('database');
+  const { path } = useDatabase();
+  const schedules = useApi(keys.unitSet(path, 'backup-schedules'), (signal) => listBackupSchedules({ path, signal }));
+  const [dialog, setDialog] = useState<OpenDialog>();
+  const notOperator = useDenial('operate');
+  const notOwner = useDenial('own');
+  const close = () => setDialog(undefined);
+  const content = (list: BackupList) => (
+    <>
+      <Figures list={list} />
+      <Section
+        title={t('tab.backups')}
+        actions={
+          <>
+            <ActionButton disabledReason={notOperator} onClick={() => setDialog({ kind: 'backup' })}>
+              {t('backups.now')}
+            </ActionButton>
+            <ActionButton
+              variant="secondary"
+              disabledReason={notOwner || (!canRestore(list) && t('backups.nothingToRestore'))}
+              onClick={() => setDialog({ kind: 'restore' })}
+            >
+              {t('restore.open')}
+            </ActionButton>
+          </>
+        }
+      >
+        <BackupTable onOpen={setDialog} />
+      </Section>
+      <ScheduleSection query={schedules} actions={list.actions} />
+      {dialog?.kind === 'backup' && (
+        <BackupDialog actions={list.actions} policy={schedules.data?.policy} onClose={close} />
+      )}
+      {dialog?.kind === 'restore' && (
+        <RestoreDialog list={list} backup={dialog.backup} scheduled={Boolean(schedules.data?.policy)} onClose={close} />
+      )}
+      {dialog?.kind === 'discard' && (
+        <ChangeDialog
+          title={t('backups.discardTitle', { name: dialog.backup.name })}
+          submitLabel={t('common.delete')}
+          danger
+          request={(options) => discardBackup({ path: { ...path, id: dialog.backup.name }, ...options })}
+          onClose={close}
+        />
+      )}
+    </>
+  );
+  return (
+    <QueryState
+      query={useBackups()}
+      isEmpty={({ actions, items }) => actions.length === 0 && items.length === 0}
+      empty={
+        <Empty title={t('backups.unsupported')} icon={ArchiveIcon}>
+          {t('backups.unsupportedHelp')}
+        </Empty>
+      }
+    >
+      {content}
+    </QueryState>
+  );
+}
+
+/** Older pages may have a restorable backup that the first one lacks. */
+const canRestore = (list: BackupList) =>
+  list.items.some((backup) => backup.restorable) || list.nextCursor !== undefined;
+
+function Figures({ list }: { list: BackupList }) {
+  const { t } = useTranslation('database');
+  const { row } = useDatabase().detail;
+  const last = row.lastBackup ?? list.items.find((backup) => backup.phase === 'Succeeded')?.ended;
+  const figure = (title: string, value: ReactNode, note: ReactNode) => (
+    <div className="upm-card">
+      <dt>{title}</dt>
+      <dd className="upm-db-figure">{value}</dd>
+      <dd className="upm-subtle upm-small">{note}</dd>
+    </div>
+  );
+  const exact = (time: string) => <Time value={time} absolute />;
+  return (
+    <dl className="upm-db-figures">
+      {figure(t('backups.last'), last ? <Time value={last} /> : t('backups.noneYet'), last && exact(last))}
+      {figure(
+        t('backups.lastVerified'),
+        list.lastVerified ? <Time value={list.lastVerified} /> : t('backups.noneYet'),
+        list.lastVerified ? exact(list.lastVerified) : t('backups.verifyHelp'),
+      )}
+      {list.pointInTime && list.restorableFrom
+        ? figure(
+            t('backups.range'),
+            <>
+              <Time value={list.restorableFrom} /> –{' '}
+              {list.restorableUntil ? <Time value={list.restorableUntil} /> : t('backups.untilNow')}
+            </>,
+            <>
+              {exact(list.restorableFrom)} –{' '}
+              {list.restorableUntil ? exact(list.restorableUntil) : t('backups.untilNow')}
+            </>,
+          )
+        : figure(t('backups.range'), t('backups.noRange'), t('backups.noRangeHelp'))}
+    </dl>
+  );
+}
+
+function BackupTable({ onOpen }: { onOpen: (dialog: OpenDialog) => void }) {
+  const { t } = useTranslation('database');
+  const format = useFormat();
+  const [cursors, setCursors] = useState<string[]>([]);
+  const query = useBackups(cursors.at(-1));
+  const nextCursor = query.data?.nextCursor;
+  const notOperator = useDenial('operate');
+  const notOwner = useDenial('own');
+  const actions = (backup: Backup) => (
+    <>
+      {backup.restorable && (
+        <ActionButton
+          variant="link"
+          size="sm"
+          aria-label={t('backups.restoreOf', backup)}
+          disabledReason={notOwner}
+          onClick={() => onOpen({ kind: 'restore', backup })}
+        >
+          {t('restore.submit')}
+        </ActionButton>
+      )}
+      <ActionButton
+        variant="link"
+        size="sm"
+        aria-label={t('deleteOf', { name: backup.name })}
+        disabledReason={notOperator || (backup.phase === 'Discarding' && t('phase.Discarding'))}
+        onClick={() => onOpen({ kind: 'discard', backup })}
+      >
+        {t('common.delete')}
+      </ActionButton>
+    </>
+  );
+  return (
+    <>
+      <QueryState
+        query={query}
+        empty={
+          <Empty title={t('backups.none')} icon={ArchiveIcon}>
+            {t('backups.noneHelp')}
+          </Empty>
+        }
+      >
+        {({ items }) => (
+          <DataTable
+            label={t('tab.backups')}
+            rows={items}
+            rowKey={(backup) => backup.name}
+            columns={[
+              { title: t('common.name'), cell: (backup) => <BackupName backup={backup} /> },
+              { title: t('column.status'), cell: (backup) => <BackupState backup={backup} /> },
+              {
+                title: t('column.content'),
+                cell: (backup) => <span className="upm-nowrap">{t(`backups.content.${backup.content}`)}</span>,
+              },
+              { title: t('column.started'), cell: (backup) => <Time value={backup.created} /> },
+              {
+                title: t('column.duration'),
+                kind: 'number',
+                cell: ({ created, ended }) =>
+                  ended && ended >= created ? format.duration(Date.parse(ended) - Date.parse(created)) : NONE,
+              },
+              {
+                title: t('column.size'),
+                kind: 'number',
+                cell: ({ storedBytes }) => (storedBytes === undefined ? NONE : format.bytes(storedBytes)),
+              },
+              { title: t('common.actions'), kind: 'actions', cell: actions },
+            ]}
+          />
+        )}
+      </QueryState>
+      {(cursors.length > 0 || nextCursor) && (
+        <div className="upm-row">
+          <Button
+            variant="secondary"
+            size="sm"
+            isAriaDisabled={cursors.length === 0}
+            onClick={() => setCursors(cursors.slice(0, -1))}
+          >
+            {t('backups.newer')}
+          </Button>
+          <Button
+            variant="secondary"
+            size="sm"
+            isAriaDisabled={!nextCursor}
+            onClick={() => nextCursor && setCursors([...cursors, nextCursor])}
+          >
+            {t('backups.older')}
+          </Button>
+        </div>
+      )}
+    </>
+  );
+}
+
+function BackupName({ backup }: { backup: Backup }) {
+  const { t } = useTranslation('database');
+  return (
+    <div title={backup.location}>
+      <div className="upm-nowrap">{backup.name}</div>
+      <div className="upm-subtle upm-small">
+        {labelOf(backup.action)} · {t(backup.scheduled ? 'backups.scheduled' : 'backups.manual')}
+      </div>
+    </div>
+  );
+}
+
+function BackupState({ backup }: { backup: Backup }) {
+  const { t } = useTranslation('database');
+  const { phase, verified, message } = backup;
+  return (
+    <>
+      <div className="upm-row">
+        <PhaseLabel {...backup} />
+        {verified !== undefined && (
+          <Label isCompact variant="outline" status={verified ? 'success' : 'danger'}>
+            {t(verified ? 'backups.verified' : 'backups.verifyFailed')}
+          </Label>
+        )}
+      </div>
+      {(phase !== 'Succeeded' || verified === false) && <p className="upm-small upm-message upm-db-note">{message}</p>}
+    </>
+  );
+}

@@ -1,0 +1,170 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useNavigate } from 'react-router';
+import { restore, type Backup, type BackupList, type Restore } from '../../api';
+import { parseNumber } from '../../forms/schema';
+import { ChangeDialog } from '../../shared/ChangeDialog';
+import { CheckField, SelectField, TextField } from '../../shared/Field';
+import { optional, useForm } from '../../shared/form';
+import { useFormat } from '../../shared/format';
+import { databasePath } from '../../shared/paths';
+import { useDatabase } from '../context';
+import { RadioField } from '../RadioField';
+import { localZoneName, parseWallClock, toRfc3339, toWallClock, type Zone } from './pointInTime';
+
+type Target = 'latest' | 'backup' | 'time';
+
+interface Props {
+  list: BackupList;
+  backup?: Backup;
+  scheduled: boolean;
+  onClose: () => void;
+}
+
+export function RestoreDialog({ list, backup, scheduled, onClose }: Props) {
+  const { t } = useTranslation('database');
+  const { path, detail } = useDatabase();
+  const navigate = useNavigate();
+  const format = useFormat();
+  const restorable = list.items.filter((one) => one.restorable);
+  const backups = !backup || restorable.some(({ name }) => name === backup.name) ? restorable : [...restorable, backup];
+  const [target, setTarget] = useState<Target>(backup ? 'backup' : 'latest');
+  const time = usePointInTime(list);
+  const { values, bind } = useForm({
+    name: `${path.name}-restored`,
+    backup: (backup ?? backups[0])?.name ?? '',
+    units: '',
+    storageSize: '',
+    continueBackups: false,
+  });
+  const units = parseNumber(values.units);
+  const unitsError =
+    units === '' || Number.isInteger(units) ? undefined : t('form.rule.integer', { value: values.units });
+  const body: Restore = {
+    name: values.name.trim(),
+    from: path.name,
+    backup: target === 'backup' ? values.backup : undefined,
+    until: target === 'time' ? time.until : undefined,
+    units: typeof units === 'number' ? units : undefined,
+    storageSize: optional(values.storageSize),
+    continueBackups: values.continueBackups || undefined,
+  };
+  return (
+    <ChangeDialog
+      title={t('restore.title', { name: path.name })}
+      description={t('restore.description', { name: path.name })}
+      submitLabel={t('restore.submit')}
+      incomplete={(target === 'time' && time.error) || unitsError}
+      request={(options) => restore({ path: { cluster: path.cluster, project: path.project }, body, ...options })}
+      onDone={({ created }) =>
+        void navigate(databasePath({ ...path, name: created?.kind === 'UnitSet' ? created.name : body.name }))
+      }
+      onClose={onClose}
+    >
+      <TextField {...bind('name')} label={t('restore.name')} required />
+      <RadioField
+        label={t('restore.target')}
+        value={target}
+        onChange={setTarget}
+        options={[
+          {
+            value: 'latest',
+            label: t('restore.latest'),
+            help: t(list.pointInTime ? 'restore.latestHelp' : 'restore.latestBackupHelp'),
+          },
+          {
+            value: 'backup',
+            label: t('restore.backup'),
+            help: t('restore.backupHelp'),
+            disabled: backups.length === 0,
+          },
+          {
+            value: 'time',
+            label: t('restore.time'),
+            help: t(list.pointInTime ? 'restore.timeHelp' : 'backups.noRangeHelp'),
+            disabled: !list.pointInTime,
+          },
+        ]}
+      />
+      {target === 'backup' && (
+        <SelectField
+          {...bind('backup')}
+          label={t('restore.backupField')}
+          options={backups.map(({ name, ended, created }) => ({
+            value: name,
+            label: `${format.time(ended ?? created)} · ${name}`,
+          }))}
+        />
+      )}
+      {target === 'time' && time.fields}
+      <div className="upm-fields">
+        <TextField
+          {...bind('units')}
+          label={t('unit.units')}
+          inputMode="numeric"
+          placeholder="1"
+          help={t('restore.unitsHelp', { name: path.name, units: detail.row.units })}
+          error={unitsError}
+        />
+        <TextField
+          {...bind('storageSize')}
+          label={t('operation.field.storageSize.label')}
+          placeholder={detail.row.storageSize}
+        />
+      </div>
+      {scheduled && (
+        <CheckField {...bind('continueBackups')} label={t('restore.continue')} help={t('restore.continueHelp')} />
+      )}
+    </ChangeDialog>
+  );
+}
+
+function usePointInTime({ restorableFrom, restorableUntil }: BackupList) {
+  const { t } = useTranslation('database');
+  const [opened] = useState(() => new Date());
+  const [zone, setZone] = useState<Zone>('local');
+  const [text, setText] = useState(() => toWallClock(restorableUntil ? new Date(restorableUntil) : opened, 'local'));
+  const instant = parseWallClock(text, zone);
+  const shown = (time: string) => toWallClock(new Date(time), zone);
+  // The end of the range is left to the hub, because a running database archives its newest logs first.
+  const tooEarly =
+    instant &&
+    restorableFrom &&
+    instant < new Date(restorableFrom) &&
+    t('restore.tooEarly', { from: shown(restorableFrom) });
+  const error = instant
+    ? tooEarly || undefined
+    : t('restore.invalidTime', { value: text, example: toWallClock(opened, zone) });
+  const until = instant && toRfc3339(instant);
+  const range =
+    restorableFrom &&
+    t('restore.range', {
+      from: shown(restorableFrom),
+      until: restorableUntil ? shown(restorableUntil) : t('backups.untilNow'),
+    });
+  const fields = (
+    <div className="upm-fields">
+      <TextField
+        name="until"
+        label={t('restore.timeField')}
+        required
+        help={range}
+        error={error}
+        value={text}
+        onChange={setText}
+      />
+      <SelectField<Zone>
+        name={[]}
+        label={t('schedule.timeZone')}
+        help={until && t('restore.inUtc', { time: until })}
+        value={zone}
+        onChange={setZone}
+        options={[
+          { value: 'local', label: localZoneName(instant ?? opened) },
+          { value: 'utc', label: 'UTC' },
+        ]}
+      />
+    </div>
+  );
+  return { until, error, fields };
+}

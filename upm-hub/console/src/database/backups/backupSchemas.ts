@@ -1,0 +1,24 @@
+import type { Engine, EngineAction } from '../../api';
+import type { Schema } from '../../forms/schema';
+
+/** The parameters that a BackupStore stands for. */
+const FROM_STORE = ['destination', 'endpoint', 'region', 'compression', 'encryption'];
+
+/** Returns the part of a backup action's form that the user still has to fill in. */
+export function remainingParameters(action: EngineAction | undefined): Schema {
+  const schema: Schema = action?.schema ?? {};
+  const properties = Object.entries(schema.properties ?? {}).filter(([name]) => !FROM_STORE.includes(name));
+  return { ...schema, type: 'object', additionalProperties: false, properties: Object.fromEntries(properties) };
+}
+
+/** Returns the backup actions without the one for logs, with the mode's default first. */
+export function dataBackupActions(
+  actions: EngineAction[],
+  engine: Engine | undefined,
+  modeName: string,
+): EngineAction[] {
+  const mode = engine?.modes.find(({ name }) => name === modeName);
+  return actions
+    .filter(({ name }) => name !== mode?.logAction)
+    .toSorted((a, b) => Number(b.name === mode?.backupAction) - Number(a.name === mode?.backupAction));
+}

@@ -1,0 +1,67 @@
+import { Alert, Button } from '@patternfly/react-core';
+import PlusCircleIcon from '@patternfly/react-icons/dist/esm/icons/plus-circle-icon';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { BackupStoreDialog } from '../../shared/BackupStoreDialog';
+import { SelectField } from '../../shared/Field';
+import { useBackupStores } from '../../shared/queries';
+import { ProblemAlert } from '../../shared/QueryState';
+import { useDatabase, useDenial } from '../context';
+
+/**
+ * Lets a form choose a BackupStore, or create one. While `creation` is set, the caller shows it instead of its own
+ * dialog, so that only one is open at a time.
+ */
+export function useStoreChoice(preferred?: string) {
+  const { t } = useTranslation('database');
+  const { cluster, project } = useDatabase().path;
+  const { data, error } = useBackupStores(cluster, project);
+  const notOwner = useDenial('own');
+  const [chosen, setChosen] = useState(preferred);
+  const [creating, setCreating] = useState(false);
+  const stores = data?.items ?? [];
+  const store = chosen ?? stores[0]?.name ?? '';
+  const options = stores.map(({ name, bucket, prefix }) => ({
+    value: name,
+    label: `${name} (s3://${bucket}/${prefix ?? ''})`,
+  }));
+  const field = (
+    <div className="upm-stack upm-tight">
+      <ProblemAlert error={error} />
+      {store ? (
+        <SelectField
+          name="store"
+          label={t('backups.store')}
+          required
+          value={store}
+          onChange={setChosen}
+          options={stores.some(({ name }) => name === store) ? options : [store, ...options]}
+        />
+      ) : (
+        data && (
+          <Alert
+            variant="info"
+            isInline
+            component="p"
+            title={t(notOwner ? 'backups.askForStore' : 'backups.noStore')}
+          />
+        )
+      )}
+      {!notOwner && (
+        <div>
+          <Button variant="link" isInline icon={<PlusCircleIcon />} onClick={() => setCreating(true)}>
+            {t('store.create')}
+          </Button>
+        </div>
+      )}
+    </div>
+  );
+  return {
+    store,
+    field,
+    missing: !store && t('backups.noStore'),
+    creation: creating && (
+      <BackupStoreDialog {...{ cluster, project }} onCreated={setChosen} onClose={() => setCreating(false)} />
+    ),
+  };
+}

@@ -1,0 +1,47 @@
+import { createContext, use } from 'react';
+import { useTranslation } from 'react-i18next';
+import { listOperations, type Permission, type UnitSetDetail, type UnitStatus } from '../api';
+import type { Values } from '../forms/schema';
+import { keys, type UnitSetRef } from '../shared/keys';
+import { useApi, useEngine } from '../shared/queries';
+
+/** The dialogs that several tabs open. */
+export type PageDialog =
+  { kind: 'operation'; operation: string; values?: Values } | { kind: 'manifest' | 'spec' | 'delete' };
+
+interface Database {
+  path: UnitSetRef;
+  detail: UnitSetDetail;
+  open: (dialog: PageDialog) => void;
+}
+
+export const DatabaseContext = createContext<Database | undefined>(undefined);
+
+export function useDatabase(): Database {
+  const database = use(DatabaseContext);
+  if (!database) throw new Error('This component needs a DatabasePage around it.');
+  return database;
+}
+
+/** Returns why the user cannot make a change that needs this permission, or false if they can. */
+export function useDenial(permission: Permission): string | false {
+  const { t } = useTranslation('database');
+  const { detail } = useDatabase();
+  if (detail.row.stale) return t('denied.stale');
+  return !detail.permissions.includes(permission) && t(`denied.${permission}`);
+}
+
+export function useOwnEngine() {
+  const { path, detail } = useDatabase();
+  return useEngine(path.cluster, detail.row.engine, detail.pluginVersion);
+}
+
+export function useOperations() {
+  const { path } = useDatabase();
+  return useApi(keys.unitSet(path, 'operations'), (signal) => listOperations({ path, signal }));
+}
+
+/** Returns the units with the primary first. */
+export function primaryFirst({ status, row }: UnitSetDetail): UnitStatus[] {
+  return status.units.toSorted((a, b) => Number(b.name === row.primary) - Number(a.name === row.primary));
+}

@@ -1,0 +1,97 @@
+import {
+  Alert,
+  Checkbox,
+  FormSelect,
+  FormSelectOption,
+  Label,
+  TextInput,
+  type LabelProps,
+} from '@patternfly/react-core';
+import SearchIcon from '@patternfly/react-icons/dist/esm/icons/search-icon';
+import { useId } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Option } from '../shared/Field';
+
+interface ControlProps<T> {
+  label: string;
+  value: T;
+  onChange: (value: T) => void;
+}
+
+export function SearchBox({ label, value, onChange }: ControlProps<string>) {
+  return (
+    <div className="upm-db-search">
+      <TextInput
+        type="search"
+        customIcon={value ? undefined : <SearchIcon />}
+        aria-label={label}
+        placeholder={label}
+        spellCheck={false}
+        value={value}
+        onChange={(_, text) => onChange(text)}
+      />
+    </div>
+  );
+}
+
+export function CompactSelect({ label, value, onChange, options }: ControlProps<string> & { options: Option[] }) {
+  return (
+    <div className="upm-db-select">
+      <FormSelect aria-label={label} value={value} onChange={(_, selected) => onChange(selected)}>
+        {options.map((option) => (
+          <FormSelectOption key={option.value} value={option.value} label={option.label} isDisabled={option.disabled} />
+        ))}
+      </FormSelect>
+    </div>
+  );
+}
+
+export function Toggle({ label, value, onChange }: ControlProps<boolean>) {
+  const id = useId();
+  return (
+    <div>
+      <Checkbox id={id} label={label} isChecked={value} onChange={(_, checked) => onChange(checked)} />
+    </div>
+  );
+}
+
+const PHASE_COLORS: Record<string, LabelProps['color']> = { Succeeded: 'green', Failed: 'red', Running: 'blue' };
+
+/** The phase of a backup or an action. */
+export function PhaseLabel({ phase, percent }: { phase: string; percent?: number }) {
+  const { t } = useTranslation('database');
+  return (
+    <Label isCompact color={PHASE_COLORS[phase] ?? 'grey'}>
+      {t(`phase.${phase}`)}
+      {phase === 'Running' && percent !== undefined && ` ${percent}%`}
+    </Label>
+  );
+}
+
+export function Readiness({ ready, text }: { ready: boolean; text?: string }) {
+  const { t } = useTranslation('database');
+  return (
+    <span className="upm-db-readiness">
+      <span className={ready ? 'upm-db-dot upm-db-green' : 'upm-db-dot upm-db-grey'} />
+      {ready ? t('unit.ready') : text || t('unit.notReady')}
+    </span>
+  );
+}
+
+/** Names the units whose logs or metrics could not be read. The others are still shown. */
+export function UnitErrors({ units, errors }: { units: string[]; errors: (string | undefined)[] }) {
+  return [...new Set(errors)].map(
+    (message) =>
+      message && (
+        <Alert
+          key={message}
+          variant="warning"
+          isInline
+          component="p"
+          title={units.filter((_, index) => errors[index] === message).join(', ')}
+        >
+          <p className="upm-message">{message}</p>
+        </Alert>
+      ),
+  );
+}

@@ -1,0 +1,115 @@
+import { Button } from '@patternfly/react-core';
+import ThumbtackIcon from '@patternfly/react-icons/dist/esm/icons/thumbtack-icon';
+import { useCallback, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { labelOf } from '../../forms/schema';
+import { NONE } from '../../shared/format';
+import { useDatabase } from '../context';
+import { CompactSelect } from '../controls';
+import { useUnitClass } from '../UnitPicker';
+import {
+  chartData,
+  defaultVariant,
+  summarize,
+  TOTAL,
+  withoutTotal,
+  type Metric,
+  type Sample,
+  type UnitSamples,
+} from './charts';
+import { Plot } from './Plot';
+import { formatSample, quantityOf } from './quantities';
+
+interface Props {
+  metric: Metric;
+  samples: UnitSamples[];
+  pinned: boolean;
+  onTogglePin: () => void;
+}
+
+export function ChartCard({ metric, samples, pinned, onTogglePin }: Props) {
+  const { t, i18n } = useTranslation('database');
+  const { engine } = useDatabase().detail.row;
+  const classOf = useUnitClass();
+  const [chosenVariant, setVariant] = useState<string>();
+  const [cursor, setCursor] = useState<number>();
+  const { name, rate, help, variants } = metric;
+  const variant = chosenVariant ?? defaultVariant(metric);
+  const data = useMemo(() => chartData(samples, name, variant), [samples, name, variant]);
+  const quantity = quantityOf(name);
+  const format = useCallback(
+    (value: number, digits?: number) => formatSample(value, quantity, rate ? '/s' : '', digits),
+    [quantity, rate],
+  );
+  const prefix = [engine.replaceAll('-', '_'), 'upm'].find((one) => name.startsWith(`${one}_`));
+  const ownKey = `metrics.name.${name}`;
+  const title = i18n.exists(ownKey, { ns: 'database' })
+    ? t(ownKey)
+    : labelOf(withoutTotal(name).slice(prefix ? prefix.length + 1 : 0));
+  const valueAtCursor = (values: Sample[]) => {
+    const value = values.slice(0, cursor === undefined ? undefined : cursor + 1).findLast((one) => one !== undefined);
+    return typeof value === 'number' ? format(value) : NONE;
+  };
+  const description = data.lines.map(({ unit, values }) => {
+    const range = summarize(values);
+    return range
+      ? t('metrics.lineRange', { unit, minimum: format(range.minimum), maximum: format(range.maximum) })
+      : '';
+  });
+  const cursorTime = data.timestamps[cursor ?? -1];
+  return (
+    <section className="upm-card upm-db-chart">
+      <div className="upm-db-chart-head">
+        <div>
+          <h2>{title}</h2>
+          <p className="upm-subtle upm-small" title={`${name}: ${help}`}>
+            {help || name}
+          </p>
+        </div>
+        {variants.length > 1 && (
+          <CompactSelect
+            label={t('metrics.labelsOf', { title })}
+            value={variant}
+            onChange={setVariant}
+            options={[
+              { value: TOTAL, label: t('metrics.total') },
+              ...variants.map((value) => ({ value, label: value })),
+            ]}
+          />
+        )}
+        <Button
+          variant="plain"
+          size="sm"
+          className="upm-db-pin"
+          icon={<ThumbtackIcon />}
+          aria-pressed={pinned}
+          aria-label={t('metrics.pin', { title })}
+          title={t('metrics.pin', { title })}
+          onClick={onTogglePin}
+        />
+      </div>
+      <Plot
+        data={data}
+        label={[title, ...description].join(' ')}
+        binary={quantity === 'bytes'}
+        fromZero={quantity !== 'timestamp'}
+        format={format}
+        onCursor={setCursor}
+      />
+      <ul className="upm-db-legend">
+        {data.lines.map(({ unit, values }) => (
+          <li key={unit} className={classOf(unit)}>
+            <span className="upm-db-swatch" /> {unit} <strong>{valueAtCursor(values)}</strong>
+          </li>
+        ))}
+        <li className="upm-subtle upm-db-end">
+          {cursorTime === undefined ? (
+            <code>{name}</code>
+          ) : (
+            new Date(cursorTime * 1000).toLocaleString(i18n.language, { hourCycle: 'h23' })
+          )}
+        </li>
+      </ul>
+    </section>
+  );
+}

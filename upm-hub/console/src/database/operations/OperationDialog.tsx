@@ -1,0 +1,67 @@
+import { Button } from '@patternfly/react-core';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useNavigate } from 'react-router';
+import { startOperation, type Change, type FieldError, type OperationOffer } from '../../api';
+import { useIncomplete } from '../../forms/fieldState';
+import { initialValues, propertiesOf, type Values } from '../../forms/schema';
+import { SchemaForm } from '../../forms/SchemaForm';
+import { ChangeDialog } from '../../shared/ChangeDialog';
+import { Dialog } from '../../shared/Dialog';
+import { databasePath } from '../../shared/paths';
+import { useDatabase, useOperations } from '../context';
+import { ACTION_PREFIX, useOfferText } from './offers';
+
+interface Props {
+  preset?: Values;
+  onClose: () => void;
+}
+
+export function OperationDialog({ operation, preset, onClose }: Props & { operation: string }) {
+  const { t } = useTranslation('database');
+  const { data, error, isPending } = useOperations();
+  const offer = data?.offers.find(({ id }) => id === operation);
+  if (offer) return <OfferDialog offer={offer} preset={preset} onClose={onClose} />;
+  if (isPending) return null;
+  return (
+    <Dialog
+      title={operation}
+      error={error}
+      onClose={onClose}
+      footer={() => <Button onClick={onClose}>{t('common.close')}</Button>}
+    >
+      <p>{t('operations.unavailable')}</p>
+    </Dialog>
+  );
+}
+
+function OfferDialog({ offer, preset, onClose }: Props & { offer: OperationOffer }) {
+  const { t } = useTranslation('database');
+  const { path } = useDatabase();
+  const navigate = useNavigate();
+  const { titleOf, descriptionOf, schemaOf } = useOfferText();
+  const schema = schemaOf(offer);
+  const [parameters, setParameters] = useState(() => ({ ...initialValues(schema), ...preset }));
+  const isAction = offer.id.startsWith(ACTION_PREFIX);
+  const showProgress = ({ created }: Change) => {
+    if (created?.kind !== 'GrpcCall') return;
+    void navigate(`${databasePath(path, 'operations')}?run=${encodeURIComponent(created.name)}`);
+  };
+  const form = (errors: FieldError[]) => (
+    <SchemaForm schema={schema} value={parameters} onChange={setParameters} errors={errors} />
+  );
+  return (
+    <ChangeDialog
+      title={t('operations.dialogTitle', { operation: titleOf(offer), name: path.name })}
+      description={descriptionOf(offer)}
+      submitLabel={isAction ? t('operations.run') : titleOf(offer)}
+      danger={offer.mayLoseData}
+      incomplete={useIncomplete(schema, parameters)}
+      request={(options) => startOperation({ path, body: { operation: offer.id, parameters }, ...options })}
+      onDone={showProgress}
+      onClose={onClose}
+    >
+      {propertiesOf(schema).length > 0 ? form : undefined}
+    </ChangeDialog>
+  );
+}

@@ -1,0 +1,93 @@
+import { Button } from '@patternfly/react-core';
+import { useTranslation } from 'react-i18next';
+import { useNavigate } from 'react-router';
+import type { Concern, Status } from '../../api';
+import { asText } from '../../forms/schema';
+import { ActionButton } from '../../shared/ActionButton';
+import { ConcernList } from '../../shared/ConcernList';
+import { databasePath } from '../../shared/paths';
+import { Section } from '../../shared/Section';
+import { useDatabase, useDenial, useOperations } from '../context';
+import { useOfferDenial, useOfferText } from '../operations/offers';
+import { remediesOf, type Remedy } from './remedies';
+
+const TONES = { down: 'red', degraded: 'red', warning: 'yellow', changing: 'blue', stopped: 'grey', healthy: 'blue' };
+
+/** Shows the problems and what is awaited, each with buttons for what its hint suggests. */
+export function Concerns() {
+  const { t } = useTranslation('database');
+  const { row, status } = useDatabase().detail;
+  const all = [status, ...(status.proxy ? [status.proxy] : [])].flatMap((owner) =>
+    owner.concerns.map((concern) => ({ concern, proxy: owner === status ? undefined : owner })),
+  );
+  const calm = row.health === 'changing' || row.health === 'stopped';
+  const problems = all.filter(({ concern }) => concern.condition !== 'waiting');
+  const waits = all.filter(({ concern }) => concern.condition === 'waiting');
+  const section = (title: string, tone: string, items: typeof all) =>
+    items.length > 0 && (
+      <div className={`upm-db-accent upm-db-${tone}`}>
+        <Section title={title}>
+          {items.map(({ concern, proxy }, index) => (
+            <div key={index} className="upm-db-concern">
+              <ConcernList concerns={[concern]} />
+              <div className="upm-row">{proxy ? <ProxyButton proxy={proxy} /> : <Remedies concern={concern} />}</div>
+            </div>
+          ))}
+        </Section>
+      </div>
+    );
+  return (
+    <>
+      {section(calm ? t(`health.${row.health}`) : t('summary.problems'), TONES[row.health], problems)}
+      {section(t('summary.waiting'), problems.length > 0 ? 'blue' : TONES[row.health], waits)}
+    </>
+  );
+}
+
+function ProxyButton({ proxy }: { proxy: Status }) {
+  const { t } = useTranslation('database');
+  const { path } = useDatabase();
+  const navigate = useNavigate();
+  return (
+    <Button
+      variant="secondary"
+      size="sm"
+      onClick={() => void navigate(databasePath({ ...path, name: proxy.subject.name }))}
+    >
+      {t('remedy.proxy')}
+    </Button>
+  );
+}
+
+function Remedies({ concern }: { concern: Concern }) {
+  const units = useDatabase().detail.status.units.map(({ name }) => name);
+  return remediesOf(concern, units).map((remedy, index) => <RemedyButton key={index} remedy={remedy} />);
+}
+
+function RemedyButton({ remedy }: { remedy: Remedy }) {
+  const { t } = useTranslation('database');
+  const { path, open } = useDatabase();
+  const navigate = useNavigate();
+  const offers = useOperations().data?.offers;
+  const { titleOf } = useOfferText();
+  const denialOf = useOfferDenial();
+  const notOwner = useDenial('own');
+  const button = (label: string, denial: string | false, onClick: () => void) => (
+    <ActionButton variant="secondary" size="sm" disabledReason={denial} onClick={onClick}>
+      {label}
+    </ActionButton>
+  );
+  switch (remedy.kind) {
+    case 'edit':
+      return button(t('manifest.edit'), notOwner, () => open({ kind: 'spec' }));
+    case 'tab': {
+      const to = databasePath(path, remedy.tab) + (remedy.unit ? `?units=${remedy.unit}` : '');
+      return button(t(`remedy.${remedy.tab}`), false, () => void navigate(to));
+    }
+    case 'operation': {
+      const offer = offers?.find(({ id }) => id === remedy.operation);
+      const unit = asText(remedy.values.unit ?? remedy.values.to);
+      return offer && button(`${titleOf(offer)} ${unit}`.trim(), denialOf(offer), () => open(remedy));
+    }
+  }
+}

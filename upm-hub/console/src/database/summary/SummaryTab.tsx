@@ -1,0 +1,128 @@
+import { Alert, Spinner } from '@patternfly/react-core';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
+import { labelOf } from '../../forms/schema';
+import { DataTable } from '../../shared/DataTable';
+import { NONE } from '../../shared/format';
+import { databasePath } from '../../shared/paths';
+import { Facts, Section } from '../../shared/Section';
+import { Time } from '../../shared/Time';
+import { useDatabase, useOperations, useOwnEngine } from '../context';
+import { CallProgress } from '../operations/CallProgress';
+import { Concerns } from './Concerns';
+import { ConnectionSection } from './ConnectionSection';
+import { isStarting } from './startup';
+import { StartupProgress } from './StartupProgress';
+import { TopologySection } from './TopologySection';
+import './summary.css';
+
+export default function SummaryTab() {
+  const { t } = useTranslation('database');
+  const { detail } = useDatabase();
+  const warnings = detail.status.warnings ?? [];
+  return (
+    <>
+      {isStarting(detail) ? (
+        <StartupProgress />
+      ) : (
+        <>
+          <Concerns />
+          <RunningOperations />
+        </>
+      )}
+      <TopologySection />
+      <div className="upm-db-columns">
+        <ConnectionSection />
+        <div className="upm-stack">
+          <Details />
+          <Volumes />
+        </div>
+      </div>
+      {warnings.length > 0 && (
+        <Alert variant="info" isInline component="p" title={t('summary.warnings')}>
+          {warnings.map((warning) => (
+            <p key={warning} className="upm-message">
+              {warning}
+            </p>
+          ))}
+        </Alert>
+      )}
+    </>
+  );
+}
+
+function RunningOperations() {
+  const { t } = useTranslation('database');
+  const { path, detail } = useDatabase();
+  const progress = useOperations().data?.progress;
+  const { calls } = detail.status;
+  if (!progress && calls.length === 0) return null;
+  return (
+    <Section title={t('summary.running')}>
+      {progress && (
+        <p role="status" className="upm-message">
+          <Spinner size="sm" aria-hidden /> {progress}
+        </p>
+      )}
+      {calls.map((call) => (
+        <div key={call.name} className="upm-stack upm-tight">
+          <div>
+            <Link to={`${databasePath(path, 'operations')}?run=${encodeURIComponent(call.name)}`}>
+              {t('operations.runTitle', { action: labelOf(call.action), unit: call.unit })}
+            </Link>
+          </div>
+          <CallProgress {...call} message={call.message || t(call.running ? 'phase.Running' : 'phase.Pending')} />
+        </div>
+      ))}
+    </Section>
+  );
+}
+
+function Details() {
+  const { t } = useTranslation('database');
+  const { path, detail } = useDatabase();
+  const { row } = detail;
+  const engine = useOwnEngine().data;
+  const hasBackups = engine?.actions.some((action) => action.purpose === 'backup');
+  const backupsLink = (
+    <Link to={databasePath(path, 'backups')}>
+      {row.lastBackup ? <Time value={row.lastBackup} /> : t('backups.noneYet')}
+    </Link>
+  );
+  return (
+    <Section title={t('summary.details')}>
+      <Facts
+        items={[
+          [t('summary.mode'), engine?.modes.find((mode) => mode.name === row.mode)?.description || row.mode],
+          [t('summary.memory'), row.memory],
+          [t('backups.last'), hasBackups && backupsLink],
+          [t('summary.plugin'), engine && `${engine.plugin.id} ${engine.plugin.version}`],
+          [t('summary.cluster'), path.cluster],
+          [t('summary.created'), <Time key="created" value={row.created} absolute />],
+        ]}
+      />
+    </Section>
+  );
+}
+
+function Volumes() {
+  const { t } = useTranslation('database');
+  const { units } = useDatabase().detail.status;
+  const volumes = units.flatMap((unit) => unit.volumes.map((volume) => ({ ...volume, unit: unit.name })));
+  if (volumes.length === 0) return null;
+  return (
+    <Section title={t('summary.volumes')}>
+      <DataTable
+        label={t('summary.volumes')}
+        rows={volumes}
+        rowKey={({ unit, name }) => `${unit}/${name}`}
+        columns={[
+          { title: t('column.unit'), cell: (volume) => volume.unit },
+          { title: t('column.volume'), cell: (volume) => volume.name },
+          { title: t('column.status'), cell: (volume) => volume.phase || NONE },
+          { title: t('column.size'), kind: 'number', cell: (volume) => volume.size || NONE },
+        ]}
+      />
+    </Section>
+  );
+}
