@@ -196,7 +196,15 @@
       <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-module-jackson</artifactId><version>${victools.version}</version></dependency>
       <dependency><groupId>com.github.victools</groupId><artifactId>jsonschema-module-jakarta-validation</artifactId><version>${victools.version}</version></dependency>
 
-      <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId><version>7.3.0</version></dependency>
+      <dependency>
+        <groupId>io.javalin</groupId><artifactId>javalin</artifactId><version>7.3.0</version>
+        <exclusions>
+          <!-- Scans web applications for annotations, and brings CDI and JNDI. Javalin registers its servlets in code. -->
+          <exclusion><groupId>org.eclipse.jetty.ee10</groupId><artifactId>jetty-ee10-annotations</artifactId></exclusion>
+          <!-- It asks for a later patch release than the one that the SPI gives to plugins. -->
+          <exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>org.jdbi</groupId><artifactId>jdbi3-core</artifactId><version>3.55.0</version></dependency>
       <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><version>13.13.0</version></dependency>
       <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>3.54.1.0</version></dependency>
