@@ -31,6 +31,7 @@ import io.upm.cli.command.TopologyCommand;
 import io.upm.cli.command.UnfenceCommand;
 import io.upm.cli.command.VersionCommand;
 import io.upm.cli.connect.ConnectCommand;
+import io.upm.cli.hub.HubCommand;
 import io.upm.cli.importing.ImportCommand;
 import io.upm.cli.report.ReportCommand;
 import io.upm.cli.support.CliException;
@@ -75,6 +76,7 @@ import picocli.CommandLine.Command;
       BackupsCommand.class,
       RestoreCommand.class,
       ImportCommand.class,
+      HubCommand.class,
       PluginCommand.class,
       AssembleCommand.class,
       ReportCommand.class,

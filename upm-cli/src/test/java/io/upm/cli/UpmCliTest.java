@@ -43,6 +43,8 @@ class UpmCliTest {
         "set x --memory 4  | '4' is not a size such as 512Mi or 10Gi",
         "connect x --uri -c y | --uri and --port open no shell",
         "create toy X --plugins /nowhere | lower-case letters, digits and dashes",
+        "hub open --port 70000 | --port: must be from 0 to 65535, but is 70000",
+        "hub open --port 1 --address h | --port and --address can't be used together",
         "completion fish   | expected one of [BASH, ZSH]",
         "pause x --kubeconfig /nowhere | --kubeconfig: file /nowhere doesn't exist or is not readable",
       })

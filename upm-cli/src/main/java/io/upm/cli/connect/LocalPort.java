@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * Forwards the connections to a port on the loopback interface. The Pod is chosen again for each
  * connection, so the port follows a switchover or failover.
  */
-final class LocalPort implements AutoCloseable {
+public final class LocalPort implements AutoCloseable {
   private static final String LOOPBACK = "127.0.0.1";
 
   private final ServerSocketChannel listener;
@@ -29,7 +29,7 @@ final class LocalPort implements AutoCloseable {
   /**
    * @param port 0 for any free port
    */
-  LocalPort(int port) throws IOException {
+  public LocalPort(int port) throws IOException {
     listener = ServerSocketChannel.open();
     try {
       listener.bind(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port));
@@ -42,12 +42,13 @@ final class LocalPort implements AutoCloseable {
     }
   }
 
-  String address() {
+  public String address() {
     return LOOPBACK + ":" + listener.socket().getLocalPort();
   }
 
   /** Serves until the process is interrupted. */
-  void serve(Supplier<PodResource> pod, int remotePort, PrintWriter errors) throws IOException {
+  public void serve(Supplier<PodResource> pod, int remotePort, PrintWriter errors)
+      throws IOException {
     while (listener.isOpen()) {
       SocketChannel connection = listener.accept();
       Thread.startVirtualThread(() -> forward(connection, pod, remotePort, errors));
@@ -60,7 +61,7 @@ final class LocalPort implements AutoCloseable {
     try (connection;
         PortForward _ = pod.get().portForward(remotePort, input, connection)) {
       input.ended().await();
-    } catch (IOException | ViewException | KubernetesClientException e) {
+    } catch (IOException | CliException | ViewException | KubernetesClientException e) {
       errors.println("upm: a connection can't be forwarded: " + e.getMessage());
       errors.flush();
     } catch (InterruptedException e) {
@@ -73,7 +74,7 @@ final class LocalPort implements AutoCloseable {
     listener.close();
   }
 
-  /** Reports the end of a connection, after which fabric8 would keep the database's side open. */
+  /** Reports the end of a connection, after which fabric8 would keep the Pod's side open. */
   private record WatchedInput(SocketChannel connection, CountDownLatch ended)
       implements ReadableByteChannel {
     @Override
