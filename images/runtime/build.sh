@@ -44,24 +44,33 @@ build_runtime() {
 
 # make_runtime WORK TAKEN ARCHITECTURE FUNCTION: on amd64, FUNCTION writes Java's arguments, with or without an AOT cache.
 make_runtime() {
-  local work=$1 taken=$2 architecture=$3 runtime
-  if [[ $architecture == amd64 ]]; then runtime=$(runtime_jre); else runtime=$(jre "$RUNTIME_MODULES" "$architecture"); fi
+  local work=$1 taken=$2 architecture=$3
   mkdir -p "$work/context/app/opt/upm"
   cp -r "$taken/lib" "$taken/plugins" "$work/context/app/opt/upm/"
-  cp -al "$runtime" "$work/context/jre"
+  add_java_system "$work" "$architecture"
   if [[ $architecture == amd64 ]]; then
-    settle_times "$work/context"
-    runtime_root "$work"
     "$4" "$work" "$taken"
   else
-    unpack_debian "$work/root" "$architecture" "$BOOKWORM" "${RUNTIME_PACKAGES[@]}"
-    slim "$work/root"
-    finish_root "$work"
     runtime_arguments "$work" "$taken"
     note "runtime for $architecture: no AOT cache, which only a processor of its kind can make"
   fi
   settle_times "$work/context"
   image "$work" "$IMAGES/runtime/Containerfile" "upm.local/upm-runtime:$(project_version)" --arch "$architecture"
+}
+
+# add_java_system WORK ARCHITECTURE: adds jre and root.tar to WORK/context. On amd64, WORK/full is a whole Debian system for training.
+add_java_system() {
+  local work=$1 architecture=$2 runtime
+  if [[ $architecture == amd64 ]]; then runtime=$(runtime_jre); else runtime=$(jre "$RUNTIME_MODULES" "$architecture"); fi
+  cp -al "$runtime" "$work/context/jre"
+  if [[ $architecture == amd64 ]]; then
+    settle_times "$work/context"
+    runtime_root "$work"
+  else
+    unpack_debian "$work/root" "$architecture" "$BOOKWORM" "${RUNTIME_PACKAGES[@]}"
+    slim "$work/root"
+    finish_root "$work"
+  fi
 }
 
 runtime_root() {
