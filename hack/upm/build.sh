@@ -9,8 +9,10 @@ CLI_JAR=$REPO/upm-cli/target/upm-cli.jar
 # All plugins in one folder, for "upm plan".
 PLUGIN_ZIPS=$REPO/target/plugins
 # What building and testing takes beside what hack/cluster needs.
-BUILD_PACKAGES=(unzip binutils)
+BUILD_PACKAGES=(unzip zip binutils)
 TEST_PACKAGES=(podman conmon)
+# A test for find: the folders that hold no sources.
+NOT_SOURCES=(\( -type d \( -name target -o -name node_modules -o -name dist \) -o -name .git \))
 
 maven() { (cd "$REPO" && mvn --batch-mode --no-transfer-progress "$@"); }
 
@@ -28,7 +30,7 @@ debian_packages() {
 fingerprint_of() {
   (
     cd "$REPO" || exit
-    find "$@" -type d \( -name target -o -name .git \) -prune -o -type f ! -name .jqwik-database -print0 |
+    find "$@" "${NOT_SOURCES[@]}" -prune -o -type f ! -name .jqwik-database -print0 |
       sort -z | xargs -0r sha256sum | sha256sum | cut -c1-32
   )
 }
@@ -37,16 +39,36 @@ fingerprint_of() {
 sources_fingerprint() {
   (
     cd "$REPO" || exit
-    find . -type d \( -name target -o -name .git \) -prune -o -type f \
-      \( -name pom.xml -o -path '*/src/*' -o -path './.mvn/*' -o -path './agent/*' \) -print0 |
+    find . "${NOT_SOURCES[@]}" -prune -o -type f \
+      \( -name pom.xml -o -path '*/src/*' -o -path './.mvn/*' -o -path './agent/*' -o -path './upm-hub/console/*' \) -print0 |
       sort -z | xargs -0r sha256sum | sha256sum | cut -c1-32
   )
 }
 
-java_is_built() { [[ -e $CLI_JAR && -e $JAVA_STAMP && $(<"$JAVA_STAMP") == "$(sources_fingerprint)" ]]; }
+# A build without the hub is enough only for a run without the hub.
+java_is_built() {
+  local stamp
+  [[ -e $CLI_JAR && -e $JAVA_STAMP ]] || return 1
+  stamp=$(<"$JAVA_STAMP")
+  if ((!HUB)); then stamp=${stamp% no-hub}; fi
+  [[ $stamp == "$(sources_fingerprint)" ]]
+}
+
+# maven_beside_console DUE ARGUMENT…: Maven needs the console only for the hub's jar, which is among the last. So if the modules in DUE
+# include the hub, the console's build starts at once. If it fails, Maven's own call repeats it and shows why.
+maven_beside_console() {
+  local console='' code=0
+  if grep -q '^upm-hub ' <<<"$1"; then
+    "$REPO/hack/console" build &>/dev/null &
+    console=$!
+  fi
+  maven "${@:2}" || code=$?
+  if [[ -n $console ]]; then wait "$console" || true; fi
+  return "$code"
+}
 
 do_java() {
-  local fingerprint
+  local fingerprint due left_out=(acceptance)
   if java_is_built; then
     echo "= nothing has changed"
     collect_plugins
@@ -55,10 +77,12 @@ do_java() {
   # Taken before: what is edited meanwhile counts as changed.
   fingerprint=$(sources_fingerprint)
   rm -f "$JAVA_STAMP"
+  if ((!HUB)); then left_out+=(upm-link upm-hub) fingerprint+=" no-hub"; fi
   # shellcheck disable=SC2046 # one word each
-  if [[ -n $(bring_modules $(modules | grep -vx acceptance)) ]]; then
+  due=$(bring_modules $(modules | grep -vxFf <(printf '%s\n' "${left_out[@]}")))
+  if [[ -n $due ]]; then
     # Tests and linters are left to "./upm test".
-    maven -Dmaven.test.skip=true -Dupm.lint=false --projects '!acceptance' package
+    maven_beside_console "$due" -Dmaven.test.skip=true -Dupm.lint=false --projects "$(printf '!%s\n' "${left_out[@]}" | paste -sd,)" package
   fi
   collect_plugins
   mkdir -p "${JAVA_STAMP%/*}"
@@ -85,7 +109,7 @@ do_java_tests() {
   if [[ -n $due ]]; then
     forget_classes <<<"$due"
     # Error Prone's warnings can't fail the build, and looking for them is slow. "mvn verify" shows them.
-    maven --threads 2 "-Dmaven.repo.local=$REPOSITORY" -Dupm.acceptance=true -DskipTests \
+    maven_beside_console "$due" --threads 2 "-Dmaven.repo.local=$REPOSITORY" -Dupm.acceptance=true -DskipTests \
       -Dupm.errorprone.options=-XepDisableAllWarnings \
       --projects "$(cut -d' ' -f1 <<<"$due" | paste -sd,)" install || code=$?
     keep_modules <<<"$due"
@@ -158,7 +182,7 @@ build_images() {
     # A major upgrade runs the old version's programs from another folder. Debian's programs can do that, as the official image's can;
     # conda-forge's can't.
     if [[ $name == postgresql-debian ]]; then arguments=(--packages "postgresql-15,libnss-wrapper" --name postgres); fi
-    if [[ $name == runtime && -n ${SKIP_RUNTIME_TRAINING:-} ]]; then arguments+=(--untrained); fi
+    if [[ $name =~ ^(runtime|hub)$ && -n ${SKIP_TRAINING:-} ]]; then arguments+=(--untrained); fi
     "$REPO/images/build" "${arguments[@]}" | tail -n 1 >"$LOGS/$name.archive"
     [[ -s $LOGS/$name.archive ]] || die "images/build $name printed no path"
   done

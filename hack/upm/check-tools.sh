@@ -7,7 +7,7 @@ without() {
   local program
   rm -rf "$WORK/path"
   mkdir "$WORK/path"
-  for program in apt-get awk cut dirname echo find git grep micromamba mvn sed sort tr xargs; do
+  for program in apt-get awk cut dirname echo find git grep micromamba mvn node npm sed sort tr xargs; do
     if [[ " $1 " != *" $program "* ]]; then ln -s "$(type -P "$program" || echo /bin/true)" "$WORK/path/$program"; fi
   done
   suites "

@@ -34,6 +34,14 @@ links_resolve() {
   done < <(grep -roHP '\]\(\K[^)#:]+(?=[)#])' --include='*.md' "$1/docs" "$1/examples")
 }
 
+serves_console() { says '<script type="module"' curl --silent --noproxy '*' --retry 5 --retry-all-errors --header 'Accept: text/html' "$1/login"; }
+
+# link_signs_in LINK: whether the hub accepts the token in a login link.
+link_signs_in() {
+  printf '{"token": "%s", "password": "%s"}' "${1#*#token=}" "$(openssl rand -hex 16)" |
+    says '"name":"admin"' curl --silent --noproxy '*' --header 'X-Requested-With: curl' --json @- "${1%/login#*}/api/v1/session/link"
+}
+
 end_checks() {
   echo "$passed passed, $failed failed"
   ((failed == 0))

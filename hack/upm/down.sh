@@ -15,6 +15,7 @@ run_down() {
 
 # What is on this machine.
 remove_own() {
+  stop_hub_forwarding
   all_control_planes down
   remove_containers
   if ((!FOREIGN)); then node down; fi
@@ -61,6 +62,9 @@ remove_from_foreign_cluster() {
   if helm status "$RELEASE" --namespace "$SYSTEM" >/dev/null 2>&1; then
     helm uninstall "$RELEASE" --namespace "$SYSTEM" --wait
   fi
+  remove_hub_data
+  # The runtime published them.
+  if kube get crd engines.upm.syntropycloud.io >/dev/null 2>&1; then kube delete engines.upm.syntropycloud.io --all; fi
   kube delete namespace --selector app.kubernetes.io/managed-by=upm-up --ignore-not-found
   remove_unused_crds
 }

@@ -28,7 +28,7 @@ do_install() {
   helm upgrade --install "$RELEASE" "$REPO/charts/upm" --namespace "$SYSTEM" --skip-crds --values "$LOGS/values.yaml"
   echo "> waiting for the runtime"
   if ! runtime_ready; then
-    why_not_ready
+    why_not_ready upm-runtime
     return 1
   fi
 }
@@ -89,6 +89,7 @@ YAML
   if [[ -n ${RUNTIME_LEASE:-} ]]; then echo "leaseSeconds: $RUNTIME_LEASE"; fi
   # Who writes a plugin tries it from a registry on this machine, which only this machine and its nodes reach.
   if ((!FOREIGN)); then printf 'plugins: {unencryptedRegistries: ["%s"]}\n' "$HOST_ADDRESS:5000"; fi
+  if ((HUB)); then hub_values; fi
 }
 
 image_overrides() {
@@ -144,8 +145,9 @@ image_overrides() {
 # override REFERENCE [VERSION]: for that version, or for the one that is its tag.
 override() { printf '    "%s": "%s"\n' "${2:-${1##*:}}" "$1"; }
 
+# why_not_ready DEPLOYMENT
 why_not_ready() {
   kube --namespace "$SYSTEM" get pods --output wide
   kube --namespace "$SYSTEM" get events --sort-by=.lastTimestamp | tail -n 10
-  kube --namespace "$SYSTEM" logs --selector app.kubernetes.io/name=upm-runtime --tail=10 --prefix || true
+  kube --namespace "$SYSTEM" logs --selector "app.kubernetes.io/name=$1" --tail=10 --prefix || true
 }

@@ -66,7 +66,7 @@ targets_reading() {
 print_fingerprints() {
   local salt=$1
   shift
-  (cd "$REPO" && find . \( -type d -name target -o -name .git \) -prune -o -type f ! -name .jqwik-database -printf '%P\0' | sort -z | xargs -0 sha256sum) |
+  (cd "$REPO" && find . "${NOT_SOURCES[@]}" -prune -o -type f ! -name .jqwik-database -printf '%P\0' | sort -z | xargs -0 sha256sum) |
     awk -v salt="$salt" "$INPUTS_CONTAINING"'
       FILENAME == "-" { inputs_containing(substr($0, 67), found); for (input in found) files[input, ++count[input]] = $0; next }
       $1 != target { end_target(); target = $1; printf "%s ", target; fflush(); print target, salt | "sha256sum" }
@@ -137,6 +137,17 @@ due_in() {
   for target in "${DUE[@]}"; do
     if [[ ${target%/*} == "$1" ]]; then echo "$target"; fi
   done
+}
+
+is_due() { [[ " ${DUE[*]} " == *" $1 "* ]]; }
+
+# any_due TEST: whether the function TEST accepts one of the targets that run.
+any_due() {
+  local target
+  for target in "${DUE[@]}"; do
+    if "$1" "$target"; then return; fi
+  done
+  return 1
 }
 
 # Fills ENGINE_IMAGES for the nodes and CONTAINER_IMAGES for the containers, with what the due targets need.

@@ -25,8 +25,8 @@ run_release() {
   find_tools
   begin_release
   declare_build do_java_tests
-  if with_arm64; then step arm64 "UPM's images for arm64" "packages java" "agent runtime"; fi
-  step release "release folder" "programs agent runtime $(if with_arm64; then echo arm64; fi)"
+  if with_arm64; then step arm64 "UPM's images for arm64" "packages java" "agent runtime hub"; fi
+  step release "release folder" "programs agent runtime hub $(if with_arm64; then echo arm64; fi)"
   only_steps release
   run_steps "$(new_logs release)"
   [[ -z $STEP_FAILED ]] || die "release: not finished; run it again to continue"
@@ -43,7 +43,7 @@ begin_release() {
   touch "$OUT/.unfinished"
 }
 
-do_arm64() { build_images agent-arm64 runtime-arm64; }
+do_arm64() { build_images agent-arm64 runtime-arm64 hub-arm64; }
 
 do_release() {
   local version
@@ -54,6 +54,7 @@ do_release() {
   if with_arm64; then release_command_line arm64; fi
   oci_archive "upm-agent" agent
   oci_archive "upm-runtime" runtime
+  oci_archive "upm-hub" hub
   echo "> chart"
   mkdir -p "$OUT/charts" "$OUT/plugins"
   helm package "$REPO/charts/upm" --destination "$OUT/charts"
@@ -89,6 +90,7 @@ release_maven() {
   mkdir -p "$OUT/sbom"
   maven "-Dmaven.repo.local=$REPOSITORY" --projects '!acceptance' "$SBOM_PLUGIN:makeAggregateBom" -DincludeTestScope=false \
     -DoutputFormat=json -DoutputName="upm-$version.cdx" "-DoutputDirectory=$OUT/sbom"
+  "$REPO/hack/console" npm sbom --omit=dev --sbom-format=cyclonedx >"$OUT/sbom/upm-console-$version.cdx.json"
 }
 
 # release_command_line ARCHITECTURE
@@ -160,7 +162,7 @@ oci_archive() {
 release_pages() {
   cp -r "$REPO"/{docs,examples,LICENSE,CHANGELOG.md} "$OUT/"
   # What the manual links to.
-  (cd "$REPO" && cp --parents README.md upm-testkit/README.md charts/upm/templates/rbac.yaml "$OUT/")
+  (cd "$REPO" && cp --parents README.md upm-testkit/README.md charts/upm/templates/{rbac,hub-roles}.yaml "$OUT/")
   find "$OUT/examples" -name target -prune -exec rm -r {} +
   sed "s/@VERSION@/$(project_version)/g" "$REPO/hack/upm/release/INSTALL.md" >"$OUT/INSTALL.md"
 }

@@ -9,12 +9,20 @@ declare -A IT_GOALS=([runtime]="failsafe:integration-test@default failsafe:integ
 # everything at once. Tests on nodes that run side by side need the whole machine, so they start when the short suites have ended, and the long
 # ones start after them.
 declare_tests() {
-  local engine short_suites
+  local engine short_suites on_nodes="$INSTALLED servers" for_hub="java programs"
+  if any_due needs_hub; then HUB=1; else HUB=0; fi
   declare_up do_java_tests
   # Even an idle cluster slows down the other steps, so it starts when the short suites are half done.
   if ((!FOREIGN)); then STEP_LATER["node"]+=" java test_acceptance"; fi
   step servers "registry and object store for tests" "programs go"
   step containers "containers for integration tests" packages engines
+  step browser "browser for tests" packages java
+  step dex "identity provider for tests" go java
+  step schemathesis "API fuzzer for tests" packages java
+  if any_due needs_browser; then for_hub+=" browser"; fi
+  if any_due needs_browser && ((HUB)); then on_nodes+=" browser"; fi
+  if is_due hub/OidcIT; then for_hub+=" dex"; fi
+  if is_due hub/ApiFuzzIT; then for_hub+=" schemathesis"; fi
 
   LANE=
   suite scripts packages "scripts"
@@ -28,7 +36,9 @@ declare_tests() {
   suite kit java "plugins' kit"
   suite api java "API types and CRDs"
   suite view java "status and operations"
+  suite link java "link"
   suite acceptance java "architecture and docs"
+  suite console "" "web console"
   suite authors "java programs" "plugin authors' projects"
   if has_only_quick agent; then suite agent "java servers" "agent"; fi
   for engine in "${ENGINES[@]}"; do
@@ -39,18 +49,20 @@ declare_tests() {
   LANE=
   if has_only_quick runtime; then suite runtime "java programs" "runtime"; fi
   if has_only_quick cli; then suite cli "java programs" "command line tool"; fi
+  if has_only_quick hub; then suite hub "$for_hub" "hub"; fi
   LANE+=$short_suites
-  suite nodes "$INSTALLED servers" "on nodes, side by side"
+  suite nodes "$on_nodes" "on nodes, side by side"
   local after_nodes=$LANE
-  suite alone "$INSTALLED servers" "on nodes, one at a time"
+  suite alone "$on_nodes" "on nodes, one at a time"
   step demo "$DEMO_TITLE" "$INSTALLED" "$LANE"
   suite demo demo "demo"
   suite musl agent "agent in an image without glibc"
   # These two create nodes of their own.
-  suite release "java programs agent runtime" "release"
+  suite release "java programs agent runtime $(if ((HUB)); then echo hub; fi)" "release"
   suite cluster programs "cluster"
   if ! has_only_quick runtime; then suite runtime "java programs servers" "runtime"; fi
   if ! has_only_quick cli; then suite cli "java programs servers" "command line tool"; fi
+  if ! has_only_quick hub; then suite hub "$for_hub" "hub"; fi
 
   LANE=$after_nodes
   if ! has_only_quick agent; then suite agent "java servers" "agent"; fi
@@ -86,6 +98,7 @@ run_suite() {
     chart) checks "$REPO/charts/check" ;;
     cluster) checks "$REPO/hack/cluster/cluster" smoke ;;
     musl) checks "$REPO/images/musl/check" ;;
+    console) console_tests ;;
     release) release_tests ;;
     demo) checks "$REPO/hack/upm/check-demo" ;;
     *)
@@ -113,6 +126,17 @@ checks() {
   fi
 }
 
+# The console's type check and linters count as one test, beside its unit tests.
+console_tests() {
+  local reports=$LOGS/reports/console
+  echo "> tsc and ESLint"
+  if "$REPO/hack/console" npm run check; then count console 1 0; else count_failure console "npm run check, see $LOGS/test_console.log"; fi
+  echo "> unit tests"
+  "$REPO/hack/console" npm test -- --reporter=default --reporter=junit "--outputFile.junit=$reports/surefire-reports/TEST-console.xml" ||
+    count_failure console "npm test, see $LOGS/test_console.log"
+  read_reports console "$reports"
+}
+
 # go_tests FOLDER…: with all checks of "go vet".
 go_tests() {
   local folder events code short=false
@@ -126,7 +150,7 @@ go_tests() {
   done
 }
 
-# module_tests REPORT-FOLDER TARGET…: as java_tests. The integration tests of the runtime and the tool get control planes, which run
+# module_tests REPORT-FOLDER TARGET…: as java_tests. The integration tests of the runtime, the hub and the tool get control planes, which run
 # only as long as these tests do, because even idle ones slow down the other suites.
 module_tests() {
   local reports=$1 CONTROL_PLANES=$CONTROL_PLANES
@@ -140,7 +164,7 @@ module_tests() {
     shift
   fi
   (($#)) || return 0
-  if (($# <= 2)) || [[ $SUITE == cli ]]; then CONTROL_PLANES=1; fi
+  if (($# <= 2)) || [[ $SUITE != runtime ]]; then CONTROL_PLANES=1; fi
   all_control_planes up --nodes 0
   java_tests "$reports" "$@"
   all_control_planes down
@@ -170,7 +194,7 @@ java_tests() {
 }
 
 test_maven() {
-  local long=() planes kubeconfig=$KUBECONFIG
+  local long=() planes kubeconfig=$KUBECONFIG PATH=$PATH
   if needs_control_planes "$SUITE" && [[ $* == *failsafe* ]]; then
     planes=$(all_control_planes kubeconfig 2>/dev/null | paste -sd :) || true
     # An API server is enough for these tests, and no other test cuts off nodes there.
@@ -185,6 +209,7 @@ test_maven() {
     # shellcheck source=/dev/null
     . "$LOGS/containers.env"
   fi
+  if [[ $SUITE == hub ]] || ((HUB)); then use_hub_test_tools; fi
   export_image_version UPM_MYSQL_NEWEST mysql-9.7
   export_image_version UPM_POSTGRESQL_DEBIAN postgresql-debian
   UPM_KUBECONFIG=$kubeconfig UPM_CONTROL_PLANE=${planes:-} UPM_REGISTRY=$REGISTRY_DIR/registry UPM_S3_SERVER=$S3_DIR/versitygw \

@@ -8,11 +8,12 @@
 #   side-by-side   It may run beside others of its suite.
 #   scenarios      In acceptance: it runs the suite of upm-scenarios.
 #   authors        In acceptance: it builds a plugin's project and needs no node.
+#   hub            In acceptance: it needs the hub on the nodes, a browser and the console's dependencies.
 #   mysql, …       In acceptance: it needs the plugin in that folder, and that engine's image.
 
 # "nodes" are acceptance's tests on nodes that run side by side. "alone" are those that break nodes, swap plugins or measure times.
 SUITES=(scripts pages chart cluster images spi host testkit scenarios kit agent mysql mysql-router redis zookeeper kafka postgresql
-  elasticsearch pgbouncer proxysql api view runtime cli acceptance authors musl release nodes alone demo)
+  elasticsearch pgbouncer proxysql api view runtime cli link hub console acceptance authors musl release nodes alone demo)
 # Suites without classes that are in the second tier.
 SLOW_SUITES=(cluster musl release demo)
 ENGINES=(mysql mysql-router redis zookeeper kafka postgresql elasticsearch pgbouncer proxysql)
@@ -21,7 +22,7 @@ declare -A JAVA_FOLDER=([spi]=upm-spi [host]=upm-host [testkit]=upm-testkit [sce
   [agent]=agent/instance-manager [mysql]=plugins/mysql [mysql-router]=plugins/mysql-router [redis]=plugins/redis
   [zookeeper]=plugins/zookeeper [kafka]=plugins/kafka [postgresql]=plugins/postgresql [elasticsearch]=plugins/elasticsearch
   [pgbouncer]=plugins/pgbouncer [proxysql]=plugins/proxysql [api]=upm-api [view]=upm-view [runtime]=upm-runtime [cli]=upm-cli
-  [acceptance]=acceptance)
+  [link]=upm-link [hub]=upm-hub [acceptance]=acceptance)
 
 # Folders with programs in Go.
 declare -A GO_FOLDERS=([agent]="agent/launcher agent/mover" [images]="images/agent/install images/libc")
@@ -45,6 +46,8 @@ ACCEPTANCE_SOURCES=acceptance/src/test/java/io/upm/acceptance
 NODE_TEST_INPUTS="acceptance/pom.xml acceptance/src/test/resources $ACCEPTANCE_SOURCES/node $ACCEPTANCE_SOURCES/author/Local*.java
   $ACCEPTANCE_SOURCES/docs/Pages.java $ACCEPTANCE_SOURCES/docs/PageCommands.java $ACCEPTANCE_SOURCES/docs/NamedMetrics.java"
 INSTALLED_MODULES="upm-runtime upm-cli agent/instance-manager plugins/kit"
+# What the hub on a node adds to those.
+HUB_INPUTS="images/hub hack/console hack/nodejs.sh hack/upm/hub.sh upm-hub/console"
 # The test fixtures that the command line tool's tests borrow from other modules.
 CLI_FIXTURES="upm-api/src/test upm-view/src/test upm-runtime/src/test"
 
@@ -58,6 +61,7 @@ declare -A SUITE_INPUTS=([scripts]=:code [pages]=":pages examples hack/upm/check
   [pgbouncer]=docs/reference/pgbouncer.md [proxysql]=docs/reference/proxysql.md
   [api]=crds [view]="upm-api/src/test upm-runtime/src/main/java/io/upm/runtime" [runtime]=upm-api/src/test
   [cli]="$CLI_FIXTURES docs/reference/cli.md" [acceptance]=.
+  [console]="upm-hub/console upm-hub/src/main/resources/openapi.yaml hack/console hack/nodejs.sh"
   [release]="$INSTALLED_INPUTS LICENSE examples/demo.yaml plugins/*/pom.xml plugins/*/src/main/assembly upm-testkit/src/main
     upm-scenarios/pom.xml upm-scenarios/src/main
     hack/upm/build.sh hack/upm/check-release hack/upm/release hack/upm/release.sh hack/upm/release/INSTALL.md"
@@ -67,6 +71,8 @@ declare -A SUITE_INPUTS=([scripts]=:code [pages]=":pages examples hack/upm/check
 # The same for a suite's integration tests, and for single ones.
 declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [mysql]=agent/mover [postgresql]=agent/mover
   [runtime]="crds upm-api/src/test $CLUSTER_INPUTS" [cli]="crds $CLI_FIXTURES $CLUSTER_INPUTS"
+  [hub]="charts/upm crds hack/console hack/nodejs.sh $CLUSTER_INPUTS" [ApiFuzzIT]=hack/upm/test-servers.sh [OidcIT]=hack/upm/test-servers.sh
+  [HubJourneyIT]=examples/etcd-plugin
   [authors]="$ACCEPTANCE_SOURCES/author examples/etcd-plugin examples/replicas-plugin"
   [PagesIT]=":pages plugins/*/crds plugins/*/src/main" [NewPluginIT]=docs/plugins/authors.md [EtcdExampleIT]=examples/etcd-plugin
   [PostgresDisasterRecoveryIT]="docs/operate/disaster-recovery.md examples/unpack-backup.py"
@@ -102,6 +108,7 @@ read_catalogue() {
 # integration_tests FOLDER: prints "FILE TAG…" for each, with a tag "uses:CLASS" for each integration test that its code names.
 integration_tests() (
   cd "$REPO" || return
+  [[ -d $1/src/test/java ]] || return 0
   # shellcheck disable=SC2016 # awk's own fields
   find "$1/src/test/java" -name '*IT.java' -print0 | sort -z | xargs -0r awk -F'"' '
     FNR == 1 { printf "%s%s", (NR > 1 ? "\n" : ""), FILENAME }
@@ -126,7 +133,12 @@ is_quick() {
 # of the agent that start an S3 server.
 is_shortened() { ((DEFAULT_TIER)) && [[ " agent ${ENGINES[*]} " == *" $1 "* ]]; }
 
-needs_control_planes() { [[ $1 == runtime || $1 == cli ]]; }
+needs_control_planes() { [[ $1 == runtime || $1 == cli || $1 == hub ]]; }
+
+# needs_hub TARGET: whether it needs the hub's image, and on nodes the hub itself.
+needs_hub() { [[ $1 == demo || $1 == release ]] || { runs_on_nodes "$1" && has_tag "${1#*/}" hub; }; }
+
+needs_browser() { [[ $1 == hub/ConsoleIT ]] || { runs_on_nodes "$1" && has_tag "${1#*/}" hub; }; }
 
 runs_on_nodes() { [[ $1 == nodes/* || $1 == alone/* ]]; }
 
@@ -183,6 +195,7 @@ collect_inputs() {
     demo) add_module_sources "$INSTALLED_MODULES"; add_engine_inputs mysql ;;
     *) if [[ -n ${JAVA_FOLDER[$suite]:-} ]]; then INPUTS+=" ${JAVA_FOLDER[$suite]}"; add_module_sources "${JAVA_FOLDER[$suite]}"; fi ;;
   esac
+  if needs_hub "$1"; then INPUTS+=" $HUB_INPUTS"; add_module_sources upm-hub; fi
   if runs_in_containers "$1"; then INPUTS+=" $IMAGE_INPUTS images/podman-setup images/$suite"; fi
 }
 

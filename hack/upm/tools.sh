@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# The tools that must be on the machine already: Java, Maven, Go, and for some images micromamba. They are found in the usual places. All
-# that are missing are named at once, before anything is built, each with the command that installs it.
+# The tools that must be on the machine already: Java, Maven, Go, and for some images micromamba, which can also provide Node.js. They are
+# found in the usual places. All that are missing are named at once, before anything is built, each with the command that installs it.
 
 NEEDED_JAVA=25
 NEEDED_MAVEN=3.8
@@ -36,6 +36,7 @@ find_tools() {
   local checks=(locate_java locate_maven locate_go "$@")
   command -v apt-get >/dev/null || die "This command needs Debian 12, and this machine has no apt-get. To install UPM in a cluster, see docs/setup/install.md."
   if [[ " ${ENGINE_IMAGES[*]}" =~ \ postgresql-[0-9] ]]; then checks+=(locate_micromamba); fi
+  if ((${HUB:-0})); then checks+=(locate_nodejs); fi
   require_tools "${checks[@]}"
   if ! command -v micromamba >/dev/null && ! cluster_programs_there; then
     note "micromamba isn't installed, so Kubernetes is compiled from source, which takes about 10 minutes. To use packages instead, run:"
@@ -82,6 +83,11 @@ locate_go() {
 
 locate_micromamba() {
   command -v micromamba >/dev/null || missing_tool micromamba "micromamba was not found on the PATH, and PostgreSQL's image is built with it."
+}
+
+locate_nodejs() {
+  has_nodejs || command -v micromamba >/dev/null ||
+    missing_tool micromamba "$NEEDED_NODEJS, which builds the web console, was not found on the PATH. micromamba can download it."
 }
 
 locate_git() { command -v git >/dev/null || missing_tool git "git was not found on the PATH."; }

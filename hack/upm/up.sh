@@ -6,16 +6,18 @@ run_up() {
     case $1 in
       --nodes) nodes=${2:?--nodes N}; shift 2 ;;
       --sample) choose_sample "${2:?--sample NAME}"; shift 2 ;;
-      *) die "up: unknown option $1" ;;
+      --no-hub) HUB=0; shift ;;
+      *) die "up: unknown option $1; there are --nodes N, --sample NAME and --no-hub" ;;
     esac
   done
   read -ra ENGINE_IMAGES <<<"$(sample_images)"
   find_tools
   NODES=$nodes
   cold=$(missing_builds)
-  # Training the runtime's AOT cache takes eight times as long as it saves on a node that is only for trying UPM.
-  if ((!FOREIGN)); then SKIP_RUNTIME_TRAINING=1; fi
+  # Training an image's AOT cache takes eight times as long as it saves on a node that is only for trying UPM.
+  if ((!FOREIGN)); then SKIP_TRAINING=1; fi
   declare_up do_java
+  if ((HUB)); then step hub_address "web console" install; else stop_hub_forwarding; fi
   if [[ $SAMPLE == none ]]; then
     :
   elif [[ -n $SAMPLE ]]; then
@@ -30,6 +32,7 @@ run_up() {
     "") show_demo ;;
     *) show_status sample ;;
   esac
+  if ((HUB)); then show_hub; fi
   echo
   echo "up in $(duration "$SECONDS"), ${cold:-warm: nothing had to be built}"
 }
@@ -44,6 +47,7 @@ declare_build() {
   step engines "engine images" packages
   step agent "the agent's image" "java go jres" "" build_images agent
   step runtime "the runtime's image" "java jres" "" build_images runtime
+  if ((HUB)); then step hub "the hub's image" "java jres" runtime build_images hub; fi
 }
 
 INSTALLED="install load_agent load_engines"
@@ -60,6 +64,10 @@ declare_up() {
   step load_engines "engine images into the cluster" "$cluster engines" "" load_images "${ENGINE_IMAGES[@]}"
   step load_agent "the agent's image into the cluster" "$cluster agent" "" load_images agent
   step load_runtime "the runtime's image into the cluster" "$cluster runtime" "" load_images runtime
+  if ((HUB)); then
+    step load_hub "the hub's image into the cluster" "$cluster hub" "" load_images hub
+    images+=" load_hub"
+  fi
   # Units that run already would ask for the new agent at once. A new node has none, so there the runtime can start earlier.
   if ((FOREIGN)) || [[ -e $KUBECONFIG_ADMIN ]]; then images+=" load_agent"; fi
   step install "UPM into the cluster" "$images"
