@@ -18,6 +18,8 @@ import javax.net.ssl.SSLContext;
 /** The tests' own client of the API server. It shares no code with the gateway that they test. */
 public final class DirectApiServer implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(100);
+  private static final int MAX_RETRIES = 300;
 
   /** A response of any status. */
   public record Answer(int status, JsonNode body) {
@@ -94,6 +96,11 @@ public final class DirectApiServer implements AutoCloseable {
     }
     try {
       var response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      // The API server asks for this while it fills the cache of a new CRD.
+      for (int retry = 0; response.statusCode() == 429 && retry < MAX_RETRIES; retry++) {
+        Thread.sleep(RETRY_DELAY);
+        response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      }
       return new Answer(
           response.statusCode(),
           response.body().startsWith("{")

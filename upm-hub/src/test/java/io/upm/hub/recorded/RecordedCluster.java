@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.upm.hub.api.HubJson;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,6 +127,10 @@ public final class RecordedCluster implements AutoCloseable {
     objects.load();
   }
 
+  public URI url() {
+    return URI.create(server.config().getMasterUrl());
+  }
+
   public DirectApiServer server() {
     return server;
   }
@@ -168,7 +173,9 @@ public final class RecordedCluster implements AutoCloseable {
   private static String bindingPath(JsonNode binding) {
     String namespace = binding.at("/metadata/namespace").asText();
     return RecordedInstallation.RBAC
-        + (namespace.isEmpty() ? "/clusterrolebindings/" : "/namespaces/" + namespace + "/rolebindings/")
+        + (namespace.isEmpty()
+            ? "/clusterrolebindings/"
+            : "/namespaces/" + namespace + "/rolebindings/")
         + binding.at("/metadata/name").asText();
   }
 
@@ -184,7 +191,9 @@ public final class RecordedCluster implements AutoCloseable {
         .pollDelay(Duration.ZERO)
         .until(() ->
             server
-                    .apply(path, "{apiVersion: v1, kind: Namespace}")
+                    .apply(
+                        path,
+                        "{apiVersion: v1, kind: Namespace, metadata: {name: %s}}".formatted(name))
                     .at("/metadata/deletionTimestamp")
                     .isMissingNode()
                 && server.get(path + "/serviceaccounts/default").status() == 200);
@@ -198,10 +207,10 @@ public final class RecordedCluster implements AutoCloseable {
 
   private void renewLeases() {
     String lease =
-        "{apiVersion: coordination.k8s.io/v1, kind: Lease, spec: {renewTime: \"%s\"}}"
-            .formatted(Instant.now().truncatedTo(ChronoUnit.SECONDS).toString().replace("Z", ".000000Z"));
+        "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: %s}, spec: {renewTime: '%s'}}";
+    String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString().replace("Z", ".000000Z");
     try {
-      NODES.forEach(node -> server.apply(LEASES + node, lease));
+      NODES.forEach(node -> server.apply(LEASES + node, lease.formatted(node, now)));
     } catch (RuntimeException e) {
       LoggerFactory.getLogger(RecordedCluster.class).warn("A heartbeat failed: {}", e.toString());
     }

@@ -87,7 +87,8 @@ final class RecordedGateway implements ClusterGateway {
     Instant since = Instant.parse(query.getOrDefault("sinceTime", Instant.EPOCH.toString()));
     String text =
         lines.stream()
-            .skip(Math.max(0, lines.size() - Long.parseLong(query.getOrDefault("tailLines", "5000"))))
+            .skip(
+                Math.max(0, lines.size() - Long.parseLong(query.getOrDefault("tailLines", "5000"))))
             .filter(line -> !Instant.parse(line.substring(0, line.indexOf(' '))).isBefore(since))
             .map(line -> line + "\n")
             .collect(Collectors.joining());

@@ -79,7 +79,7 @@ final class RecordedInstallation {
     ObjectNode patch = HubJson.object();
     ObjectNode rule = patch.putArray("rules").addObject();
     rule.putArray("apiGroups").add(Names.GROUP);
-    rule.putArray("verbs").add("patch");
+    rule.putArray("verbs").add("get").add("patch");
     ArrayNode plurals = rule.putArray("resources");
     engines.forEach(engine -> plurals.addAll(engine.at("/spec/topologies").findValues("plural")));
     server.patch(RBAC + "/clusterroles/upm-hub-topologies", patch.toString()).orThrow();

@@ -51,7 +51,8 @@ final class RecordedObjects {
     try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
       live.keySet().stream()
           .filter(path -> !recorded.containsKey(path))
-          .forEach(path -> loads.put(path, CompletableFuture.supplyAsync(() -> remove(path), threads)));
+          .forEach(
+              path -> loads.put(path, CompletableFuture.supplyAsync(() -> remove(path), threads)));
       recorded.keySet().forEach(path -> schedule(path, live, loads, threads));
       CompletableFuture.allOf(loads.values().toArray(CompletableFuture<?>[]::new)).join();
     }
@@ -113,15 +114,20 @@ final class RecordedObjects {
     object
         .withObjectProperty("metadata")
         .remove(List.of("uid", "generation", "creationTimestamp", "managedFields"));
-    object.findParents("observedGeneration").forEach(one -> ((ObjectNode) one).put("observedGeneration", 1));
+    object
+        .findParents("observedGeneration")
+        .forEach(one -> ((ObjectNode) one).put("observedGeneration", 1));
     for (JsonNode reference : references(object)) {
       target(object, reference)
           .map(loaded::get)
           .ifPresent(target -> ((ObjectNode) reference).set("uid", target.at("/metadata/uid")));
     }
-    hideFromControllers(object);
-    JsonNode created = server.post(collection(object) + "?fieldManager=" + manager, object).orThrow();
-    return !object.has("status") || RECONCILED_KINDS.contains(kind(object)) || kind(object).equals("Service")
+    adapt(object);
+    JsonNode created =
+        server.post(collection(object) + "?fieldManager=" + manager, object).orThrow();
+    return !object.has("status")
+            || RECONCILED_KINDS.contains(kind(object))
+            || kind(object).equals("Service")
         ? created
         : server
             .patch(
@@ -130,8 +136,11 @@ final class RecordedObjects {
             .orThrow();
   }
 
-  /** Keeps the scheduler and the EndpointSlice controller from changing what was recorded. */
-  private static void hideFromControllers(ObjectNode object) {
+  /**
+   * Adds what the API server requires, and keeps the scheduler and the EndpointSlice controller
+   * from changing what was recorded.
+   */
+  private static void adapt(ObjectNode object) {
     switch (kind(object)) {
       case "Pod" ->
           object
@@ -146,7 +155,10 @@ final class RecordedObjects {
         }
       }
       case "EndpointSlice" ->
-          object.withObject("/metadata/labels").put("endpointslice.kubernetes.io/managed-by", MANAGER);
+          object
+              .withObject("/metadata/labels")
+              .put("endpointslice.kubernetes.io/managed-by", MANAGER);
+      case "Event" -> object.put("reportingInstance", MANAGER);
       default -> {}
     }
   }
@@ -171,7 +183,9 @@ final class RecordedObjects {
     for (ObjectNode example : byKind.values()) {
       String all = collection(example).replaceFirst("/namespaces/[^/]+", "");
       for (JsonNode item : server.get(all).orThrow().path("items")) {
-        ((ObjectNode) item).put("kind", kind(example)).set("apiVersion", example.path("apiVersion"));
+        ((ObjectNode) item)
+            .put("kind", kind(example))
+            .set("apiVersion", example.path("apiVersion"));
         if (recorded.containsKey(path(item)) || isOurs(item)) {
           live.put(path(item), item);
         }

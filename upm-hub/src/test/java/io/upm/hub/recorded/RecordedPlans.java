@@ -30,7 +30,8 @@ final class RecordedPlans {
             .body()
             .path("spec");
     JsonNode after = object.path("spec");
-    String file = isPlugin ? "derived/plugin-plan.json" : "plans/" + similar(before, after) + ".json";
+    String file =
+        isPlugin ? "derived/plugin-plan.json" : "plans/" + similar(before, after) + ".json";
     ObjectNode plan =
         RecordedFiles.parseJson(RecordedFiles.read(file).orElseThrow().replace("orders", name));
     ObjectNode first = plan.withObject("/objects/0").put("name", name).put("namespace", namespace);
@@ -45,7 +46,8 @@ final class RecordedPlans {
     int units = Math.max(before.path("units").asInt(), after.path("units").asInt());
     first
         .withArrayProperty("units")
-        .removeIf(unit -> Integer.parseInt(unit.path("name").asText().replaceAll(".*-", "")) >= units);
+        .removeIf(
+            unit -> Integer.parseInt(unit.path("name").asText().replaceAll(".*-", "")) >= units);
     return plan;
   }
 
@@ -73,9 +75,11 @@ final class RecordedPlans {
       var names = new TreeSet<String>();
       before.fieldNames().forEachRemaining(names::add);
       after.fieldNames().forEachRemaining(names::add);
-      names.forEach(name -> addChanges(path + "." + name, before.path(name), after.path(name), changes));
+      names.forEach(
+          name -> addChanges(path + "." + name, before.path(name), after.path(name), changes));
     } else if (!before.equals(after)) {
-      changes.add(HubJson.object().put("path", path).put("before", text(before)).put("after", text(after)));
+      changes.add(
+          HubJson.object().put("path", path).put("before", text(before)).put("after", text(after)));
     }
   }
 
