@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.upm.agent.container.Caller;
+import io.upm.agent.container.AgentCaller;
 import io.upm.agent.container.Pod;
 import io.upm.agent.container.RuntimeCa;
 import io.upm.agent.protocol.v1.InventoryRequest;
@@ -83,7 +83,7 @@ class ConnectionIT {
     }
   }
 
-  private static Status.Code codeFor(Caller caller) {
+  private static Status.Code codeFor(AgentCaller caller) {
     try {
       var answer = caller.pluginsNow().inventory(InventoryRequest.getDefaultInstance());
       assertThat(answer.getKeptList()).hasSizeLessThan(2);

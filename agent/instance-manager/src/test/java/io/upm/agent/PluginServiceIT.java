@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.upm.agent.container.AgentCaller;
 import io.upm.agent.container.AgentPluginZip;
-import io.upm.agent.container.Caller;
 import io.upm.agent.container.Pod;
 import io.upm.agent.protocol.v1.DropRequest;
 import io.upm.agent.protocol.v1.InstanceReport;
@@ -91,10 +91,10 @@ class PluginServiceIT {
   void keptPluginsAreListedAndDropped() throws Exception {
     try (var pod = Pod.ready()) {
       AgentPluginZip second = pod.plugin("1.1.0");
-      PluginRef first = Caller.ref(pod.plugin("1.0.0").key());
+      PluginRef first = AgentCaller.ref(pod.plugin("1.0.0").key());
       pod.runtime().push(second.path(), second.key());
       pod.runtime().push(second.path(), second.key());
-      assertThat(kept(pod)).containsExactly(first, Caller.ref(second.key()));
+      assertThat(kept(pod)).containsExactly(first, AgentCaller.ref(second.key()));
       assertThat(inventory(pod).getActive()).isEqualTo(first);
 
       assertRefused(Status.Code.FAILED_PRECONDITION, () -> drop(pod, first.getDigest()), "in use");

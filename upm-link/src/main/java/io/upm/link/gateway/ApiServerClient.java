@@ -45,6 +45,13 @@ public final class ApiServerClient implements AutoCloseable {
     }
   }
 
+  /** Returns the settings of a kubeconfig file, or else those of the Pod's service account. */
+  public static Config configuration(Optional<Path> kubeconfig) {
+    return kubeconfig
+        .map(file -> Config.fromKubeconfig(file.toFile()))
+        .orElseGet(() -> Config.autoConfigure(null));
+  }
+
   /**
    * @param timeout how long to wait for the response's headers
    */

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Reduces watched objects to what lists show. It does no I/O. */
-final class ObjectFacts {
+public final class ObjectFacts {
   private ObjectFacts() {}
 
   /** Returns {@code NAMESPACE/NAME}, or the name of a cluster-scoped object. */
@@ -37,7 +37,7 @@ final class ObjectFacts {
     return namespace(object) + "/" + (set.isEmpty() ? unit.replaceFirst("-\\d+$", "") : set);
   }
 
-  static FeedItem.SetSummary set(JsonNode set) {
+  public static FeedItem.SetSummary set(JsonNode set) {
     JsonNode ready = condition(set, ConditionTypes.READY);
     JsonNode telling =
         Stream.of(

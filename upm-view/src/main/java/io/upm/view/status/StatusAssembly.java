@@ -266,7 +266,7 @@ public final class StatusAssembly {
   }
 
   /** The names of the nodes that are fenced. */
-  private static List<String> fencedNodes(GenericKubernetesResource object) {
+  public static List<String> fencedNodes(GenericKubernetesResource object) {
     return Fields.at(object, "spec") instanceof Map<?, ?> spec
         ? spec.values().stream()
             .filter(List.class::isInstance)

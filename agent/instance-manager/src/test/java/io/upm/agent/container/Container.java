@@ -236,19 +236,19 @@ public final class Container implements AutoCloseable {
   }
 
   /** The runtime, with a watch open. */
-  public Caller runtime() {
+  public AgentCaller runtime() {
     return caller(authority.forRuntime());
   }
 
   /** Somebody who calls with that certificate. */
-  public Caller caller(RuntimeCa.Pem pem) {
-    return new Caller(channel(pem));
+  public AgentCaller caller(RuntimeCa.Pem pem) {
+    return new AgentCaller(channel(pem));
   }
 
   /** Somebody who knows whom to trust, and shows no certificate. */
-  public Caller nameless() {
+  public AgentCaller nameless() {
     try {
-      return new Caller(
+      return new AgentCaller(
           channel(
               TlsChannelCredentials.newBuilder()
                   .trustManager(stream(authority.forRuntime().authority()))
@@ -258,7 +258,7 @@ public final class Container implements AutoCloseable {
     }
   }
 
-  /** For calls that a {@link Caller} would not make; closed with the container. */
+  /** For calls that a {@link AgentCaller} would not make; closed with the container. */
   public ManagedChannel channel(RuntimeCa.Pem pem) {
     try {
       return channel(

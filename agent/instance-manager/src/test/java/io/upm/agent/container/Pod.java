@@ -17,7 +17,7 @@ public final class Pod implements AutoCloseable {
   private final Path directory;
   private final RuntimeCa authority = new RuntimeCa("authority");
   private final Container container;
-  private final Caller runtime;
+  private final AgentCaller runtime;
 
   /** Nothing runs yet. */
   public Pod() throws IOException {
@@ -55,7 +55,7 @@ public final class Pod implements AutoCloseable {
     return container;
   }
 
-  public Caller runtime() {
+  public AgentCaller runtime() {
     return runtime;
   }
 

@@ -2,7 +2,7 @@ package io.upm.agent.hostile;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import io.upm.agent.container.Caller;
+import io.upm.agent.container.AgentCaller;
 import io.upm.agent.hostile.HostileAttempt.Ending;
 import io.upm.agent.protocol.v1.ActivateRequest;
 import io.upm.agent.protocol.v1.BeginRequest;
@@ -58,7 +58,7 @@ final class HostileAttempts {
   HostileAttempts(long seed, InstanceDocument held, PluginKey active, String known) {
     this.random = new SplittableRandom(seed);
     String text = InstanceDocuments.write(held);
-    var plugin = Caller.ref(active);
+    var plugin = AgentCaller.ref(active);
     this.good =
         List.of(
             Good.of("InstanceService/Configure", ConfigureRequest.newBuilder().setDocument(text)),

@@ -36,13 +36,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Calls an agent as the runtime does. */
-public final class Caller implements AutoCloseable {
+public final class AgentCaller implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final ManagedChannel channel;
   private final List<InstanceReport> reports = new CopyOnWriteArrayList<>();
 
-  Caller(ManagedChannel channel) {
+  AgentCaller(ManagedChannel channel) {
     this.channel = channel;
   }
 
@@ -70,7 +70,7 @@ public final class Caller implements AutoCloseable {
   }
 
   /** Watches, and watches again whenever the agent is gone. */
-  public Caller watch() {
+  public AgentCaller watch() {
     var request = WatchRequest.newBuilder().setHeartbeatMillis(500).build();
     InstanceServiceGrpc.newStub(channel)
         .withWaitForReady()

@@ -1,0 +1,48 @@
+package io.upm.hub.engines;
+
+import io.upm.hub.api.AuditTrail;
+import io.upm.hub.fleet.ClusterFleet;
+import io.upm.hub.fleet.ClusterRoutes;
+import io.upm.hub.fleet.EngineCatalog;
+import java.net.URI;
+import java.util.Optional;
+
+/** The routes of databases, and the samplers that they need. */
+public final class DatabaseFeatures implements AutoCloseable {
+  private final RequestedSet.Finder sets;
+  private final AuditTrail audit;
+  private final SetStatusReader statuses = new SetStatusReader();
+  private final AgentMetrics agents;
+  private final Optional<PrometheusMetrics> prometheus;
+
+  public DatabaseFeatures(
+      ClusterFleet fleet, EngineCatalog engines, AuditTrail audit, Optional<URI> prometheusUrl) {
+    this.sets = new RequestedSet.Finder(fleet, engines);
+    this.audit = audit;
+    this.agents = AgentMetrics.start(fleet);
+    this.prometheus = prometheusUrl.map(PrometheusMetrics::new);
+  }
+
+  public void addTo(ClusterRoutes routes) {
+    new FleetListRoutes(sets.fleet(), statuses).addTo(routes);
+    new UnitSetRoutes(sets, statuses).addTo(routes);
+    new OperationRoutes(sets, statuses).addTo(routes);
+    new TimelineRoutes(sets, statuses, audit).addTo(routes);
+    new ParameterRoutes(sets).addTo(routes);
+    new ConnectionRoutes(sets, statuses, audit).addTo(routes);
+    new ProvisionRoutes(sets).addTo(routes);
+    new BackupRoutes(sets).addTo(routes);
+    new BackupStoreRoutes(sets.fleet()).addTo(routes);
+    routes.post(
+        ClusterRoutes.PROJECT + "/restores",
+        call -> new RestoreRequest(sets.fleet().of(call), sets.engines(), call).plan());
+    new LogRoutes(sets).addTo(routes);
+    new MetricRoutes(sets, agents, prometheus).addTo(routes);
+  }
+
+  @Override
+  public void close() {
+    agents.close();
+    prometheus.ifPresent(PrometheusMetrics::close);
+  }
+}

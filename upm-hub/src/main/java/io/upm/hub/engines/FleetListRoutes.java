@@ -1,0 +1,164 @@
+package io.upm.hub.engines;
+
+import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiReply;
+import io.upm.hub.api.Caller;
+import io.upm.hub.api.HubPermission;
+import io.upm.hub.api.ListFilter;
+import io.upm.hub.api.RequestFields;
+import io.upm.hub.fleet.ClusterFleet;
+import io.upm.hub.fleet.ClusterInfoRoutes;
+import io.upm.hub.fleet.ClusterRoutes;
+import io.upm.hub.fleet.FleetCluster;
+import io.upm.hub.fleet.UserCluster;
+import io.upm.link.FeedItem;
+import io.upm.view.Fields;
+import io.upm.view.StatusView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lists across all clusters. They come from the rows in memory, filtered by what the caller may
+ * view.
+ */
+record FleetListRoutes(ClusterFleet fleet, SetStatusReader statuses) {
+  /** Each explanation reads a whole status, so a page of problems has no more than this many. */
+  private static final int MAX_EXPLAINED = 25;
+
+  /**
+   * After this time, a problem is shown with the message of its row, so that a slow cluster holds
+   * up no other.
+   */
+  private static final Duration EXPLANATION_TIMEOUT = Duration.ofSeconds(3);
+
+  private record ProblemItem(
+      UnitSetRow unitSet, String writable, List<StatusView.Concern> concerns) {}
+
+  private record ProblemList(
+      Map<String, Long> counts,
+      long withoutBackup,
+      List<ProblemItem> items,
+      int total,
+      @Nullable String nextCursor,
+      List<ClusterInfoRoutes.ClusterItem> unreachableClusters) {}
+
+  void addTo(ClusterRoutes routes) {
+    routes.get("/unitsets", this::list);
+    routes.get("/problems", this::problems);
+  }
+
+  private List<UnitSetRow> visibleRows(Caller caller) {
+    Instant now = Instant.now();
+    return ClusterFleet.inParallel(
+            fleet.all(),
+            cluster -> {
+              Set<String> projects =
+                  cluster
+                      .reviews()
+                      .projectsWith(caller, HubPermission.VIEW, cluster.projectNames());
+              return cluster.sets().entrySet().stream()
+                  .filter(entry -> projects.contains(FleetCluster.namespaceOf(entry.getKey())))
+                  .map(entry -> UnitSetRow.of(cluster, entry.getKey(), entry.getValue(), now))
+                  .toList();
+            })
+        .stream()
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private ApiReply list(ApiCall call) {
+    ListFilter filter = ListFilter.of(call, "cluster", "project", "engine", "health");
+    filter
+        .terms()
+        .getOrDefault("health", List.of())
+        .forEach(value ->
+            RequestFields.parseChoice(
+                "filter", value, Stream.of(SetHealth.values()).map(SetHealth::text).toList()));
+    List<UnitSetRow> matching =
+        visibleRows(call.caller()).stream().filter(row -> row.matches(filter)).toList();
+    return ApiReply.ok(
+        ListPage.of(UnitSetRow.sorted(matching, call.query("sort").orElse("health")), call));
+  }
+
+  private ApiReply problems(ApiCall call) {
+    List<UnitSetRow> rows = visibleRows(call.caller());
+    var counts = new LinkedHashMap<String, Long>();
+    Stream.of(SetHealth.values())
+        .forEach(health ->
+            counts.put(health.text(), rows.stream().filter(row -> row.health() == health).count()));
+    ListPage<UnitSetRow> page =
+        ListPage.of(
+            UnitSetRow.sorted(
+                rows.stream().filter(row -> row.health().isProblem()).toList(), "health"),
+            call);
+    Set<String> withBackups =
+        fleet.all().stream()
+            .flatMap(cluster -> cluster.engines().values().stream())
+            .filter(FeedItem.EngineSummary::hasBackups)
+            .map(FeedItem.EngineSummary::type)
+            .collect(Collectors.toSet());
+    return ApiReply.ok(
+        new ProblemList(
+            counts,
+            rows.stream()
+                .filter(row -> !row.backupScheduled() && withBackups.contains(row.engine()))
+                .count(),
+            explain(page.items(), call.caller()),
+            page.total(),
+            page.nextCursor(),
+            fleet.all().stream()
+                .filter(cluster -> !cluster.isReachable())
+                .map(cluster -> ClusterInfoRoutes.item(fleet, cluster, call.caller()))
+                .toList()));
+  }
+
+  private List<ProblemItem> explain(List<UnitSetRow> rows, Caller caller) {
+    var items = new ArrayList<CompletableFuture<ProblemItem>>();
+    for (UnitSetRow row : rows) {
+      ProblemItem brief = brief(row);
+      items.add(
+          row.stale() || items.size() >= MAX_EXPLAINED
+              ? CompletableFuture.completedFuture(brief)
+              : CompletableFuture.supplyAsync(
+                      () -> explained(row, caller), Thread::startVirtualThread)
+                  .exceptionally(_ -> brief)
+                  .completeOnTimeout(brief, EXPLANATION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+    }
+    return items.stream().map(CompletableFuture::join).toList();
+  }
+
+  private ProblemItem explained(UnitSetRow row, Caller caller) {
+    var cluster = new UserCluster(fleet.require(row.cluster()), caller);
+    StatusView status =
+        statuses.status(cluster, statuses.snapshot(cluster, row.project(), row.name()));
+    return new ProblemItem(
+        row,
+        SetStatusReader.writable(status),
+        status.concerns().isEmpty() ? brief(row).concerns() : status.concerns());
+  }
+
+  private static ProblemItem brief(UnitSetRow row) {
+    return new ProblemItem(
+        row,
+        "unknown",
+        List.of(
+            new StatusView.Concern(
+                "UnitSet " + row.name(),
+                "",
+                row.state(),
+                row.message(),
+                Fields.time(row.since()),
+                null,
+                "For details, run: upm status %s -n %s".formatted(row.name(), row.project()))));
+  }
+}

@@ -1,0 +1,261 @@
+package io.upm.hub.engines;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.api.Database;
+import io.upm.api.EngineSpec;
+import io.upm.api.UnitSet;
+import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.HubJson;
+import io.upm.hub.api.RequestFields;
+import io.upm.hub.fleet.ClusterWrite;
+import io.upm.hub.fleet.EngineCatalog;
+import io.upm.hub.fleet.KubernetesErrors;
+import io.upm.hub.fleet.PlannedChange;
+import io.upm.hub.fleet.ResourcePath;
+import io.upm.hub.fleet.ShellCommand;
+import io.upm.hub.fleet.UserCluster;
+import io.upm.view.operation.QuantityText;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Turns the create wizard's fields into a short manifest, as {@code upm create} does. */
+final class NewSetRequest {
+  static final int MAX_NAME_LENGTH = 50;
+  static final int MAX_UNITS = 999;
+  private static final String DEFAULT_STORAGE_SIZE = "10Gi";
+
+  /** The fields that {@code upm create} has no option for. */
+  private static final List<String> ONLY_IN_MANIFESTS =
+      List.of("nodeSelector", "antiAffinity", "serviceType", "backup", "proxy", "spec");
+
+  private static final Map<String, String> FIELD_OF_MANIFEST =
+      Map.ofEntries(
+          Map.entry("metadata.name", "name"),
+          Map.entry("spec.", ""),
+          Map.entry("spec.type", "engine"),
+          Map.entry("spec.topology", "mode"),
+          Map.entry("spec.topology.service", "serviceType"),
+          Map.entry("spec.storages", "storageSize"),
+          Map.entry("spec.storageClassName", "storageClass"),
+          Map.entry("spec.resources", "memory"),
+          Map.entry("spec.resources.requests.cpu", "cpu"),
+          Map.entry("spec.resources.limits.cpu", "cpu"),
+          Map.entry("spec.name", "database"));
+
+  private final UserCluster cluster;
+  private final String project;
+  private final RequestFields fields;
+  private final String name;
+  private final EngineSpec engine;
+  private final ObjectNode spec = HubJson.object();
+  private final ShellCommand command;
+
+  NewSetRequest(UserCluster cluster, String project, ApiCall call, EngineCatalog engines) {
+    this.cluster = cluster;
+    this.project = project;
+    this.fields =
+        call.fields(
+            "name",
+            "engine",
+            "version",
+            "mode",
+            "units",
+            "storageSize",
+            "storageClass",
+            "memory",
+            "cpu",
+            "parameters",
+            "nodeSelector",
+            "antiAffinity",
+            "serviceType",
+            "backup",
+            "database",
+            "owner",
+            "proxy",
+            "spec");
+    this.name = ResourcePath.newName(fields, "name", MAX_NAME_LENGTH);
+    String type = fields.requiredText("engine");
+    this.engine =
+        engines
+            .find(cluster, type, "")
+            .filter(one -> one.proxyFor() == null)
+            .orElseThrow(() ->
+                ApiProblem.notAllowed(
+                    "engine",
+                    type,
+                    "one of "
+                        + engines.active(cluster).stream()
+                            .filter(one -> one.proxyFor() == null)
+                            .map(EngineSpec::type)
+                            .collect(Collectors.joining(", "))));
+    this.command = ShellCommand.upm("create", engine.type(), name);
+  }
+
+  PlannedChange plan() {
+    addSize();
+    addResources();
+    addPlacement();
+    if (fields.has("backup")) {
+      spec.set("backup", BackupRoutes.policy(fields.object("backup")));
+    }
+    fields
+        .text("proxy")
+        .ifPresent(type -> spec.putObject("proxy").put("type", type.toLowerCase(Locale.ROOT)));
+    mergeInto(spec, fields.object("spec").tree());
+    var change = new PlannedChange(cluster, "unitset.create", project, name).takingTime();
+    change.write(
+        ClusterWrite.create(
+            UnitSet.class,
+            ResourcePath.of(UnitSet.class).manifest(project, name).set("spec", spec)));
+    addDatabase(change);
+    FIELD_OF_MANIFEST.forEach(change::blame);
+    List<String> claims = UnitSetRoutes.claimsOf(cluster, project, name);
+    if (!claims.isEmpty()) {
+      change.warn(
+          "It starts with the existing data in the PVCs %s.".formatted(String.join(", ", claims)));
+    }
+    return change.describe(
+        "Create the %s database %s in project %s.".formatted(engine.displayName(), name, project),
+        ONLY_IN_MANIFESTS.stream().anyMatch(fields::has)
+            ? ShellCommand.applyManifest()
+            : command.in(project));
+  }
+
+  private void addSize() {
+    spec.put("type", engine.type());
+    Optional<String> version =
+        fields.text("version").map(text -> text.replaceFirst("^[vV](?=\\d)", ""));
+    if (version.isEmpty() && engine.defaults() == null) {
+      throw fields.missing("version");
+    }
+    version.ifPresent(value -> spec.put("version", value));
+    Optional<String> mode =
+        fields.choice("mode", engine.modes().stream().map(EngineSpec.Mode::name).toList());
+    int units =
+        fields
+            .integer("units", 1, MAX_UNITS)
+            .or(() ->
+                engine.modes().stream()
+                    .filter(one -> mode.equals(Optional.of(one.name())))
+                    .findFirst()
+                    .map(EngineSpec.Mode::minimumUnits))
+            .orElse(1);
+    String size = size(fields, "storageSize").orElse(DEFAULT_STORAGE_SIZE);
+    spec.put("units", units).put("storageSize", size);
+    fields.text("storageClass").ifPresent(value -> spec.put("storageClassName", value));
+    mode.ifPresent(value -> spec.putObject("topology").put("mode", value));
+    command
+        .option("--version", version)
+        .option("--mode", mode)
+        .add("--units", String.valueOf(units), "--storage-size", size)
+        .option("--storage-class", fields.text("storageClass"));
+  }
+
+  /** The field {@code resources} replaces all defaults, so the omitted one is written too. */
+  private void addResources() {
+    Optional<String> memory = size(fields, "memory");
+    Optional<String> cpu = cpu(fields, "cpu");
+    Optional<EngineSpec.Defaults> defaults = Optional.ofNullable(engine.defaults());
+    if (memory.isPresent() || cpu.isPresent()) {
+      cpu.or(() -> defaults.map(EngineSpec.Defaults::cpu))
+          .ifPresent(value -> spec.withObject("/resources/requests").put("cpu", value));
+      memory
+          .or(() -> defaults.map(EngineSpec.Defaults::memory))
+          .ifPresent(value -> {
+            spec.withObject("/resources/requests").put("memory", value);
+            spec.withObject("/resources/limits").put("memory", value);
+          });
+    }
+    command.option("--memory", memory).option("--cpu", cpu);
+    fields
+        .textMap("parameters")
+        .forEach((key, value) -> {
+          spec.withObjectProperty("parameters").put(key, value);
+          command.add("-p", key + "=" + value);
+        });
+  }
+
+  private void addPlacement() {
+    fields
+        .textMap("nodeSelector")
+        .forEach((key, value) -> spec.withObjectProperty("nodeSelector").put(key, value));
+    fields
+        .choice("antiAffinity", List.of("soft", "hard"))
+        .ifPresent(value -> spec.put("podAntiAffinityPreset", value));
+    boolean hasTopology =
+        spec.has("topology")
+            ? engine.modes().stream()
+                .anyMatch(mode ->
+                    mode.name().equals(spec.at("/topology/mode").asText())
+                        && mode.topologyKind() != null)
+            : Optional.ofNullable(engine.defaults())
+                .map(EngineSpec.Defaults::singleUnitMode)
+                .isPresent();
+    fields
+        .choice("serviceType", List.of("ClusterIP", "NodePort", "LoadBalancer"))
+        .filter(type -> !hasTopology || !type.equals("ClusterIP"))
+        .ifPresent(type ->
+            spec.withObject(hasTopology ? "/topology/service" : "/externalService")
+                .put("type", type));
+  }
+
+  /** A Database object outlives its UnitSet, and applies to the next one of that name. */
+  private void addDatabase(PlannedChange change) {
+    Optional<String> database = fields.text("database");
+    if (database.isEmpty()) {
+      if (fields.text("owner").isPresent()) {
+        throw ApiProblem.invalid("owner", "An owner needs a database.");
+      }
+      return;
+    }
+    EngineSpec.Provisioning support =
+        Optional.ofNullable(engine.databases())
+            .orElseThrow(() ->
+                ApiProblem.invalid(
+                    "database",
+                    "%s has no declared databases. Omit this field."
+                        .formatted(engine.displayName())));
+    ObjectNode manifest = ProvisionRoutes.manifest(Database.class, project, name, database.get());
+    fields
+        .text("owner")
+        .or(() -> database.filter(_ -> support.owner()))
+        .ifPresent(owner -> manifest.withObjectProperty("spec").put("owner", owner));
+    command.option("--database", database).option("--owner", fields.text("owner"));
+    if (cluster
+        .find(Database.class, project, manifest.at("/metadata/name").asText())
+        .filter(existing -> existing.getSpec().unitSet().equals(name))
+        .isEmpty()) {
+      change.write(ClusterWrite.create(Database.class, manifest));
+    }
+  }
+
+  private static void mergeInto(ObjectNode target, ObjectNode patch) {
+    for (Map.Entry<String, JsonNode> field : patch.properties()) {
+      if (field.getValue() instanceof ObjectNode nested
+          && target.get(field.getKey()) instanceof ObjectNode existing) {
+        mergeInto(existing, nested);
+      } else if (field.getValue().isNull()) {
+        target.remove(field.getKey());
+      } else {
+        target.set(field.getKey(), field.getValue());
+      }
+    }
+  }
+
+  static Optional<String> size(RequestFields fields, String name) {
+    return fields
+        .text(name)
+        .map(text -> KubernetesErrors.forField(fields.path(name), () -> QuantityText.size(text)));
+  }
+
+  static Optional<String> cpu(RequestFields fields, String name) {
+    return fields
+        .text(name)
+        .map(text -> KubernetesErrors.forField(fields.path(name), () -> QuantityText.cpu(text)));
+  }
+}

@@ -1,0 +1,94 @@
+package io.upm.hub.engines;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.EngineSpec;
+import io.upm.api.SetTopologySpec;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
+import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.HubPermission;
+import io.upm.hub.fleet.ClusterFleet;
+import io.upm.hub.fleet.ClusterWrite;
+import io.upm.hub.fleet.EngineCatalog;
+import io.upm.hub.fleet.PlannedChange;
+import io.upm.hub.fleet.UserCluster;
+import io.upm.view.operation.SetEdit;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The UnitSet in a request's path, which the caller may read. */
+record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engines) {
+  /** Finds the UnitSet of a request. */
+  record Finder(ClusterFleet fleet, EngineCatalog engines) {
+    RequestedSet of(ApiCall call) {
+      UserCluster cluster = fleet.of(call);
+      return new RequestedSet(
+          cluster,
+          cluster.require(UnitSet.class, call.path("project"), call.path("name")),
+          engines);
+    }
+  }
+
+  String project() {
+    return set.getMetadata().getNamespace();
+  }
+
+  String name() {
+    return set.getMetadata().getName();
+  }
+
+  UnitSetSpec spec() {
+    return set.effectiveSpec();
+  }
+
+  /** Returns empty if the engine's plugin is not installed. */
+  Optional<EngineSpec> engine() {
+    return engines.find(cluster, spec().type(), spec().pluginVersion());
+  }
+
+  EngineSpec requireEngine() {
+    return engine()
+        .orElseThrow(() ->
+            ApiProblem.conflict(
+                "No plugin for %s is active in cluster %s. An administrator can install it on the page Plugins."
+                    .formatted(spec().type(), cluster.name())));
+  }
+
+  /** Returns the set's mode. Without one, the engine's first applies. */
+  Optional<EngineSpec.Mode> mode() {
+    String name = Optional.ofNullable(spec().topology()).map(SetTopologySpec::mode).orElse("");
+    return engine().stream()
+        .flatMap(engine -> engine.modes().stream())
+        .filter(mode -> name.isEmpty() || mode.name().equals(name))
+        .findFirst();
+  }
+
+  boolean may(HubPermission permission) {
+    return cluster.may(permission, project());
+  }
+
+  PlannedChange change(String action) {
+    return new PlannedChange(cluster, action, project(), name());
+  }
+
+  ClusterWrite patch(JsonNode patch) {
+    return ClusterWrite.merge(UnitSet.class, project(), name(), patch);
+  }
+
+  ClusterWrite edit(Consumer<SetEdit> change) {
+    var edit = new SetEdit(set);
+    change.accept(edit);
+    return ClusterWrite.merge(UnitSet.class, project(), edit.editedSet(), edit.patch());
+  }
+
+  boolean hasUnit(@Nullable String unit) {
+    return isUnitOf(name(), unit);
+  }
+
+  static boolean isUnitOf(String set, @Nullable String unit) {
+    return unit != null && unit.matches(Pattern.quote(set) + "-\\d{1,3}");
+  }
+}

@@ -1,0 +1,188 @@
+package io.upm.hub.engines;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.api.UnitSet;
+import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.HubJson;
+import io.upm.hub.api.RequestFields;
+import io.upm.hub.fleet.ClusterWrite;
+import io.upm.hub.fleet.EngineCatalog;
+import io.upm.hub.fleet.KubernetesErrors;
+import io.upm.hub.fleet.PlannedChange;
+import io.upm.hub.fleet.ResourcePath;
+import io.upm.hub.fleet.ShellCommand;
+import io.upm.hub.fleet.UserCluster;
+import io.upm.view.backup.LogFlush;
+import io.upm.view.backup.RestoreChoice;
+import io.upm.view.backup.RestoreManifest;
+import io.upm.view.backup.StoredBackup;
+import io.upm.view.backup.StoredSet;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Plans a restore into a new UnitSet, with the choices and guards of {@code upm restore}. */
+final class RestoreRequest {
+  private final UserCluster cluster;
+  private final EngineCatalog engines;
+  private final String project;
+  private final RequestFields fields;
+  private final String name;
+  private final String from;
+  private final String backup;
+  private final String until;
+
+  RestoreRequest(UserCluster cluster, EngineCatalog engines, ApiCall call) {
+    this.cluster = cluster;
+    this.engines = engines;
+    this.project = call.path("project");
+    this.fields =
+        call.fields("name", "from", "backup", "until", "units", "storageSize", "continueBackups");
+    this.name = ResourcePath.newName(fields, "name", NewSetRequest.MAX_NAME_LENGTH);
+    this.from = fields.requiredText("from").toLowerCase(Locale.ROOT);
+    this.backup = target("backup");
+    this.until = target("until");
+  }
+
+  /** A script's unset variable must not restore the latest state. */
+  private String target(String field) {
+    if (fields.has(field) && fields.text(field).isEmpty()) {
+      throw ApiProblem.invalid(
+          field, "The value is empty. To restore the latest state, omit the field.");
+    }
+    return fields.text(field).orElse("");
+  }
+
+  PlannedChange plan() {
+    SetBackups backups = SetBackups.read(cluster, engines, project, from);
+    if (!UnitSetRoutes.claimsOf(cluster, project, name).isEmpty()) {
+      throw ApiProblem.invalid(
+          "name",
+          "%s has volumes already, and a restore never overwrites data. Use another name."
+              .formatted(name));
+    }
+    StoredSet stored = backups.storedSet();
+    if (stored.backups().stream().noneMatch(StoredBackup::startsSet)) {
+      throw ApiProblem.invalid(
+          "from", "%s has no finished backup in project %s.".formatted(from, project));
+    }
+    Optional<String> store =
+        backups
+            .flushableStore()
+            .filter(_ -> RestoreChoice.needsNewestLogs(stored, backup, until, Instant.now()));
+    if (store.isEmpty()) {
+      return plan(backups, stored);
+    }
+    // The preview assumes what the flush will provide: logs up to now.
+    return plan(backups, new StoredSet(project, from, stored.backups(), /* logArchive= */ true))
+        .preparedBy(() -> afterFlush(backups, store.get()));
+  }
+
+  private PlannedChange afterFlush(SetBackups before, String store) {
+    var warnings = new ArrayList<String>();
+    try {
+      new LogFlush(
+              cluster.client(),
+              before.live().orElseThrow(),
+              new PrintWriter(Writer.nullWriter()),
+              warnings::add)
+          .flushTo(store, before.storedSet());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw ApiProblem.conflict("The hub is shutting down, so the restore was not started.");
+    }
+    SetBackups backups = SetBackups.read(cluster, engines, project, from);
+    PlannedChange change = plan(backups, backups.storedSet());
+    warnings.forEach(change::warn);
+    return change;
+  }
+
+  private PlannedChange plan(SetBackups backups, StoredSet stored) {
+    RestoreChoice choice =
+        KubernetesErrors.forField(
+            until.isEmpty() ? "backup" : "until",
+            () -> RestoreChoice.of(stored, backup, until, Instant.now()));
+    Optional<String> store =
+        backups.objects().stream()
+            .filter(one -> one.getMetadata().getName().equals(choice.base().id()))
+            .findFirst()
+            .map(one -> one.getSpec().store());
+    ObjectNode metadata = HubJson.object().put("name", name).put("namespace", project);
+    ObjectNode manifest =
+        RestoreManifest.build(
+            metadata, givenFields(backups, store), store.orElse(""), stored, choice);
+    // The Backup knows its store or its Secret, and the runtime knows the action that restores it.
+    ObjectNode restoreFrom =
+        manifest
+            .withObjectProperty("spec")
+            .putObject("restoreFrom")
+            .put("backup", choice.base().id());
+    if (!choice.until().isEmpty()) {
+      restoreFrom.putObject("parameters").put("until", choice.until());
+    }
+    PlannedChange change =
+        new PlannedChange(cluster, "unitset.restore", project, name)
+            .write(ClusterWrite.create(UnitSet.class, manifest))
+            .takingTime()
+            .blame("metadata.name", "name")
+            .blame("spec.units", "units")
+            .blame("spec.storage", "storageSize")
+            .blame("spec.restoreFrom", until.isEmpty() ? "backup" : "until")
+            .describe(
+                "Restore %s into the new database %s, from %s."
+                    .formatted(from, name, choice.description()),
+                backup.isEmpty() ? command() : ShellCommand.applyManifest());
+    stored
+        .lastOfPreviousGeneration(choice.base())
+        .filter(_ -> backup.isEmpty())
+        .ifPresent(previous ->
+            change.warn(
+                "An earlier database had the name %s too. To restore that one, choose its last backup, %s."
+                    .formatted(from, previous.id())));
+    return manifest.at("/spec/backup").isMissingNode()
+        ? change.warn("The new database has no scheduled backups.")
+        : change;
+  }
+
+  private ObjectNode givenFields(SetBackups backups, Optional<String> store) {
+    ObjectNode given =
+        backups
+            .live()
+            .map(set -> RestoreManifest.inheritedFrom(UserCluster.toJson(set.getSpec())))
+            .orElseGet(HubJson::object);
+    fields
+        .integer("units", 1, NewSetRequest.MAX_UNITS)
+        .ifPresent(units -> given.put("units", units));
+    NewSetRequest.size(fields, "storageSize")
+        .ifPresent(size -> {
+          if (!given.has("storageSize")) {
+            given.remove("storages");
+          }
+          given.put("storageSize", size);
+        });
+    if (fields.flag("continueBackups").orElse(false)) {
+      given
+          .putObject("backup")
+          .put(
+              "store",
+              store.orElseThrow(() ->
+                  ApiProblem.invalid(
+                      "continueBackups",
+                      "The backup was taken without a backup store. Schedule backups after the restore.")));
+    }
+    return given;
+  }
+
+  private ShellCommand command() {
+    return ShellCommand.upm("restore", name, "--from", from)
+        .option("--until", fields.text("until"))
+        .option("--units", fields.text("units"))
+        .option("--storage-size", NewSetRequest.size(fields, "storageSize"))
+        .flag("--continue-backups", fields.flag("continueBackups").orElse(false))
+        .in(project);
+  }
+}

@@ -1,0 +1,90 @@
+package io.upm.hub.engines;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.upm.api.Names;
+import io.upm.api.Unit;
+import io.upm.hub.fleet.ResourcePath;
+import io.upm.hub.fleet.UserCluster;
+import io.upm.link.GatewayResponse;
+import io.upm.view.Snapshot;
+import io.upm.view.StatusView;
+import io.upm.view.status.ClusterReader;
+import io.upm.view.status.CrashLog;
+import io.upm.view.status.StatusAssembly;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+
+/** Reads a UnitSet's status as {@code upm status} does. */
+final class SetStatusReader {
+  /**
+   * A snapshot lists several kinds of a namespace, so the number of concurrent ones bounds the
+   * memory.
+   */
+  private static final int CONCURRENT_READS_PER_CLUSTER = 4;
+
+  private final Map<String, Semaphore> reads = new ConcurrentHashMap<>();
+
+  Snapshot snapshot(UserCluster cluster, String project, String name) {
+    ResourcePath.requireName("Project", project);
+    ResourcePath.requireName("UnitSet", name);
+    Semaphore permits =
+        reads.computeIfAbsent(
+            cluster.name(), _ -> new Semaphore(CONCURRENT_READS_PER_CLUSTER, /* fair= */ true));
+    permits.acquireUninterruptibly();
+    try {
+      return new ClusterReader(cluster.client()).read(project, name);
+    } finally {
+      permits.release();
+    }
+  }
+
+  StatusView status(UserCluster cluster, Snapshot snapshot) {
+    return new CrashLog((unit, container, lines) -> tail(cluster, unit, container, lines))
+        .addTo(StatusAssembly.assemble(snapshot), snapshot.units());
+  }
+
+  private static Optional<String> tail(
+      UserCluster cluster, Unit unit, String container, int lines) {
+    String path =
+        ResourcePath.of(Pod.class)
+            .object(unit.getMetadata().getNamespace(), unit.getMetadata().getName());
+    GatewayResponse log =
+        cluster.send(
+            "GET",
+            "%s/log?container=%s&tailLines=%d"
+                .formatted(path, URLEncoder.encode(container, StandardCharsets.UTF_8), lines),
+            "",
+            "");
+    return Optional.of(cluster.text(log)).filter(_ -> log.succeeded());
+  }
+
+  /**
+   * Says whether clients can write: yes, no or unknown. A primary without a ready replica may be
+   * waiting for acknowledgements, and only its plugin knows that.
+   */
+  static String writable(StatusView status) {
+    StatusView.Subject set = status.subject();
+    if (set.wasStopped() || status.units().stream().noneMatch(StatusView.UnitRow::ready)) {
+      return "no";
+    }
+    if (set.ready()) {
+      return "yes";
+    }
+    boolean hasPrimary =
+        status.topologies().stream().anyMatch(topology -> !topology.source().isEmpty());
+    Optional<StatusView.ServiceRow> readWrite =
+        status.services().stream()
+            .filter(service -> service.name().equals(Names.readWriteService(set.name())))
+            .findFirst();
+    if (readWrite.isPresent() && readWrite.get().endpoints().isEmpty()) {
+      return "no";
+    }
+    return readWrite.isPresent() && hasPrimary && set.readyUnits() > set.wantedUnits() / 2
+        ? "yes"
+        : "unknown";
+  }
+}

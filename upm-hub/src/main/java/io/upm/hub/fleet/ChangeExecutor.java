@@ -1,0 +1,133 @@
+package io.upm.hub.fleet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.ApiReply;
+import io.upm.hub.api.AuditTrail;
+import io.upm.hub.api.ChangeFeed;
+import io.upm.view.plan.Redaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes every change to a cluster in the same way: a dry run of all its writes, the confirmation,
+ * an audit entry, and then the writes.
+ */
+public final class ChangeExecutor {
+  private final AuditTrail audit;
+  private final ChangeFeed feed;
+
+  public ChangeExecutor(AuditTrail audit, ChangeFeed feed) {
+    this.audit = audit;
+    this.feed = feed;
+  }
+
+  public static ApiReply preview(PlannedChange change) {
+    ChangePreview preview = ChangePreview.of(change);
+    return ApiReply.ok(ChangeReport.of("planned", change, preview, preview.forecast(), null));
+  }
+
+  /**
+   * @param confirmed the text that the user typed
+   */
+  public ApiReply execute(PlannedChange change, Optional<String> confirmed) {
+    ChangePreview preview = check(change);
+    requireAllowed(change, preview, confirmed);
+    ChangeReport report =
+        audit.record(
+            change.cluster().caller(),
+            intent(change, preview.diff()),
+            () -> {
+              PlannedChange prepared = change.prepare();
+              ChangeReport.Created created = write(prepared);
+              return ChangeReport.of(
+                  change.takesTime() ? "started" : "applied",
+                  prepared,
+                  preview,
+                  new ChangePreview.Forecast(preview.outline(), List.of()),
+                  created);
+            });
+    return change.takesTime() ? ApiReply.accepted(report) : ApiReply.ok(report);
+  }
+
+  /** An attempt that RBAC denies is audited too. */
+  private ChangePreview check(PlannedChange change) {
+    try {
+      return ChangePreview.of(change);
+    } catch (ApiProblem problem) {
+      if (problem.reason() != ApiProblem.Reason.FORBIDDEN) {
+        throw problem;
+      }
+      return audit.record(
+          change.cluster().caller(),
+          intent(change, ""),
+          () -> {
+            throw problem;
+          });
+    }
+  }
+
+  public static void requireAllowed(
+      PlannedChange change, ChangePreview preview, Optional<String> confirmed) {
+    preview
+        .managedBy()
+        .ifPresent(tool -> {
+          throw new ApiProblem(
+              ApiProblem.Reason.MANAGED_EXTERNALLY,
+              "%s manages %s, and would revert this change. Commit the manifest of the preview instead."
+                  .formatted(tool, change.object()));
+        });
+    change
+        .confirmation()
+        .filter(expected -> confirmed.filter(expected::equalsIgnoreCase).isEmpty())
+        .ifPresent(expected -> {
+          String detail =
+              "Nothing was changed. To go ahead, confirm with \"%s\".".formatted(expected);
+          throw new ApiProblem(
+              ApiProblem.Reason.CONFIRMATION_REQUIRED,
+              detail,
+              List.of(new ApiProblem.FieldError("confirm", detail)));
+        });
+  }
+
+  private static AuditTrail.Intent intent(PlannedChange change, String diff) {
+    return new AuditTrail.Intent(
+        change.action(),
+        change.cluster().name(),
+        change.project(),
+        change.object(),
+        new Redaction(List.of()).text(change.summary()),
+        diff);
+  }
+
+  private ChangeReport.@Nullable Created write(PlannedChange change) {
+    ChangeReport.Created created = null;
+    var done = new ArrayList<String>();
+    for (ClusterWrite write : change.writes()) {
+      JsonNode object;
+      try {
+        object = write.sendTo(change.cluster(), ClusterWrite.Mode.REAL, change.requestFields());
+      } catch (ApiProblem problem) {
+        throw done.isEmpty()
+            ? problem
+            : new ApiProblem(
+                problem.reason(),
+                "%s was written, but %s %s was not: %s"
+                    .formatted(
+                        String.join(", ", done), write.kind(), write.name(), problem.detail()),
+                problem.errors());
+      }
+      done.add(write.kind() + " " + write.name());
+      if (created == null && write.verb() == ClusterWrite.Verb.CREATE) {
+        created = new ChangeReport.Created(write.kind(), object.at("/metadata/name").asText());
+      }
+      if (write.kind().endsWith("RoleBinding")) {
+        change.cluster().cluster().reviews().expire();
+        feed.publish("all", _ -> true);
+      }
+    }
+    return created;
+  }
+}

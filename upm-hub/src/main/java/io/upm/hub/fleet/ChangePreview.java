@@ -1,0 +1,207 @@
+package io.upm.hub.fleet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.hub.api.HubJson;
+import io.upm.link.GatewayRequest;
+import io.upm.link.GatewayResponse;
+import io.upm.view.plan.FieldChanges;
+import io.upm.view.plan.PlanView;
+import io.upm.view.plan.PlanView.FieldChange;
+import io.upm.view.plan.PlanView.ObjectPlan;
+import io.upm.view.plan.PlanView.Verb;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The result of a change's dry run. The API server has checked the user's rights and the objects.
+ */
+public final class ChangePreview {
+  /**
+   * @param before an empty object for a creation, as is {@code after} for a deletion
+   */
+  private record Effect(ClusterWrite write, JsonNode before, JsonNode after) {
+    List<FieldChange> fields() {
+      return write.verb() == ClusterWrite.Verb.DELETE
+          ? List.of()
+          : FieldChanges.between(before, after);
+    }
+
+    /** A GitOps tool leaves annotations alone that it doesn't manage, such as that of a restart. */
+    Optional<String> gitOpsTool() {
+      return ManifestText.gitOpsTool(before)
+          .filter(_ -> !before.path("spec").equals(after.path("spec")) || after.isEmpty());
+    }
+  }
+
+  /** The plans of the objects, and why a part of them is missing. */
+  public record Forecast(List<ObjectPlan> objects, List<String> warnings) {}
+
+  private final PlannedChange change;
+  private final List<Effect> effects;
+
+  private ChangePreview(PlannedChange change, List<Effect> effects) {
+    this.change = change;
+    this.effects = effects;
+  }
+
+  /**
+   * @throws ApiProblem if the API server would refuse one of the writes
+   */
+  public static ChangePreview of(PlannedChange change) {
+    var effects = new ArrayList<Effect>();
+    for (ClusterWrite write : change.writes()) {
+      JsonNode after =
+          write.sendTo(change.cluster(), ClusterWrite.Mode.DRY_RUN, change.requestFields());
+      JsonNode before =
+          write.verb() == ClusterWrite.Verb.CREATE || write.kind().equals("Secret")
+              ? HubJson.object()
+              : change.cluster().findJson(write.objectPath()).orElseGet(HubJson::object);
+      effects.add(
+          new Effect(
+              write, before, write.verb() == ClusterWrite.Verb.DELETE ? HubJson.object() : after));
+    }
+    return new ChangePreview(change, effects);
+  }
+
+  public Optional<String> managedBy() {
+    return effects.stream().flatMap(effect -> effect.gitOpsTool().stream()).findFirst();
+  }
+
+  /** Returns the created objects as they were requested, and the changed ones as they would be. */
+  public String manifest() {
+    return effects.stream()
+        .filter(effect -> !effect.after().isEmpty())
+        .map(effect ->
+            effect.write().verb() == ClusterWrite.Verb.CREATE
+                ? effect.write().body()
+                : effect.after())
+        .map(ManifestText::authored)
+        .map(ManifestText::yaml)
+        .collect(Collectors.joining("---\n"));
+  }
+
+  /** Returns the changed fields as text without secrets, for the audit log. */
+  public String diff() {
+    var lines = new ArrayList<String>();
+    for (Effect effect : effects) {
+      ClusterWrite write = effect.write();
+      String verb =
+          switch (write.verb()) {
+            case CREATE -> "create";
+            case MERGE, EDIT -> "change";
+            case DELETE -> "delete";
+          };
+      lines.add("%s %s %s".formatted(verb, write.kind(), write.name()));
+      for (FieldChange field : effect.fields()) {
+        if (!field.before().isEmpty()) {
+          lines.add("- %s: %s".formatted(field.path(), field.before()));
+        }
+        if (!field.after().isEmpty()) {
+          lines.add("+ %s: %s".formatted(field.path(), field.after()));
+        }
+      }
+    }
+    return String.join("\n", lines);
+  }
+
+  /** Returns the plan with the changed fields only. */
+  public List<ObjectPlan> outline() {
+    return effects.stream().map(ChangePreview::outline).toList();
+  }
+
+  private static ObjectPlan outline(Effect effect) {
+    ClusterWrite write = effect.write();
+    List<FieldChange> fields = effect.fields();
+    boolean deletes = write.verb() == ClusterWrite.Verb.DELETE;
+    Verb verb =
+        write.verb() == ClusterWrite.Verb.CREATE
+            ? Verb.CREATE
+            : fields.isEmpty() && !deletes ? Verb.NOTHING : Verb.CHANGE;
+    return new ObjectPlan(
+        write.kind(),
+        write.namespace(),
+        write.name(),
+        verb,
+        verb == Verb.CREATE ? List.of() : fields,
+        List.of(),
+        deletes ? List.of("It is deleted.") : List.of(),
+        List.of(),
+        List.of());
+  }
+
+  /**
+   * Adds what only the runtime knows, because it needs plugin code: Pods and configuration files.
+   */
+  public Forecast forecast() {
+    var objects = new ArrayList<ObjectPlan>();
+    var warnings = new ArrayList<String>();
+    for (Effect effect : effects) {
+      ObjectPlan outline = outline(effect);
+      boolean plannable = outline.verb() != Verb.NOTHING && !effect.after().isEmpty();
+      if (plannable && outline.kind().equals("UnitSet")) {
+        objects.add(
+            askRuntime("unitSet", effect.after(), warnings).stream()
+                .findFirst()
+                .map(plan ->
+                    new ObjectPlan(
+                        outline.kind(),
+                        outline.namespace(),
+                        outline.name(),
+                        outline.verb(),
+                        outline.fields(),
+                        plan.problems(),
+                        plan.notes(),
+                        plan.units(),
+                        plan.files()))
+                .orElse(outline));
+      } else {
+        objects.add(outline);
+        if (plannable && outline.kind().equals("Plugin")) {
+          askRuntime("plugin", effect.after(), warnings).stream()
+              .filter(this::isVisible)
+              .forEach(objects::add);
+        }
+      }
+    }
+    return new Forecast(objects, warnings);
+  }
+
+  private boolean isVisible(ObjectPlan plan) {
+    return plan.namespace().isEmpty()
+        || change
+            .cluster()
+            .cluster()
+            .reviews()
+            .mayView(change.cluster().caller(), plan.namespace());
+  }
+
+  private List<ObjectPlan> askRuntime(String field, JsonNode object, List<String> warnings) {
+    try (GatewayResponse response =
+        change
+            .cluster()
+            .cluster()
+            .gateway()
+            .send(GatewayRequest.plan(HubJson.object().set(field, object)))) {
+      String answer = response.text();
+      if (response.succeeded()) {
+        return HubJson.MAPPER.readValue(answer, PlanView.class).objects();
+      }
+      warnings.add(
+          noForecast(
+              KubernetesErrors.toProblem(HttpURLConnection.HTTP_NOT_FOUND, answer, Map.of())
+                  .detail()));
+    } catch (IOException e) {
+      warnings.add(noForecast(String.valueOf(e.getMessage())));
+    }
+    return List.of();
+  }
+
+  private static String noForecast(String cause) {
+    return "The effect on Pods is not known, because the runtime gave no plan: " + cause;
+  }
+}

@@ -1,0 +1,64 @@
+package io.upm.hub.fleet;
+
+import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiRoutes;
+
+/**
+ * Registers the routes that work with clusters. A route that changes something only plans, and
+ * {@link ChangeExecutor} does the rest.
+ */
+public final class ClusterRoutes {
+  public static final String CLUSTER = "/clusters/{cluster}";
+  public static final String PROJECT = CLUSTER + "/projects/{project}";
+  public static final String UNIT_SET = PROJECT + "/unitsets/{name}";
+
+  /** Turns a request into a change. It may read from the cluster, and writes nothing. */
+  @FunctionalInterface
+  public interface Planner {
+    PlannedChange plan(ApiCall call);
+  }
+
+  private final ApiRoutes routes;
+  private final ChangeExecutor executor;
+
+  public ClusterRoutes(ApiRoutes routes, ChangeExecutor executor) {
+    this.routes = routes;
+    this.executor = executor;
+  }
+
+  public void get(String path, ApiRoutes.Handler handler) {
+    routes.get(path, translating(handler));
+  }
+
+  /** Registers a POST that changes no cluster. */
+  public void query(String path, ApiRoutes.Handler handler) {
+    routes.post(path, translating(handler));
+  }
+
+  public void post(String path, Planner planner) {
+    routes.post(path, changing(planner));
+  }
+
+  public void put(String path, Planner planner) {
+    routes.put(path, changing(planner));
+  }
+
+  public void patch(String path, Planner planner) {
+    routes.patch(path, changing(planner));
+  }
+
+  public void delete(String path, Planner planner) {
+    routes.delete(path, changing(planner));
+  }
+
+  private ApiRoutes.Handler changing(Planner planner) {
+    return translating(call ->
+        call.dryRun()
+            ? ChangeExecutor.preview(planner.plan(call))
+            : executor.execute(planner.plan(call), call.query("confirm")));
+  }
+
+  private static ApiRoutes.Handler translating(ApiRoutes.Handler handler) {
+    return call -> KubernetesErrors.translating(() -> handler.handle(call));
+  }
+}

@@ -1,0 +1,138 @@
+package io.upm.hub.fleet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.upm.hub.api.HubJson;
+import io.upm.link.GatewayRequest;
+import io.upm.link.GatewayResponse;
+import java.net.HttpURLConnection;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * One write to the API server. It is data, so that it can be previewed before it is sent.
+ *
+ * @param namespace empty for a cluster-scoped kind
+ * @param body the manifest or the patch; for a deletion, its options
+ */
+public record ClusterWrite(
+    Verb verb, ResourcePath resource, String namespace, String name, JsonNode body) {
+  private static final String FIELD_MANAGER = "upm-hub";
+
+  /** How the object is written. */
+  public enum Verb {
+    CREATE("POST", GatewayRequest.JSON),
+    MERGE("PATCH", "application/merge-patch+json"),
+    EDIT("PATCH", "application/json-patch+json"),
+    DELETE("DELETE", GatewayRequest.JSON);
+
+    private final String method;
+    private final String contentType;
+
+    Verb(String method, String contentType) {
+      this.method = method;
+      this.contentType = contentType;
+    }
+  }
+
+  public static ClusterWrite create(Class<? extends HasMetadata> type, JsonNode manifest) {
+    JsonNode metadata = manifest.path("metadata");
+    return new ClusterWrite(
+        Verb.CREATE,
+        ResourcePath.of(type),
+        metadata.path("namespace").asText(),
+        metadata.path("name").asText(metadata.path("generateName").asText()),
+        manifest);
+  }
+
+  public static ClusterWrite create(HasMetadata object) {
+    return create(object.getClass(), UserCluster.toJson(object));
+  }
+
+  public static ClusterWrite merge(
+      Class<? extends HasMetadata> type, String namespace, String name, JsonNode patch) {
+    return new ClusterWrite(Verb.MERGE, ResourcePath.of(type), namespace, name, patch);
+  }
+
+  /** Deletes this very object, and not a later one of the same name. */
+  public static ClusterWrite delete(HasMetadata object) {
+    ObjectNode options = HubJson.object();
+    options.putObject("preconditions").put("uid", object.getMetadata().getUid());
+    return new ClusterWrite(
+        Verb.DELETE,
+        ResourcePath.of(object.getClass()),
+        Objects.toString(object.getMetadata().getNamespace(), ""),
+        object.getMetadata().getName(),
+        options);
+  }
+
+  public static ClusterWrite delete(
+      Class<? extends HasMetadata> type, String namespace, String name) {
+    return new ClusterWrite(Verb.DELETE, ResourcePath.of(type), namespace, name, HubJson.object());
+  }
+
+  public String kind() {
+    return resource.kind();
+  }
+
+  public String objectPath() {
+    return resource.object(namespace, name);
+  }
+
+  /**
+   * Returns the object as it is after the write.
+   *
+   * @param requestFields the request's field for each prefix of a manifest's field
+   */
+  JsonNode sendTo(UserCluster cluster, Mode mode, Map<String, String> requestFields) {
+    GatewayResponse response =
+        cluster.send(verb.method, path(mode), verb.contentType, payload(mode).toString());
+    String answer = cluster.text(response);
+    if (verb == Verb.DELETE && response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+      return HubJson.object();
+    }
+    if (!response.succeeded()) {
+      throw KubernetesErrors.toProblem(response.status(), answer, requestFields);
+    }
+    return cluster.parse(answer);
+  }
+
+  /** Whether a write takes effect. */
+  enum Mode {
+    DRY_RUN,
+    REAL
+  }
+
+  private String path(Mode mode) {
+    if (verb == Verb.DELETE) {
+      return objectPath();
+    }
+    return (verb == Verb.CREATE ? resource.collection(namespace) : objectPath())
+        + "?fieldValidation=Strict&fieldManager="
+        + FIELD_MANAGER
+        + (mode == Mode.DRY_RUN ? "&dryRun=All" : "");
+  }
+
+  /**
+   * The API server ignores the query of a deletion that has a body, so its dry run is in the
+   * options.
+   */
+  private JsonNode payload(Mode mode) {
+    if (verb != Verb.DELETE) {
+      return body;
+    }
+    ObjectNode options = HubJson.object().put("apiVersion", "v1").put("kind", "DeleteOptions");
+    body.properties().forEach(option -> options.set(option.getKey(), option.getValue()));
+    if (mode == Mode.DRY_RUN) {
+      options.putArray("dryRun").add("All");
+    }
+    return options;
+  }
+
+  /** The body may be a Secret. */
+  @Override
+  public String toString() {
+    return "%s %s %s/%s".formatted(verb, kind(), namespace, name);
+  }
+}

@@ -1,0 +1,66 @@
+package io.upm.hub.fleet;
+
+import io.upm.api.EngineResource;
+import io.upm.api.EngineSpec;
+import io.upm.hub.api.HubJson;
+import io.upm.link.FeedItem;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads Engine objects. They are large, so only those that were used last are kept. */
+public final class EngineCatalog {
+  private static final int CACHED_ENGINES = 24;
+
+  private final LinkedHashMap<String, EngineSpec> cache =
+      new LinkedHashMap<>(CACHED_ENGINES, 0.75f, /* accessOrder= */ true);
+
+  /**
+   * @param pluginVersion empty for the active one
+   */
+  public Optional<EngineSpec> find(UserCluster cluster, String type, String pluginVersion) {
+    return cluster.cluster().engines().entrySet().stream()
+        .filter(entry -> entry.getValue().type().equalsIgnoreCase(type))
+        .filter(entry ->
+            pluginVersion.isEmpty()
+                ? entry.getValue().active()
+                : entry.getValue().pluginVersion().equals(pluginVersion))
+        .findFirst()
+        .flatMap(entry -> read(cluster, entry.getKey(), entry.getValue()));
+  }
+
+  /** Returns the engines of the active plugins. */
+  public List<EngineSpec> active(UserCluster cluster) {
+    return ClusterFleet.inParallel(
+            cluster.cluster().engines().entrySet().stream()
+                .filter(entry -> entry.getValue().active())
+                .toList(),
+            entry -> read(cluster, entry.getKey(), entry.getValue()))
+        .stream()
+        .flatMap(Optional::stream)
+        .sorted(Comparator.comparing(EngineSpec::type))
+        .toList();
+  }
+
+  private Optional<EngineSpec> read(
+      UserCluster cluster, String name, FeedItem.EngineSummary summary) {
+    String key = String.join("/", cluster.name(), name, summary.resourceVersion());
+    synchronized (cache) {
+      if (cache.containsKey(key)) {
+        return Optional.of(cache.get(key));
+      }
+    }
+    Optional<EngineSpec> engine =
+        cluster
+            .findJson(ResourcePath.of(EngineResource.class).object("", name))
+            .map(json -> HubJson.MAPPER.convertValue(json.path("spec"), EngineSpec.class));
+    synchronized (cache) {
+      engine.ifPresent(spec -> cache.put(key, spec));
+      if (cache.size() > CACHED_ENGINES) {
+        cache.pollFirstEntry();
+      }
+    }
+    return engine;
+  }
+}

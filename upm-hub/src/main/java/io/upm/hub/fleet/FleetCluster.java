@@ -1,0 +1,220 @@
+package io.upm.hub.fleet;
+
+import io.upm.hub.api.Caller;
+import io.upm.hub.api.ChangeFeed;
+import io.upm.hub.api.HubPermission;
+import io.upm.link.ClusterGateway;
+import io.upm.link.FeedItem;
+import io.upm.link.GatewayRequest;
+import io.upm.link.GatewayResponse;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One cluster with its rows, which it keeps current from the gateway's feed. The last rows outlast
+ * an outage.
+ */
+public final class FleetCluster implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(FleetCluster.class);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+
+  /**
+   * @param outage why the cluster is unreachable; null if it is reachable
+   */
+  public record Reachability(@Nullable String outage, Instant since) {}
+
+  private final String name;
+  private final ClusterGateway gateway;
+  private final ChangeFeed changes;
+  private final AccessReviews reviews;
+  private final DiscoveryCache discovery = new DiscoveryCache();
+  private final Map<String, FeedItem.SetSummary> sets = new ConcurrentHashMap<>();
+  private final Map<String, FeedItem.ProjectSummary> projects = new ConcurrentHashMap<>();
+  private final Map<String, FeedItem.EngineSummary> engines = new ConcurrentHashMap<>();
+  private final Thread reader;
+  private volatile Reachability reachability =
+      new Reachability("it has not connected yet", Instant.now());
+  private volatile boolean reported;
+  private volatile boolean closed;
+
+  public FleetCluster(String name, ClusterGateway gateway, ChangeFeed changes) {
+    this.name = name;
+    this.gateway = gateway;
+    this.changes = changes;
+    this.reviews = new AccessReviews(gateway, this::isReachable);
+    this.reader = Thread.ofVirtual().name("feed-" + name).unstarted(this::readForever);
+  }
+
+  public FleetCluster start() {
+    reader.start();
+    return this;
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public ClusterGateway gateway() {
+    return gateway;
+  }
+
+  public AccessReviews reviews() {
+    return reviews;
+  }
+
+  DiscoveryCache discovery() {
+    return discovery;
+  }
+
+  /** Returns the UnitSets by {@code NAMESPACE/NAME}. */
+  public Map<String, FeedItem.SetSummary> sets() {
+    return Collections.unmodifiableMap(sets);
+  }
+
+  public Map<String, FeedItem.ProjectSummary> projects() {
+    return Collections.unmodifiableMap(projects);
+  }
+
+  /** Returns the Engine objects by name. */
+  public Map<String, FeedItem.EngineSummary> engines() {
+    return Collections.unmodifiableMap(engines);
+  }
+
+  public Reachability reachability() {
+    return reachability;
+  }
+
+  public boolean isReachable() {
+    return reachability.outage() == null;
+  }
+
+  /** Whether the gateway has delivered all rows, or has said why it can't. */
+  public boolean hasReported() {
+    return reported;
+  }
+
+  /** Returns the namespaces that have a Project or UnitSets. */
+  public Set<String> projectNames() {
+    var names = new TreeSet<>(projects.keySet());
+    sets.keySet().forEach(key -> names.add(namespaceOf(key)));
+    return names;
+  }
+
+  public static String namespaceOf(String key) {
+    return key.substring(0, Math.max(0, key.indexOf('/')));
+  }
+
+  private void readForever() {
+    try {
+      while (!closed) {
+        try (GatewayResponse feed = gateway.send(GatewayRequest.feed())) {
+          read(new BufferedReader(new InputStreamReader(feed.body(), StandardCharsets.UTF_8)));
+          setOutage("its connection has ended");
+        } catch (IOException e) {
+          setOutage(String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+          LOG.error("The feed of cluster {} can't be read.", name, e);
+          setOutage("its feed can't be read");
+        }
+        Thread.sleep(RETRY_DELAY);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * A new feed repeats everything that exists, so whatever it omits was removed in the meantime.
+   */
+  private void read(BufferedReader lines) throws IOException {
+    var seen = new HashSet<String>();
+    boolean complete = false;
+    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+      FeedItem item = FeedItem.JSON.readValue(line, FeedItem.class);
+      if (!complete) {
+        seen.add(item.type() + "/" + item.key());
+      }
+      if (!complete && item.type() == FeedItem.Type.STATE && item.outage() == null) {
+        sets.keySet().removeIf(key -> !seen.contains(FeedItem.Type.SET + "/" + key));
+        projects.keySet().removeIf(key -> !seen.contains(FeedItem.Type.PROJECT + "/" + key));
+        engines.keySet().removeIf(key -> !seen.contains(FeedItem.Type.ENGINE + "/" + key));
+        seen.clear();
+        complete = true;
+      }
+      apply(item);
+    }
+  }
+
+  private void apply(FeedItem item) {
+    String key = item.key();
+    switch (item.type()) {
+      case SET -> {
+        sets.compute(key, (_, _) -> item.set());
+        publishInProject("unitsets/%s/%s".formatted(name, key), namespaceOf(key));
+      }
+      case SET_CHANGED -> publishInProject("unitsets/%s/%s".formatted(name, key), namespaceOf(key));
+      case PROJECT -> {
+        projects.compute(key, (_, _) -> item.project());
+        publishInProject("projects/" + name, key);
+      }
+      case PROJECT_CHANGED -> publishInProject("projects/" + name, key);
+      case ENGINE -> {
+        engines.compute(key, (_, _) -> item.engine());
+        discovery.clear();
+        publish("engines/" + name, _ -> true);
+        publishPlugins();
+      }
+      case PLUGIN_CHANGED -> publishPlugins();
+      case STATE -> {
+        setOutage(item.outage());
+        reported = true;
+      }
+      case null -> {}
+    }
+  }
+
+  private void publishPlugins() {
+    publish("plugins/" + name, caller -> reviews.allows(caller, HubPermission.READ_PLUGINS, ""));
+  }
+
+  private void publishInProject(String key, String project) {
+    publish(key, caller -> reviews.mayView(caller, project));
+  }
+
+  /** The rows of a new feed are announced together, when it is complete. */
+  private void publish(String key, Predicate<Caller> audience) {
+    if (isReachable()) {
+      changes.publish(key, audience);
+    }
+  }
+
+  private void setOutage(@Nullable String outage) {
+    Reachability before = reachability;
+    boolean flipped = (outage == null) != (before.outage() == null);
+    reachability = new Reachability(outage, flipped ? Instant.now() : before.since());
+    if (flipped && !closed) {
+      LOG.info("Cluster {} is {}.", name, outage == null ? "reachable" : "unreachable: " + outage);
+      changes.publish("all", _ -> true);
+    }
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    reader.interrupt();
+  }
+}

@@ -1,0 +1,145 @@
+package io.upm.hub.fleet;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * A change to one cluster that has not been made yet: its writes, and what the user should know
+ * about them.
+ */
+public final class PlannedChange {
+  private final UserCluster cluster;
+  private final String action;
+  private final String project;
+  private final String object;
+  private final List<ClusterWrite> writes = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+  private final Map<String, String> requestFields = new HashMap<>();
+  private String summary = "";
+  private String command = "";
+  private boolean mayLoseData;
+  private boolean takesTime;
+  private Optional<String> confirmation = Optional.empty();
+  private Optional<Supplier<PlannedChange>> preparation = Optional.empty();
+
+  /**
+   * @param action for the audit log, such as {@code unitset.create}
+   * @param project empty for a change of the whole cluster
+   * @param object for the audit log; for anything that belongs to a UnitSet, the set's name
+   */
+  public PlannedChange(UserCluster cluster, String action, String project, String object) {
+    this.cluster = cluster;
+    this.action = action;
+    this.project = project;
+    this.object = object;
+  }
+
+  /**
+   * @param equivalent the command that does the same
+   */
+  public PlannedChange describe(String text, ShellCommand equivalent) {
+    summary = text;
+    command = equivalent.toString();
+    return this;
+  }
+
+  public PlannedChange write(ClusterWrite write) {
+    writes.add(write);
+    return this;
+  }
+
+  public PlannedChange warn(String warning) {
+    warnings.add(warning);
+    return this;
+  }
+
+  /**
+   * Names the request's field that is blamed if the API server refuses a field with this prefix.
+   */
+  public PlannedChange blame(String manifestField, String requestField) {
+    requestFields.put(manifestField, requestField);
+    return this;
+  }
+
+  /** Has the user type a name before the change is made. */
+  public PlannedChange confirmWith(String name) {
+    confirmation = Optional.of(name);
+    return this;
+  }
+
+  public PlannedChange losesData(String nameToConfirm) {
+    mayLoseData = true;
+    return confirmWith(nameToConfirm);
+  }
+
+  /** The operator has work to do after the writes. */
+  public PlannedChange takingTime() {
+    takesTime = true;
+    return this;
+  }
+
+  /**
+   * Sets a step that runs only when the change is really made. The writes are those of its result.
+   */
+  public PlannedChange preparedBy(Supplier<PlannedChange> step) {
+    preparation = Optional.of(step);
+    return this;
+  }
+
+  /** Runs the preparation, if there is one. */
+  public PlannedChange prepare() {
+    return preparation.map(Supplier::get).orElse(this);
+  }
+
+  public UserCluster cluster() {
+    return cluster;
+  }
+
+  public String action() {
+    return action;
+  }
+
+  public String project() {
+    return project;
+  }
+
+  public String object() {
+    return object;
+  }
+
+  public String summary() {
+    return summary;
+  }
+
+  public String command() {
+    return command;
+  }
+
+  public List<ClusterWrite> writes() {
+    return List.copyOf(writes);
+  }
+
+  public List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  public Map<String, String> requestFields() {
+    return Map.copyOf(requestFields);
+  }
+
+  public boolean mayLoseData() {
+    return mayLoseData;
+  }
+
+  public boolean takesTime() {
+    return takesTime;
+  }
+
+  public Optional<String> confirmation() {
+    return confirmation;
+  }
+}

@@ -1,0 +1,210 @@
+package io.upm.hub.fleet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBinding;
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
+import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.ApiReply;
+import io.upm.hub.api.Caller;
+import io.upm.hub.api.HubPermission;
+import io.upm.hub.api.RequestFields;
+import io.upm.link.ImpersonatedUser;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The roles of users and groups. They are Kubernetes' own bindings, written with the rights of the
+ * user who grants them.
+ */
+public record RoleBindingRoutes(ClusterFleet fleet, ChangeExecutor executor) {
+  private static final List<String> ROLES =
+      List.of("viewer", "operator", "developer", "owner", "admin");
+  private static final String PREFIX = "upm-hub-";
+  private static final String MANAGED_LABEL = "upm.io/hub-binding";
+  private static final String RBAC_GROUP = "rbac.authorization.k8s.io";
+
+  private record BindingItem(
+      String id,
+      String cluster,
+      @Nullable String project,
+      String role,
+      String subjectKind,
+      String subject,
+      boolean removable) {}
+
+  public void addTo(ClusterRoutes routes) {
+    routes.get("/role-bindings", this::list);
+    routes.post("/role-bindings", this::grant);
+    routes.delete("/role-bindings/{id}", call -> revoke(call.caller(), call.path("id")));
+  }
+
+  /**
+   * @throws ApiProblem if a cluster is unreachable, because roles could remain there
+   */
+  public void revokeAllOf(Caller by, String user) {
+    for (FleetCluster cluster : fleet.all()) {
+      var as = new UserCluster(cluster, by);
+      Stream.concat(read(as, ClusterRoleBinding.class, ""), read(as, RoleBinding.class, ""))
+          .filter(item ->
+              item.removable() && item.subjectKind().equals("user") && item.subject().equals(user))
+          .forEach(item -> executor.execute(revoke(by, item.id()), Optional.empty()));
+    }
+  }
+
+  private ApiReply list(ApiCall call) {
+    return ApiReply.items(
+        ClusterFleet.inParallel(
+                fleet.selected(call).stream().filter(FleetCluster::isReachable).toList(),
+                cluster -> visible(new UserCluster(cluster, call.caller()), call.query("project")))
+            .stream()
+            .flatMap(List::stream)
+            .toList());
+  }
+
+  private static List<BindingItem> visible(UserCluster cluster, Optional<String> project) {
+    if (project.isEmpty() && cluster.may(HubPermission.GRANT_ROLES, "")) {
+      return Stream.concat(
+              read(cluster, ClusterRoleBinding.class, ""), read(cluster, RoleBinding.class, ""))
+          .toList();
+    }
+    Set<String> projects =
+        project
+            .map(name -> Set.of(ResourcePath.requireName("Project", name)))
+            .orElseGet(cluster.cluster()::projectNames);
+    return cluster
+        .cluster()
+        .reviews()
+        .projectsWith(cluster.caller(), HubPermission.GRANT_ROLES, projects)
+        .stream()
+        .flatMap(name -> read(cluster, RoleBinding.class, name))
+        .toList();
+  }
+
+  private static Stream<BindingItem> read(
+      UserCluster cluster, Class<? extends HasMetadata> type, String namespace) {
+    return cluster.listJson(ResourcePath.of(type).collection(namespace)).stream()
+        .flatMap(binding -> items(cluster, binding));
+  }
+
+  private static Stream<BindingItem> items(UserCluster cluster, JsonNode binding) {
+    String role = binding.at("/roleRef/name").asText();
+    if (ROLES.stream().map(PREFIX::concat).noneMatch(role::equals)) {
+      return Stream.empty();
+    }
+    JsonNode metadata = binding.path("metadata");
+    return binding
+        .path("subjects")
+        .valueStream()
+        .filter(subject -> subject.path("name").asText().startsWith(ImpersonatedUser.PREFIX))
+        .map(subject ->
+            new BindingItem(
+                String.join(
+                    ":",
+                    cluster.name(),
+                    metadata.path("namespace").asText(),
+                    metadata.path("name").asText()),
+                cluster.name(),
+                metadata.path("namespace").textValue(),
+                role.substring(PREFIX.length()),
+                subject.path("kind").asText().toLowerCase(Locale.ROOT),
+                subject.path("name").asText().substring(ImpersonatedUser.PREFIX.length()),
+                metadata.path("labels").has(MANAGED_LABEL)));
+  }
+
+  private PlannedChange grant(ApiCall call) {
+    RequestFields fields = call.fields("cluster", "project", "role", "subjectKind", "subject");
+    var cluster = new UserCluster(fleet.require(fields.requiredText("cluster")), call.caller());
+    String project =
+        fields
+            .text("project")
+            .map(name -> ResourcePath.requireName("Project", name.toLowerCase(Locale.ROOT)))
+            .orElse("");
+    String role = fields.choice("role", ROLES).orElseThrow(() -> fields.missing("role"));
+    String kind =
+        fields
+            .choice("subjectKind", List.of("user", "group"))
+            .orElseThrow(() -> fields.missing("subjectKind"));
+    String subject = fields.requiredText("subject").toLowerCase(Locale.ROOT);
+    if (!ImpersonatedUser.isValid(subject)) {
+      throw ApiProblem.notAllowed("subject", subject, "the name of a user or group of the hub");
+    }
+    Class<? extends HasMetadata> type = typeFor(project);
+    String name =
+        PREFIX
+            + role
+            + "-"
+            + UUID.nameUUIDFromBytes((kind + "/" + subject).getBytes(StandardCharsets.UTF_8));
+    ObjectNode manifest = ResourcePath.of(type).manifest(project, name);
+    manifest.withObject("/metadata/labels").put(MANAGED_LABEL, "true");
+    manifest
+        .putObject("roleRef")
+        .put("apiGroup", RBAC_GROUP)
+        .put("kind", "ClusterRole")
+        .put("name", PREFIX + role);
+    manifest
+        .putArray("subjects")
+        .addObject()
+        .put("apiGroup", RBAC_GROUP)
+        .put("kind", kind.equals("user") ? "User" : "Group")
+        .put("name", ImpersonatedUser.PREFIX + subject);
+    ShellCommand command =
+        ShellCommand.kubectl(
+            "create",
+            HasMetadata.getSingular(type),
+            name,
+            "--clusterrole",
+            PREFIX + role,
+            "--" + kind,
+            ImpersonatedUser.PREFIX + subject);
+    return new PlannedChange(cluster, "role.grant", project, subject)
+        .describe(
+            "Grant the role %s to %s %s in %s.".formatted(role, kind, subject, place(project)),
+            project.isEmpty() ? command : command.in(project))
+        .write(ClusterWrite.create(type, manifest))
+        .blame("metadata.name", "subject");
+  }
+
+  private PlannedChange revoke(Caller caller, String id) {
+    String[] parts = id.split(":", -1);
+    if (parts.length != 3) {
+      throw ApiProblem.notFound("Role binding", id);
+    }
+    var cluster = new UserCluster(fleet.require(parts[0]), caller);
+    String project = parts[1];
+    Class<? extends HasMetadata> type = typeFor(project);
+    BindingItem item =
+        cluster
+            .findJson(ResourcePath.of(type).object(project, parts[2]))
+            .flatMap(binding -> items(cluster, binding).findFirst())
+            .orElseThrow(() -> ApiProblem.notFound("Role binding", id));
+    if (!item.removable()) {
+      throw ApiProblem.conflict(
+          "The hub did not create the binding %s. Remove it where it is declared, such as in the Helm chart."
+              .formatted(parts[2]));
+    }
+    ShellCommand command = ShellCommand.kubectl("delete", HasMetadata.getSingular(type), parts[2]);
+    return new PlannedChange(cluster, "role.revoke", project, item.subject())
+        .describe(
+            "Revoke the role %s of %s %s in %s."
+                .formatted(item.role(), item.subjectKind(), item.subject(), place(project)),
+            project.isEmpty() ? command : command.in(project))
+        .write(ClusterWrite.delete(type, project, parts[2]));
+  }
+
+  private static Class<? extends HasMetadata> typeFor(String project) {
+    return project.isEmpty() ? ClusterRoleBinding.class : RoleBinding.class;
+  }
+
+  private static String place(String project) {
+    return project.isEmpty() ? "the whole cluster" : "project " + project;
+  }
+}
