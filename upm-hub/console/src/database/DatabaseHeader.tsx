@@ -7,10 +7,8 @@ import { ActionButton } from '../shared/ActionButton';
 import { HealthLabel } from '../shared/HealthLabel';
 import { PageHeader } from '../shared/PageHeader';
 import { databasePath, projectPath } from '../shared/paths';
-import { useDatabase, useDenial, useOperations, useOwnEngine, type PageDialog } from './context';
+import { useDatabase, useDenial, useOperations, useOwnEngine, useReadinessTone, type PageDialog } from './context';
 import { useOfferDenial, useOfferText } from './operations/offers';
-
-const WRITABLE_COLORS = { yes: 'green', no: 'red', unknown: 'grey' } as const;
 
 /** Each pair is an operation and its opposite. The one that is possible now is shown. */
 const BUTTONS = [['switchover'], ['restart', 'start']];
@@ -31,7 +29,7 @@ export function DatabaseHeader({ tabTitle }: { tabTitle: string }) {
   const offers = useOperations().data?.offers ?? [];
   const { titleOf } = useOfferText();
   const denialOf = useOfferDenial();
-  const expectsWrites = !['changing', 'stopped'].includes(row.health);
+  const writeTone = useReadinessTone(writable === 'yes');
   return (
     <>
       <PageHeader
@@ -44,11 +42,7 @@ export function DatabaseHeader({ tabTitle }: { tabTitle: string }) {
             {!row.stale && (writable !== 'unknown' || row.health !== 'healthy') && (
               <Label
                 variant="outline"
-                icon={
-                  <span
-                    className={`upm-db-dot upm-db-${writable === 'no' && !expectsWrites ? 'grey' : WRITABLE_COLORS[writable]}`}
-                  />
-                }
+                icon={<span className={`upm-db-dot upm-db-${writable === 'unknown' ? 'grey' : writeTone}`} />}
               >
                 {t(`header.writable.${writable}`)}
               </Label>
@@ -129,7 +123,7 @@ function MoreActions({ offers }: { offers: OperationOffer[] }) {
       toggle={{
         toggleRef: toggle,
         toggleNode: (
-          <MenuToggle ref={toggle} isExpanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          <MenuToggle variant="secondary" ref={toggle} isExpanded={isOpen} onClick={() => setOpen(!isOpen)}>
             {t('header.more')}
           </MenuToggle>
         ),

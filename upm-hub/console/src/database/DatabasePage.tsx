@@ -74,7 +74,7 @@ function TabBar({ current }: { current: string }) {
   };
   const running = detail.status.calls.length;
   return (
-    <nav aria-label={t('tab.label')} className="upm-db-tabs">
+    <nav aria-label={t('tab.label')} className="upm-tabs">
       {[...TABS.keys()]
         .filter((tab) => tab === current || !lacking[tab])
         .map((tab) => (

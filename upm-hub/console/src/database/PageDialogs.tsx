@@ -13,7 +13,7 @@ import { useApi } from '../shared/queries';
 import { QueryState } from '../shared/QueryState';
 import { useDatabase, type PageDialog } from './context';
 import { OperationDialog } from './operations/OperationDialog';
-import { RadioField } from './RadioField';
+import { ChoiceField } from '../shared/ChoiceField';
 import { mergePatch, parseSpec } from './specPatch';
 
 interface Props {
@@ -100,13 +100,14 @@ function DeleteDialog({ onClose }: Props) {
       onDone={() => void navigate('/databases')}
       onClose={onClose}
     >
-      <RadioField
+      <ChoiceField
+        name="deleteVolumes"
         label={t('summary.volumes')}
         value={volumes}
         onChange={setVolumes}
-        options={[
-          { value: 'keep', label: t('delete.keep'), help: t('delete.keepHelp') },
-          { value: 'delete', label: t('delete.volumes'), help: t('delete.volumesHelp') },
+        choices={[
+          { value: 'keep', label: t('delete.keep'), description: t('delete.keepHelp') },
+          { value: 'delete', label: t('delete.volumes'), description: t('delete.volumesHelp') },
         ]}
       />
     </ChangeDialog>

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { primaryFirst, useDatabase } from './context';
 import { useRoleName } from './roles';
-import { useUrlState } from './useUrlState';
+import { useUrlSetting } from './useUrlSetting';
 
 /** database.css has this many colors, as --upm-unit-0 and so on. */
 const COLORS = 9;
@@ -21,7 +21,7 @@ export function useUnitClass(): (unit: string) => string {
 /** Returns the units that the URL selects. Each costs a request, so only the first few are selected by default. */
 export function useSelectedUnits(byDefault: number): [string[], (units: string[]) => void] {
   const { detail } = useDatabase();
-  const [text, setText] = useUrlState('units');
+  const [text, setText] = useUrlSetting('units');
   const names = detail.status.units.map(({ name }) => name);
   const named = names.filter((name) => text.split(',').includes(name));
   const first = primaryFirst(detail).slice(0, byDefault);

@@ -45,3 +45,10 @@ export function useOperations() {
 export function primaryFirst({ status, row }: UnitSetDetail): UnitStatus[] {
   return status.units.toSorted((a, b) => Number(b.name === row.primary) - Number(a.name === row.primary));
 }
+
+/** Not being ready is only alarming if the database is neither changing nor stopped. */
+export function useReadinessTone(ready: boolean): 'green' | 'grey' | 'red' {
+  const { health } = useDatabase().detail.row;
+  if (ready) return 'green';
+  return health === 'down' || health === 'degraded' || health === 'warning' ? 'red' : 'grey';
+}

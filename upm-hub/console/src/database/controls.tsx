@@ -1,37 +1,13 @@
-import {
-  Alert,
-  Checkbox,
-  FormSelect,
-  FormSelectOption,
-  Label,
-  TextInput,
-  type LabelProps,
-} from '@patternfly/react-core';
-import SearchIcon from '@patternfly/react-icons/dist/esm/icons/search-icon';
+import { Alert, Checkbox, FormSelect, FormSelectOption, Label, type LabelProps } from '@patternfly/react-core';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Option } from '../shared/Field';
+import { useReadinessTone } from './context';
 
 interface ControlProps<T> {
   label: string;
   value: T;
   onChange: (value: T) => void;
-}
-
-export function SearchBox({ label, value, onChange }: ControlProps<string>) {
-  return (
-    <div className="upm-db-search">
-      <TextInput
-        type="search"
-        customIcon={value ? undefined : <SearchIcon />}
-        aria-label={label}
-        placeholder={label}
-        spellCheck={false}
-        value={value}
-        onChange={(_, text) => onChange(text)}
-      />
-    </div>
-  );
 }
 
 export function CompactSelect({ label, value, onChange, options }: ControlProps<string> & { options: Option[] }) {
@@ -69,10 +45,11 @@ export function PhaseLabel({ phase, percent }: { phase: string; percent?: number
 }
 
 export function Readiness({ ready, text }: { ready: boolean; text?: string }) {
+  const tone = useReadinessTone(ready);
   const { t } = useTranslation('database');
   return (
     <span className="upm-db-readiness">
-      <span className={ready ? 'upm-db-dot upm-db-green' : 'upm-db-dot upm-db-grey'} />
+      <span className={`upm-db-dot upm-db-${tone}`} />
       {ready ? t('unit.ready') : text || t('unit.notReady')}
     </span>
   );

@@ -8,3 +8,6 @@ export function useRoleName(): (role: string) => string {
     return role && i18n.exists(key, { ns: 'database' }) ? t(key) : role.replace(/([a-z])([A-Z])/g, '$1 $2');
   };
 }
+
+/** A sharded database has several units with such a role, and no single primary. */
+export const isWriter = (role: string) => /^(primary|source|leader)$/i.test(role);

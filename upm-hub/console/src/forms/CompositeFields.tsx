@@ -162,6 +162,7 @@ export function MapField({ renderItem, ...field }: CollectionProps) {
           <span aria-hidden="true">=</span>
           {renderItem({
             path: childPath(field.path, nameOf(row) || '?'),
+            placeholder: t('common.value'),
             label: t('form.entryValue', { number: rows.indexOf(row) + 1 }),
             hideLabel: true,
             schema,

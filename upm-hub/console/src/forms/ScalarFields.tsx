@@ -48,7 +48,7 @@ export function ScalarField(field: ValueProps) {
             autoComplete="off"
             autoCapitalize="none"
             spellCheck={false}
-            placeholder={asText(schema.default)}
+            placeholder={asText(schema.default) || field.placeholder}
             value={parse(typed) === (value ?? '') ? typed : asText(value)}
             onBlur={() => setFirstAttempt(value === undefined)}
             onKeyDown={(event) => event.key === 'Enter' && setFirstAttempt(false)}

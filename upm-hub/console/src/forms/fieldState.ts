@@ -9,6 +9,7 @@ export interface ValueProps {
   label: string;
   /** For the rows of lists and maps, whose group has the visible label. */
   hideLabel?: boolean;
+  placeholder?: string;
   schema: Schema;
   required?: boolean;
   value: unknown;

@@ -18,7 +18,7 @@ import type { ChangeOptions } from '../../shared/change';
 import { ChangeDialog } from '../../shared/ChangeDialog';
 import { optional } from '../../shared/form';
 import { useDatabase, useOwnEngine } from '../context';
-import { RadioField } from '../RadioField';
+import { ChoiceField } from '../../shared/ChoiceField';
 
 interface Props {
   provisioning: Provisioning;
@@ -134,30 +134,26 @@ export function RemoveDialog({ kind, object, onClose }: RemoveProps) {
   const { t } = useTranslation('database');
   const { path } = useDatabase();
   const [choice, setChoice] = useState<'keep' | 'drop'>(object.dropsOnDelete ? 'drop' : 'keep');
+  const keep = { value: 'keep' as const, label: t('access.keep'), description: t('access.keepHelp') };
+  const drop = { value: 'drop' as const, label: t('access.drop'), description: t(`access.drop${kind}Help`) };
   const remove = kind === 'Database' ? deleteDatabase : deleteDatabaseUser;
   return (
     <ChangeDialog
       title={t(`access.delete${kind}`, { name: object.inEngine })}
       submitLabel={t('common.delete')}
+      description={object.dropsOnDelete && t('access.alwaysDrops')}
       danger={choice === 'drop'}
       request={({ query, headers }) =>
         remove({ path: { ...path, id: object.name }, headers, query: { ...query, drop: choice === 'drop' } })
       }
       onClose={onClose}
     >
-      <RadioField
+      <ChoiceField
+        name="drop"
         label={t('access.inEngine')}
         value={choice}
         onChange={setChoice}
-        options={[
-          {
-            value: 'keep',
-            label: t('access.keep'),
-            help: t(object.dropsOnDelete ? 'access.alwaysDrops' : 'access.keepHelp'),
-            disabled: object.dropsOnDelete,
-          },
-          { value: 'drop', label: t('access.drop'), help: t(`access.drop${kind}Help`) },
-        ]}
+        choices={object.dropsOnDelete ? [drop] : [keep, drop]}
       />
     </ChangeDialog>
   );

@@ -38,6 +38,7 @@ export default function BackupsTab() {
   const content = (list: BackupList) => (
     <>
       <Figures list={list} />
+      <ScheduleSection query={schedules} actions={list.actions} />
       <Section
         title={t('tab.backups')}
         actions={
@@ -57,7 +58,7 @@ export default function BackupsTab() {
       >
         <BackupTable onOpen={setDialog} />
       </Section>
-      <ScheduleSection query={schedules} actions={list.actions} />
+
       {dialog?.kind === 'backup' && (
         <BackupDialog actions={list.actions} policy={schedules.data?.policy} onClose={close} />
       )}

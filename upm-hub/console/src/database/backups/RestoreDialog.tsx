@@ -9,7 +9,7 @@ import { optional, useForm } from '../../shared/form';
 import { useFormat } from '../../shared/format';
 import { databasePath } from '../../shared/paths';
 import { useDatabase } from '../context';
-import { RadioField } from '../RadioField';
+import { ChoiceField } from '../../shared/ChoiceField';
 import { localZoneName, parseWallClock, toRfc3339, toWallClock, type Zone } from './pointInTime';
 
 type Target = 'latest' | 'backup' | 'time';
@@ -29,6 +29,7 @@ export function RestoreDialog({ list, backup, scheduled, onClose }: Props) {
   const restorable = list.items.filter((one) => one.restorable);
   const backups = !backup || restorable.some(({ name }) => name === backup.name) ? restorable : [...restorable, backup];
   const [target, setTarget] = useState<Target>(backup ? 'backup' : 'latest');
+  const targets: Target[] = list.pointInTime ? ['latest', 'backup', 'time'] : ['latest', 'backup'];
   const time = usePointInTime(list);
   const { values, bind } = useForm({
     name: `${path.name}-restored`,
@@ -52,7 +53,7 @@ export function RestoreDialog({ list, backup, scheduled, onClose }: Props) {
   return (
     <ChangeDialog
       title={t('restore.title', { name: path.name })}
-      description={t('restore.description', { name: path.name })}
+      description={t('restore.description')}
       submitLabel={t('restore.submit')}
       incomplete={(target === 'time' && time.error) || unitsError}
       request={(options) => restore({ path: { cluster: path.cluster, project: path.project }, body, ...options })}
@@ -62,29 +63,17 @@ export function RestoreDialog({ list, backup, scheduled, onClose }: Props) {
       onClose={onClose}
     >
       <TextField {...bind('name')} label={t('restore.name')} required />
-      <RadioField
+      <ChoiceField
+        name="target"
         label={t('restore.target')}
         value={target}
         onChange={setTarget}
-        options={[
-          {
-            value: 'latest',
-            label: t('restore.latest'),
-            help: t(list.pointInTime ? 'restore.latestHelp' : 'restore.latestBackupHelp'),
-          },
-          {
-            value: 'backup',
-            label: t('restore.backup'),
-            help: t('restore.backupHelp'),
-            disabled: backups.length === 0,
-          },
-          {
-            value: 'time',
-            label: t('restore.time'),
-            help: t(list.pointInTime ? 'restore.timeHelp' : 'backups.noRangeHelp'),
-            disabled: !list.pointInTime,
-          },
-        ]}
+        choices={targets.map((value) => ({
+          value,
+          label: t(`restore.${value}`),
+          description: t(value === 'latest' && !list.pointInTime ? 'restore.latestBackupHelp' : `restore.${value}Help`),
+        }))}
+        tiles
       />
       {target === 'backup' && (
         <SelectField
@@ -103,7 +92,7 @@ export function RestoreDialog({ list, backup, scheduled, onClose }: Props) {
           label={t('unit.units')}
           inputMode="numeric"
           placeholder="1"
-          help={t('restore.unitsHelp', { name: path.name, units: detail.row.units })}
+          help={t('restore.unitsHelp', { units: detail.row.units })}
           error={unitsError}
         />
         <TextField
@@ -160,7 +149,7 @@ function usePointInTime({ restorableFrom, restorableUntil }: BackupList) {
         value={zone}
         onChange={setZone}
         options={[
-          { value: 'local', label: localZoneName(instant ?? opened) },
+          { value: 'local', label: t('restore.localZone', { zone: localZoneName(instant ?? opened) }) },
           { value: 'utc', label: 'UTC' },
         ]}
       />

@@ -90,7 +90,7 @@ export function ScheduleSection({
                   title: t('schedule.cron'),
                   cell: (row) => (
                     <span className="upm-nowrap">
-                      <code>{row.schedule}</code> <span className="upm-subtle">{row.timeZone}</span>
+                      <code>{row.schedule}</code> <span className="upm-subtle">({row.timeZone})</span>
                     </span>
                   ),
                 },

@@ -13,9 +13,10 @@ import { keys } from '../../shared/keys';
 import { useApi } from '../../shared/queries';
 import { Empty, QueryState } from '../../shared/QueryState';
 import { Section } from '../../shared/Section';
+import { SearchBox } from '../../shared/Toolbar';
 import { useDatabase } from '../context';
-import { CompactSelect, SearchBox, Toggle } from '../controls';
-import { useUrlState } from '../useUrlState';
+import { CompactSelect, Toggle } from '../controls';
+import { useUrlSetting } from '../useUrlSetting';
 import './events.css';
 
 const ICONS = { failover: ExchangeAltIcon, operation: CogIcon, backup: ArchiveIcon, change: UserIcon, event: InfoIcon };
@@ -29,9 +30,9 @@ export default function EventsTab() {
   const query = useApi(keys.unitSet(path, 'events'), (signal) => listEvents({ path, signal }), {
     refetchInterval: REFRESH_MILLIS,
   });
-  const [search, setSearch] = useUrlState('q');
-  const [kind, setKind] = useUrlState('kind');
-  const [severity, setSeverity] = useUrlState('severity');
+  const [search, setSearch] = useUrlSetting('q');
+  const [kind, setKind] = useUrlSetting('kind');
+  const [severity, setSeverity] = useUrlSetting('severity');
   const matches = (event: Event) =>
     (!kind || event.kind === kind) &&
     (!severity || event.severity === severity) &&

@@ -1,14 +1,15 @@
 import { Button, Switch, ToggleGroup, ToggleGroupItem } from '@patternfly/react-core';
 import DownloadIcon from '@patternfly/react-icons/dist/esm/icons/download-icon';
 import FileAltIcon from '@patternfly/react-icons/dist/esm/icons/file-alt-icon';
-import { useDeferredValue, useId, useState } from 'react';
+import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Empty, Loading } from '../../shared/QueryState';
 import { Section } from '../../shared/Section';
+import { SearchBox } from '../../shared/Toolbar';
 import { useDatabase } from '../context';
-import { CompactSelect, SearchBox, Toggle, UnitErrors } from '../controls';
+import { CompactSelect, Toggle, UnitErrors } from '../controls';
 import { UnitPicker, useSelectedUnits } from '../UnitPicker';
-import { useUrlState } from '../useUrlState';
+import { useUrlSetting } from '../useUrlSetting';
 import { MAX_LINES, searchLines, toPlainText } from './logBuffer';
 import { LogView } from './LogView';
 import { useLogs } from './useLogs';
@@ -30,17 +31,16 @@ export default function LogsTab() {
   const { path } = useDatabase();
   const followId = useId();
   const [units, setUnits] = useSelectedUnits(3);
-  const [search, setSearch] = useUrlState('q');
-  const [source, setSource] = useUrlState('source', 'all');
-  const [container, setContainer] = useUrlState('container');
-  const [layout, setLayout] = useUrlState('layout', 'merged');
-  const [tailText, setTail] = useUrlState('tail', '500');
+  const [search, setSearch] = useUrlSetting('q');
+  const [source, setSource] = useUrlSetting('source', 'all');
+  const [container, setContainer] = useUrlSetting('container');
+  const [layout, setLayout] = useUrlSetting('layout', 'merged');
+  const [tailText, setTail] = useUrlSetting('tail', '500');
   const [follow, setFollow] = useState(true);
   const previous = container === 'previous';
   const tail = TAILS.find((one) => String(one) === tailText) ?? 500;
   const { lines, errors, isPending } = useLogs(path, { units, source, previous, tail, follow });
-  const appliedSearch = useDeferredValue(search);
-  const found = searchLines(lines, appliedSearch);
+  const found = searchLines(lines, search);
   const sources = [...new Set([...SOURCES, source, ...lines.map((line) => line.source)])];
   if (units.length === 0) return <Empty title={t('unit.none')} />;
   return (
@@ -97,12 +97,7 @@ export default function LogsTab() {
       </div>
       <UnitErrors units={units} errors={errors} />
       {found.length > 0 && (
-        <LogView
-          lines={found}
-          units={units}
-          sideBySide={layout === 'columns' && units.length > 1}
-          search={appliedSearch}
-        />
+        <LogView lines={found} units={units} sideBySide={layout === 'columns' && units.length > 1} search={search} />
       )}
       {found.length === 0 && isPending && <Loading />}
       {found.length === 0 && !isPending && (

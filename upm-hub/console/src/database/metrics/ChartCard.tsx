@@ -91,8 +91,7 @@ export function ChartCard({ metric, samples, pinned, onTogglePin }: Props) {
       <Plot
         data={data}
         label={[title, ...description].join(' ')}
-        binary={quantity === 'bytes'}
-        fromZero={quantity !== 'timestamp'}
+        quantity={quantity}
         format={format}
         onCursor={setCursor}
       />

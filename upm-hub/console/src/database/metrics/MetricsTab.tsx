@@ -7,10 +7,11 @@ import { getMetrics, type Metrics } from '../../api';
 import { keys } from '../../shared/keys';
 import { Empty, Loading } from '../../shared/QueryState';
 import { Section } from '../../shared/Section';
+import { SearchBox } from '../../shared/Toolbar';
 import { useDatabase } from '../context';
-import { CompactSelect, SearchBox, UnitErrors } from '../controls';
+import { CompactSelect, UnitErrors } from '../controls';
 import { UnitPicker, useSelectedUnits } from '../UnitPicker';
-import { useUrlState } from '../useUrlState';
+import { useUrlSetting } from '../useUrlSetting';
 import { ChartCard } from './ChartCard';
 import { defaultSelection, listMetrics, searchMetrics } from './charts';
 import './metrics.css';
@@ -49,10 +50,10 @@ function useMetrics(units: string[], range: string) {
 export default function MetricsTab() {
   const { t } = useTranslation('database');
   const [units, setUnits] = useSelectedUnits(9);
-  const [range, setRange] = useUrlState('range', RANGES[0]);
-  const [search, setSearch] = useUrlState('q');
-  const [pinnedText, setPinned] = useUrlState('charts');
-  const [scope, setScope] = useUrlState('show', 'pinned');
+  const [range, setRange] = useUrlSetting('range', RANGES[0]);
+  const [search, setSearch] = useUrlSetting('q');
+  const [pinnedText, setPinned] = useUrlSetting('charts');
+  const [scope, setScope] = useUrlSetting('show', 'pinned');
   const [limit, setLimit] = useState(PAGE);
   const { samples, metrics, errors, isPending } = useMetrics(units, range);
   const agentOnly = samples.some(({ source }) => source === 'agent');

@@ -5,7 +5,7 @@ import { useDarkTheme } from '../../shared/theme';
 import { useUnitClass } from '../UnitPicker';
 import { useWidth } from '../useWidth';
 import type { ChartData } from './charts';
-import { BYTE_STEPS } from './quantities';
+import { AXIS_STEPS, type Quantity } from './quantities';
 
 const HEIGHT = 170;
 /** Lines with equal values cover each other, and color alone doesn't tell them apart for everyone. */
@@ -14,9 +14,7 @@ const DASHES = [[], [8, 4], [2, 3]];
 interface Props {
   data: ChartData;
   label: string;
-  /** Whether the axis has steps of powers of two. */
-  binary: boolean;
-  fromZero: boolean;
+  quantity: Quantity;
   format: (value: number, digits?: number) => string;
   onCursor: (index: number | undefined) => void;
 }
@@ -31,7 +29,7 @@ function timeLabels(_plot: uPlot, times: number[], _axis: number, _space: number
 }
 
 /** Draws lines with uPlot. All charts of the page share their cursor. */
-export function Plot({ data, label, binary, fromZero, format, onCursor }: Props) {
+export function Plot({ data, label, quantity, format, onCursor }: Props) {
   const [measured, width] = useWidth();
   const host = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot>(undefined);
@@ -43,6 +41,7 @@ export function Plot({ data, label, binary, fromZero, format, onCursor }: Props)
     if (!host.current) return;
     // A canvas can't use CSS variables, so their values are read for each theme.
     const style = getComputedStyle(host.current);
+    const fromZero = quantity !== 'timestamp';
     const grid = { stroke: dark ? '#ffffff1f' : '#00000014', width: 1 };
     const axis = { stroke: style.color, font: `11px ${style.fontFamily}`, grid, ticks: { show: false } };
     const lines = lineClasses
@@ -68,7 +67,7 @@ export function Plot({ data, label, binary, fromZero, format, onCursor }: Props)
             ...axis,
             size: fromZero ? 72 : 116,
             values: (_, ticks) => ticks.map((tick) => format(tick, 4)),
-            ...(binary && { incrs: BYTE_STEPS }),
+            ...(AXIS_STEPS[quantity] && { incrs: AXIS_STEPS[quantity] }),
           },
         ],
         series: [{}, ...lines],
@@ -79,7 +78,7 @@ export function Plot({ data, label, binary, fromZero, format, onCursor }: Props)
     );
     plot.current = created;
     return () => created.destroy();
-  }, [dark, lineClasses, binary, fromZero, format, onCursor]);
+  }, [dark, lineClasses, quantity, format, onCursor]);
 
   // This runs after each render, since a new plot starts without data.
   const drawn = useRef<{ plot?: uPlot; data?: ChartData }>({});

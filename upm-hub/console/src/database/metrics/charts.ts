@@ -101,7 +101,7 @@ const TOPICS: { rate: boolean; patterns: RegExp[] }[] = [
   { rate: false, patterns: [/^upm_replication_lag_seconds$/, /_lag_/] },
   { rate: false, patterns: [/^upm_volume_available_bytes$/] },
   { rate: true, patterns: [/_(sent|client|traffic)_bytes$/, /_written_bytes$/, /_bytes$/] },
-  { rate: false, patterns: [/_(used|data|heap|table|log|store)_bytes$/, /^(?!upm_).*_bytes$/] },
+  { rate: false, patterns: [/_(used|data|heap|table|store)_bytes$/, /^(?!upm_).*_bytes$/] },
   { rate: true, patterns: [/_slow_/, /_deadlocks$/, /_(failed|rejected|errors?|failures)(_|$)/] },
   { rate: false, patterns: [/^upm_engine_ready$/] },
 ];

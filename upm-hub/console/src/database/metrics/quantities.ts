@@ -33,5 +33,12 @@ export function formatSample(value: number, quantity: Quantity, per: '' | '/s', 
   return `${Number((value / factor).toPrecision(digits))}${suffix}${per}`;
 }
 
-/** Steps of a byte axis, so that its labels are 256 MiB and 512 MiB rather than 238 MiB and 477 MiB. */
-export const BYTE_STEPS = Array.from({ length: 60 }, (_, power) => 2 ** (power - 4));
+/** The steps of an axis, so that its labels are 256 MiB or 2 min rather than 238 MiB or 1.67 min. */
+export const AXIS_STEPS: Partial<Record<Quantity, number[]>> = {
+  bytes: Array.from({ length: 60 }, (_, power) => 2 ** (power - 4)),
+  seconds: [
+    ...[1e-6, 1e-5, 1e-4, 1e-3, 1e-2, 0.1, 1].flatMap((size) => [size, 2 * size, 5 * size]),
+    ...[1, 60].flatMap((size) => [10, 15, 30, 60, 120, 300].map((times) => times * size)),
+    ...[0.5, 1, 2, 5, 10, 30, 100, 365, 3650].map((days) => days * 86400),
+  ],
+};

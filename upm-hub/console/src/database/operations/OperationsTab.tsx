@@ -1,12 +1,14 @@
 import { Alert, Label, Spinner } from '@patternfly/react-core';
+import BanIcon from '@patternfly/react-icons/dist/esm/icons/ban-icon';
+import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { OperationOffer } from '../../api';
-import { ActionButton } from '../../shared/ActionButton';
+
 import { QueryState } from '../../shared/QueryState';
 import { Section } from '../../shared/Section';
 import { useDatabase, useOperations } from '../context';
-import { useUrlState } from '../useUrlState';
-import { ACTION_PREFIX, useOfferDenial, useOfferText } from './offers';
+import { useUrlSetting } from '../useUrlSetting';
+import { useOfferDenial, useOfferText } from './offers';
 import { isActive, OperationHistory, OperationRun } from './OperationRuns';
 import './operations.css';
 
@@ -14,7 +16,7 @@ const GROUPS = ['topology', 'lifecycle', 'capacity', 'engine'] as const;
 
 export default function OperationsTab() {
   const { t } = useTranslation('database');
-  const [chosen, setChosen] = useUrlState('run');
+  const [chosen, setChosen] = useUrlSetting('run');
   return (
     <QueryState query={useOperations()}>
       {({ offers, items, progress }) => (
@@ -58,32 +60,43 @@ export default function OperationsTab() {
   );
 }
 
+/** A tile that opens an operation. One that is unavailable stays focusable, and says why. */
 function Offer({ offer }: { offer: OperationOffer }) {
   const { t } = useTranslation('database');
   const { open } = useDatabase();
   const { titleOf, descriptionOf } = useOfferText();
   const denial = useOfferDenial()(offer);
+  const id = useId();
   return (
     <li>
-      <div className="upm-row upm-spread">
-        <ActionButton
-          variant="secondary"
-          size="sm"
-          isDanger={offer.mayLoseData && !denial}
-          disabledReason={denial}
-          title={offer.id.startsWith(ACTION_PREFIX) && !denial ? offer.id.slice(ACTION_PREFIX.length) : undefined}
-          onClick={() => open({ kind: 'operation', operation: offer.id })}
-        >
-          {titleOf(offer)}
-        </ActionButton>
-        {offer.mayLoseData && (
-          <Label isCompact color="red">
-            {t('operations.mayLoseData')}
-          </Label>
-        )}
-      </div>
-      <p className="upm-message">{descriptionOf(offer)}</p>
-      {denial && <p className="upm-message upm-small upm-db-denial">{denial}</p>}
+      <button
+        type="button"
+        aria-labelledby={`${id}-title`}
+        aria-describedby={`${id}-risk ${id}-about ${id}-denial`}
+        aria-disabled={Boolean(denial)}
+        onClick={() => !denial && open({ kind: 'operation', operation: offer.id })}
+      >
+        <span className="upm-row upm-spread">
+          <strong id={`${id}-title`}>{titleOf(offer)}</strong>
+          <span id={`${id}-risk`}>
+            {offer.mayLoseData && (
+              <Label isCompact color={denial ? 'grey' : 'red'}>
+                {t('operations.mayLoseData')}
+              </Label>
+            )}
+          </span>
+        </span>
+        <span id={`${id}-about`} className="upm-message upm-small upm-subtle">
+          {descriptionOf(offer)}
+        </span>
+        <span id={`${id}-denial`} className="upm-message upm-small upm-db-denial">
+          {denial && (
+            <>
+              <BanIcon /> {denial}
+            </>
+          )}
+        </span>
+      </button>
     </li>
   );
 }

@@ -13,10 +13,11 @@ import { keys } from '../../shared/keys';
 import { useApi } from '../../shared/queries';
 import { Empty, QueryState } from '../../shared/QueryState';
 import { Section } from '../../shared/Section';
+import { SearchBox } from '../../shared/Toolbar';
 import { useDatabase, useDenial, useOperations } from '../context';
-import { SearchBox, Toggle } from '../controls';
+import { Toggle } from '../controls';
 import { useOfferDenial } from '../operations/offers';
-import { useUrlState } from '../useUrlState';
+import { useUrlSetting } from '../useUrlSetting';
 import { ParameterInput } from './ParameterInput';
 import { isChanged, isPattern, listedParameters, withEdit, type Edits } from './parameterRules';
 import './parameters.css';
@@ -33,8 +34,8 @@ function Parameters({ list }: { list: ParameterList }) {
   const { t } = useTranslation('database');
   const { path } = useDatabase();
   const denial = useDenial('own');
-  const [search, setSearch] = useUrlState('q');
-  const [show, setShow] = useUrlState('show');
+  const [search, setSearch] = useUrlSetting('q');
+  const [show, setShow] = useUrlSetting('show');
   const [limit, setLimit] = useState(PAGE);
   const [edits, setEdits] = useState<Edits>({});
   const [dialog, setDialog] = useState<'add' | 'save'>();
@@ -181,7 +182,9 @@ function Name({ parameter: { name, definition } }: { parameter: ParameterState }
   return (
     <>
       <code className="upm-break upm-db-strong">{name}</code>
-      <p className="upm-subtle upm-small">{definition?.description}</p>
+      <p className="upm-subtle upm-small">
+        {definition?.description} {definition?.unit && `(${definition.unit})`}
+      </p>
     </>
   );
 }
@@ -232,7 +235,7 @@ function AddDialog({ initialName, onClose }: { initialName: string; onClose: () 
     >
       <div className="upm-fields">
         <TextField {...bind('name')} label={t('common.name')} required />
-        <TextField {...bind('value')} name={['parameters', 'spec.parameters']} label={t('parameters.value')} />
+        <TextField {...bind('value')} name={['parameters', 'spec.parameters']} label={t('common.value')} />
       </div>
     </ChangeDialog>
   );

@@ -91,7 +91,10 @@ function Endpoint({ service }: { service: ServiceStatus }) {
       <div className="upm-row upm-small">
         <strong className="upm-break">{purpose ? t(`connection.${purpose}`) : service.name}</strong>
         <span className="upm-subtle upm-break">
-          {[service.type, ...outside].join(', ')} → {service.endpoints.join(', ') || t('summary.noEndpoints')}
+          {[service.type, ...outside].join(', ')} →{' '}
+          {service.endpoints.length > 3
+            ? t('summary.endpointCount', { count: service.endpoints.length })
+            : service.endpoints.join(', ') || t('summary.noEndpoints')}
         </span>
       </div>
       <CommandLine command={address} label={service.name} />

@@ -1,4 +1,5 @@
-import { ProgressStep, ProgressStepper, Spinner } from '@patternfly/react-core';
+import { ProgressStep, ProgressStepper } from '@patternfly/react-core';
+import InProgressIcon from '@patternfly/react-icons/dist/esm/icons/in-progress-icon';
 import { useTranslation } from 'react-i18next';
 import { ConcernList } from '../../shared/ConcernList';
 import { Section } from '../../shared/Section';
@@ -23,7 +24,7 @@ export function StartupProgress() {
               key={step.name}
               variant={state}
               isCurrent={step === current}
-              icon={step === current ? <Spinner size="sm" aria-hidden /> : undefined}
+              icon={step === current ? <InProgressIcon /> : undefined}
               description={step.total > 1 ? `${step.done} / ${step.total}` : undefined}
               aria-label={`${t(`startup.step.${step.name}`)}: ${t(`startup.state.${state}`)}`}
             >

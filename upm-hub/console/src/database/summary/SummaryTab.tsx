@@ -1,6 +1,7 @@
 import { Alert, Spinner } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
+import type { VolumeStatus } from '../../api';
 import { labelOf } from '../../forms/schema';
 import { DataTable } from '../../shared/DataTable';
 import { NONE } from '../../shared/format';
@@ -108,17 +109,26 @@ function Details() {
 function Volumes() {
   const { t } = useTranslation('database');
   const { units } = useDatabase().detail.status;
-  const volumes = units.flatMap((unit) => unit.volumes.map((volume) => ({ ...volume, unit: unit.name })));
+  const all = units.flatMap((unit) => unit.volumes.map((volume) => ({ ...volume, unit: unit.name })));
+  const keyOf = ({ name, size, phase }: VolumeStatus) => `${name} ${size} ${phase}`;
+  // Equal volumes share a row, so that one that differs stands out.
+  const volumes = [...new Map(all.map((volume) => [keyOf(volume), volume])).values()];
+  const unitsOf = (volume: VolumeStatus) => {
+    const names = all.filter((other) => keyOf(other) === keyOf(volume)).map(({ unit }) => unit);
+    return names.length > 1 && names.length === units.length
+      ? t('summary.eachUnit', { units: names.length })
+      : names.join(', ');
+  };
   if (volumes.length === 0) return null;
   return (
     <Section title={t('summary.volumes')}>
       <DataTable
         label={t('summary.volumes')}
         rows={volumes}
-        rowKey={({ unit, name }) => `${unit}/${name}`}
+        rowKey={keyOf}
         columns={[
-          { title: t('column.unit'), cell: (volume) => volume.unit },
           { title: t('column.volume'), cell: (volume) => volume.name },
+          { title: t('unit.units'), cell: unitsOf },
           { title: t('column.status'), cell: (volume) => volume.phase || NONE },
           { title: t('column.size'), kind: 'number', cell: (volume) => volume.size || NONE },
         ]}

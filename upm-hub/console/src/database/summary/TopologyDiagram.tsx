@@ -7,9 +7,9 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import type { ServiceStatus, Status, UnitStatus } from '../../api';
 import { databasePath } from '../../shared/paths';
-import { useDatabase } from '../context';
+import { useDatabase, useReadinessTone } from '../context';
 import { Readiness } from '../controls';
-import { useRoleName } from '../roles';
+import { isWriter, useRoleName } from '../roles';
 import { useWidth } from '../useWidth';
 import { layOut, type Box, type Card } from './layout';
 
@@ -99,15 +99,15 @@ function UnitCard({ unit }: { unit: UnitStatus }) {
   const { t } = useTranslation('database');
   const { row } = useDatabase().detail;
   const role = useRoleName()(unit.role);
-  const expected = row.health === 'changing' || row.health === 'stopped';
+  const tone = useReadinessTone(unit.ready);
   return (
-    <div className={`upm-db-node upm-db-${unit.ready ? 'green' : expected ? 'grey' : 'red'}`}>
+    <div className={`upm-db-node upm-db-${tone}`}>
       <strong title={unit.name}>
         <DatabaseIcon /> {unit.name}
       </strong>
       <span className="upm-db-node-line" title={unit.state}>
         {role && (
-          <Label isCompact color={unit.name === row.primary ? 'blue' : 'grey'}>
+          <Label isCompact color={unit.name === row.primary || isWriter(unit.role) ? 'blue' : 'grey'}>
             {role}
           </Label>
         )}

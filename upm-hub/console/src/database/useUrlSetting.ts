@@ -2,10 +2,10 @@ import { useState } from 'react';
 import { useSearchParams } from 'react-router';
 
 /** Keeps a setting in the URL, so that a link shows a colleague the same. The default value is left out. */
-export function useUrlState(name: string, fallback = ''): [string, (value: string) => void] {
+export function useUrlSetting(name: string, fallback = ''): [string, (value: string) => void] {
   const [parameters, setParameters] = useSearchParams();
   const inUrl = parameters.get(name) ?? fallback;
-  // The router applies a change later, which would make a text field lose keys. So the value is also held here.
+  // The router applies a change later, but a control must show it at once. So the value is also held here.
   const [pending, setPending] = useState<string>();
   if (pending === inUrl) setPending(undefined);
   const set = (value: string) => {
