@@ -10,6 +10,11 @@ do_browser() {
   "$REPO/hack/console" install
 }
 
+do_dex() {
+  lower_priority
+  node build dex
+}
+
 # A virtual environment can't be moved, so it is created in its place, and marked when it is complete.
 do_schemathesis() {
   lower_priority
@@ -23,5 +28,5 @@ do_schemathesis() {
 # Tells the tests where these programs are, and puts Node.js, Helm and kubectl on the PATH.
 use_hub_test_tools() {
   PATH=$("$REPO/hack/console" path):$HELM_DIR:$KUBERNETES_DIR:$PATH
-  export UPM_SCHEMATHESIS=$SCHEMATHESIS_DIR/bin/schemathesis
+  export UPM_DEX_SERVER=$DEX_DIR/dex UPM_SCHEMATHESIS=$SCHEMATHESIS_DIR/bin/schemathesis
 }

@@ -23,6 +23,7 @@ build_kwok_if_missing() { build_one "$KWOK_DIR" kwok build_kwok; }
 build_registry_if_missing() { build_one "$REGISTRY_DIR" registry build_registry; }
 build_probe_if_missing() { build_one "$PROBE_DIR" "probe.tar probe" build_probe; }
 build_s3_if_missing() { build_one "$S3_DIR" versitygw build_s3; }
+build_dex_if_missing() { build_one "$DEX_DIR" dex build_dex; }
 
 # alone NAME COMMAND…
 alone() {
@@ -173,6 +174,15 @@ build_s3() (
   export GOMODCACHE=$BUILD_TMP/mod
   go get -tool "$package@$S3_VERSION" 2>go-get.log || { cat go-get.log >&2; return 1; }
   go build -gcflags='github.com/...=-dwarf=false -c=1 -N -l' -ldflags="-s -w" -o "$1/" "$package"
+)
+
+# Dex has no go.mod in this version, so ours selects its dependencies. It needs its folder "web" next to it.
+build_dex() (
+  use_go_cache
+  export GOMODCACHE=$BUILD_TMP/mod
+  cd "$HERE/dex" || return
+  go build -ldflags="-s -w" -o "$1/" github.com/dexidp/dex/cmd/dex
+  cp -r --no-preserve=mode "$(go list -m -f '{{.Dir}}' github.com/dexidp/dex)/web" "$1/"
 )
 
 build_own() {

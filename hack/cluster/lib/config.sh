@@ -53,6 +53,7 @@ HELM_DIR=$UPM_CACHE/bin/helm-$HELM_VERSION
 KWOK_DIR=$UPM_CACHE/bin/kwok-$KWOK_VERSION
 REGISTRY_DIR=$UPM_CACHE/bin/registry-$REGISTRY_VERSION
 S3_DIR=$UPM_CACHE/bin/versitygw-$S3_VERSION
+DEX_DIR=$UPM_CACHE/bin/dex-$DEX_VERSION
 # By content of their sources.
 OWN_DIR=$UPM_CACHE/bin/own-$(cat "$HERE"/{pause,testimage,volumes}/main.go | cksum | cut -d' ' -f1)
 PROBE_DIR=$OWN_DIR-probe
