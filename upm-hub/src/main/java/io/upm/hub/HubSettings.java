@@ -40,6 +40,8 @@ public record HubSettings(
   private static final int MAX_PROXIES = 10;
 
   /**
+   * Reads the settings from environment variables.
+   *
    * @throws IllegalArgumentException with one line for each invalid value
    */
   public static HubSettings from(Map<String, String> environment) {

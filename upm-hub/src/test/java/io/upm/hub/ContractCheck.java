@@ -51,6 +51,8 @@ public final class ContractCheck {
   }
 
   /**
+   * Fails unless the contract declares this status, media type and body.
+   *
    * @param path below {@code /api/v1}, without the query
    */
   public static void validateResponse(

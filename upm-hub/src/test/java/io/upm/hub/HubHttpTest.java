@@ -287,7 +287,8 @@ class HubHttpTest extends WithRunningHub {
 
   @Test
   void servesTheConsoleAndNothingOutsideOfIt(@TempDir Path other) throws IOException {
-    Path console = Files.createDirectories(other.resolve("console/assets")).getParent();
+    Path console = other.resolve("console");
+    Files.createDirectories(console.resolve("assets"));
     String script = "console.log(1);".repeat(200);
     Files.writeString(console.resolve("index.html"), "<title>UPM</title>");
     Files.writeString(console.resolve("assets/index-B_x1.js"), script);

@@ -5,6 +5,8 @@ import java.util.Optional;
 /** Finds out who has sent a request. */
 public interface CallAuthenticator {
   /**
+   * A caller whose session or token is valid.
+   *
    * @param readOnly whether the request has a token that may only read
    */
   record Authenticated(Caller caller, boolean readOnly) {}

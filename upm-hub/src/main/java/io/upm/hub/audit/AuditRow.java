@@ -32,7 +32,9 @@ record AuditRow(
 
   private static final int MAX_NAME_LENGTH = 255;
   private static final int MAX_MESSAGE_LENGTH = 4_000;
-  private static final int MAX_DIFF_LENGTH = 300_000;
+
+  /** A page of 500 entries must fit into the heap, and a diff into a spreadsheet's cell. */
+  private static final int MAX_DIFF_LENGTH = 32_000;
 
   static AuditRow intent(Instant now, Caller caller, Intent intent) {
     return new AuditRow(

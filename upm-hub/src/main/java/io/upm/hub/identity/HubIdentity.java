@@ -50,6 +50,8 @@ public final class HubIdentity implements AutoCloseable {
   }
 
   /**
+   * Adds the routes for logins, the current user, users and groups.
+   *
    * @param loginSecret reads the Secret of the current login link
    * @param removeRoles revokes the roles of a user who is being deleted
    */
