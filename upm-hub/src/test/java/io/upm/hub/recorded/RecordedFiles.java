@@ -16,14 +16,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the files in {@code recorded/}, with their times shifted as if they were recorded now. */
+/** Reads the files in {@code recorded/}, with their times shifted to a few minutes ago. */
 final class RecordedFiles {
   private static final String DERIVED = "derived";
   private static final Pattern TIME =
       Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)([T ])(\\d\\d:\\d\\d:\\d\\d)");
   private static final KubernetesSerialization YAML = new KubernetesSerialization();
 
-  private final Instant now = Instant.now();
+  /** So long ago that no problem is still within the grace period of a starting set. */
+  private final Instant recordingTime = Instant.now().minus(Duration.ofMinutes(10));
 
   List<ObjectNode> objects() {
     return Stream.concat(
@@ -49,7 +50,7 @@ final class RecordedFiles {
     return read(folder + "/" + file)
         .map(text -> {
           Instant recorded = Instant.parse(read(folder + "/time").orElseThrow().strip());
-          return shift(text, Duration.between(recorded, now).toSeconds());
+          return shift(text, Duration.between(recorded, recordingTime).toSeconds());
         });
   }
 
