@@ -2483,7 +2483,7 @@ spec:
                 description: Backup that each unit restores to its empty data volume. A unit that has data is never overwritten.
                 properties:
                   action:
-                    description: "Restore action, as listed on the engine's reference page. Defaults to restore or, with backup, to the engine's only restore action."
+                    description: "Restore action, as listed on the engine's reference page. Defaults to the engine's only restore action, or else to restore."
                     maxLength: 63
                     minLength: 1
                     type: string

@@ -20,7 +20,7 @@ public record RestoreFromSpec(
     @Size(min = 1, max = 63)
         @JsonPropertyDescription(
             "Restore action, as listed on the engine's reference page. Defaults to"
-                + " restore or, with backup, to the engine's only restore action.")
+                + " the engine's only restore action, or else to restore.")
         @Nullable String action,
     @PreserveUnknownFields
         @JsonPropertyDescription(
@@ -49,9 +49,7 @@ public record RestoreFromSpec(
     if (action != null) {
       return action;
     }
-    return backup == null || restoreActions.size() != 1
-        ? RESTORE
-        : restoreActions.iterator().next();
+    return restoreActions.size() == 1 ? restoreActions.iterator().next() : RESTORE;
   }
 
   /** Returns the parameters, or an empty object if there are none. */
@@ -62,9 +60,17 @@ public record RestoreFromSpec(
   }
 
   /** Returns the call for a restore that doesn't refer to a Backup. */
-  public GrpcCallSpec call(String unit, String type) {
+  public GrpcCallSpec call(String unit, String type, Set<String> restoreActions) {
     return new GrpcCallSpec(
-            unit, type, actionName(Set.of()), parameterTree(), secretRef, null, null, RETRIES, null)
+            unit,
+            type,
+            actionName(restoreActions),
+            parameterTree(),
+            secretRef,
+            null,
+            null,
+            RETRIES,
+            null)
         .withStore(store);
   }
 

@@ -113,6 +113,10 @@ final class RunningPlugins implements AutoCloseable {
     return plugins;
   }
 
+  InstalledPlugins installed() {
+    return installed;
+  }
+
   SimulatedAgents agents() {
     return agents;
   }

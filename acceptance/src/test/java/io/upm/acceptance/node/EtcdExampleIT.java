@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.testkit.DataSafety;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The tutorial: an engine that nothing in UPM knows of, as its page has it built and used. */
 @Lengthy
@@ -37,6 +39,28 @@ class EtcdExampleIT {
 
   /** User that the engine runs as. */
   private static final String OWNER = "999:999";
+
+  private static final String BACKUP =
+      """
+      apiVersion: upm.syntropycloud.io/v1alpha1
+      kind: Backup
+      metadata: {name: nightly}
+      spec:
+        unitSet: registry
+        type: etcd
+        action: backup
+        parameters: {destination: "s3://backups/etcd/", endpoint: "%s"}
+        secretRef: {name: store}
+        verify: {}
+      """;
+
+  private static final String RESTORED =
+      """
+      apiVersion: upm.syntropycloud.io/v1alpha2
+      kind: UnitSet
+      metadata: {name: copy}
+      spec: {type: etcd, units: 3, storageSize: 1Gi, restoreFrom: {backup: nightly}}
+      """;
 
   private Cluster cluster;
   private NodeFaults nodes;
@@ -197,6 +221,31 @@ class EtcdExampleIT {
           () ->
               assertThat(client.keys("snapshot/", "snapshot0")).containsExactly("snapshot/before"));
     }
+  }
+
+  @Test
+  @Order(8)
+  void aShortManifestStartsFromAVerifiedBackup(@TempDir Path directory) throws IOException {
+    String host = URI.create(cluster.client.getConfiguration().getMasterUrl()).getHost();
+    try (var store = HostStore.start(host, directory)) {
+      cluster.apply(store.secret("store", "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8="));
+      cluster.apply(BACKUP.formatted(store.endpoint()));
+      cluster.await("the test restore ends", () -> !verified().isEmpty());
+      assertThat(verified()).isEqualTo("True");
+
+      cluster.apply(RESTORED);
+      cluster.awaitReady("copy", 3);
+      try (var client = EtcdClient.at(cluster.podAddress("copy-2"))) {
+        assertThat(client.voters()).containsExactly("copy-0", "copy-1", "copy-2");
+        assertThat(client.keys("snapshot/", "snapshot0")).containsExactly("snapshot/before");
+      }
+    } finally {
+      cluster.delete("UnitSet", "copy");
+    }
+  }
+
+  private String verified() {
+    return Cluster.condition(cluster.find("Backup", "nightly").orElseThrow(), "Verified", "status");
   }
 
   private static boolean answers(EtcdClient client) {

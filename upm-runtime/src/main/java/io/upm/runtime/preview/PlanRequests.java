@@ -3,6 +3,7 @@ package io.upm.runtime.preview;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Plugin;
@@ -23,6 +24,7 @@ import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the plan that a request's body asks for, with the runtime's own plugins. */
@@ -63,6 +65,11 @@ public final class PlanRequests {
     String namespace = desired.getMetadata().getNamespace();
     requireName(UNIT_SET + ".metadata.namespace", namespace);
     PlanInput input = new PlanReader(client, plugins).read(desired);
+    if (input.engine().isEmpty()) {
+      return rejected(
+          desired,
+          "No plugin for spec.type \"%s\" is installed.".formatted(desired.getSpec().type()));
+    }
     Verb verb = input.before().isPresent() ? Verb.CHANGE : Verb.CREATE;
     return new PlanView(List.of(new SetForecast(input).plan(verb, List.of())));
   }
@@ -72,28 +79,28 @@ public final class PlanRequests {
     try {
       build = installed.verify(desired);
     } catch (IOException e) {
-      return rejected(desired, e);
+      return rejected(desired, String.valueOf(e.getMessage()));
     }
     Path directory = Files.createTempDirectory(Files.createDirectories(work), "plan");
     try {
       return new PluginPlanner(client, plugins).plan(build, desired.getSpec().images(), directory);
     } catch (PluginPlanner.UnusableBuildException e) {
-      return rejected(desired, e);
+      return rejected(desired, String.valueOf(e.getMessage()));
     } finally {
       WorkDirectories.delete(directory);
     }
   }
 
-  private static PlanView rejected(Plugin plugin, Exception reason) {
+  private static PlanView rejected(HasMetadata object, String reason) {
     return new PlanView(
         List.of(
             new ObjectPlan(
-                plugin.getKind(),
-                "",
-                plugin.getMetadata().getName(),
+                object.getKind(),
+                Objects.requireNonNullElse(object.getMetadata().getNamespace(), ""),
+                object.getMetadata().getName(),
                 Verb.NOTHING,
                 List.of(),
-                List.of(String.valueOf(reason.getMessage())),
+                List.of(reason),
                 List.of(),
                 List.of(),
                 List.of())));

@@ -104,7 +104,7 @@ final class EngineSpecs {
   }
 
   /** The operations follow from the well-known fields that {@link TopologyDescriptor} lists. */
-  private static EngineSpec.Topology topology(TopologyDescriptor<?> topology, RecordCodec codec) {
+  static EngineSpec.Topology topology(TopologyDescriptor<?> topology, RecordCodec codec) {
     JsonNode fields = codec.form(topology.spec()).json().path("properties");
     List<JsonNode> nodeFields =
         fields

@@ -18,6 +18,7 @@ import io.upm.runtime.unit.UnitDecision.RestoreStep;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides about the GrpcCalls that restore a Unit's empty data volume. Has no side effects. A call
@@ -105,7 +106,10 @@ final class RestoreCalls {
     Unit unit = view.unit();
     String target = unit.getMetadata().getName();
     return from.backup() == null
-        ? create(unit, name, from.call(target, engine.descriptor().engine()))
+        ? create(
+            unit,
+            name,
+            from.call(target, engine.descriptor().engine(), engine.restorers().keySet()))
         : switch (NamedBackup.judge(from, view.backup(), engine, target)) {
           case NamedBackup.Verdict.Restorable restorable -> create(unit, name, restorable.call());
           case NamedBackup.Verdict.Blocked blocked ->
@@ -161,7 +165,7 @@ final class RestoreCalls {
             .map(claim -> claim.getMetadata().getUid())
             .sorted()
             .toList();
-    Object source = from.backup() == null ? from.call("", type) : from;
+    Object source = from.backup() == null ? from.call("", type, Set.of()) : from;
     String hash =
         CanonicalJson.hash(
                 Map.of("unit", unit.getMetadata().getUid(), "volumes", volumes, "from", source))

@@ -38,9 +38,8 @@ public final class RestoreRules {
   }
 
   private static List<Problem> checkWithoutBackup(RestoreFromSpec from, Engine engine) {
-    return ActionRules.check(engine, from.call("", engine.descriptor().engine())).stream()
-        .map(RestoreRules::underRestoreFrom)
-        .toList();
+    GrpcCallSpec call = from.call("", engine.descriptor().engine(), engine.restorers().keySet());
+    return ActionRules.check(engine, call).stream().map(RestoreRules::underRestoreFrom).toList();
   }
 
   /**

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * A toy without a flaw, for tests of what becomes of builds. Its zip says in {@code toy-majors}
  * which major versions it serves, in {@code toy-parameters} which parameters they have, each with
  * its default as {@code name=1}, in {@code toy-image} from where their images are, and in {@code
- * toy-fails} for which version it fails.
+ * toy-fails} for which version it fails. It has a topology only if {@code toy-topologies} is there.
  */
 public final class SoundToyPlugin implements EnginePlugin {
   private final ToyPlugin toy = new ToyPlugin();
@@ -110,6 +110,6 @@ public final class SoundToyPlugin implements EnginePlugin {
 
   @Override
   public List<TopologyManager<?, ?>> topologies(RuntimeContext context) {
-    return List.of();
+    return text("toy-topologies").isEmpty() ? List.of() : toy.topologies(context);
   }
 }

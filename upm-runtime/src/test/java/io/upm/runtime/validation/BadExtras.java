@@ -17,11 +17,6 @@ final class BadExtras {
             "a restore action: polish",
             "spec/restoreFrom={action: copy}"),
         bad(
-            "spec.restoreFrom.action",
-            "restore",
-            "a restore action: polish",
-            "spec/restoreFrom={secretRef: {name: store}}"),
-        bad(
             "spec.restoreFrom.parameters",
             "[1]",
             "a map of parameter names to values",

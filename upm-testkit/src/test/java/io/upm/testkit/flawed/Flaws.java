@@ -59,6 +59,7 @@ public final class Flaws {
         Map.entry("parametersAreConsistent", List.of(WrongDefault::new)),
         Map.entry("everyModeRendersAtEverySize", List.of(Dated::new, Local::new)),
         Map.entry("everyParameterCanBeSetToItsBounds", List.of(Deaf::new)),
+        Map.entry("actionParametersFitInAForm", List.of(Formless::new)),
         Map.entry("tooLittleMemoryIsAProblem", List.of(Greedy::new)),
         Map.entry(
             "startsTheEngineWithoutSecretsInSight", List.of(() -> new WithLifecycle(Open::new))),
@@ -366,6 +367,29 @@ public final class Flaws {
     @Override
     public Optional<PairSpec> specFor(SetView set, Optional<PairSpec> current) {
       return Optional.empty();
+    }
+  }
+
+  /** Has an action with a parameter that no form can show. */
+  public static final class Formless extends Paper {
+    @Override
+    public List<AgentAction<?>> actions(AgentContext context) {
+      return List.of(new Crumple());
+    }
+  }
+
+  private static final class Crumple implements AgentAction<Crumple.Parameters> {
+    record Parameters(Object shape) {}
+
+    @Override
+    public ActionDescriptor<Parameters> descriptor() {
+      return new ActionDescriptor<>(
+          "crumple", Parameters.class, false, ActionDescriptor.Engine.ANY, false);
+    }
+
+    @Override
+    public ActionResult run(Parameters parameters, ActionContext context) {
+      return new ActionResult("crumpled", Map.of());
     }
   }
 }

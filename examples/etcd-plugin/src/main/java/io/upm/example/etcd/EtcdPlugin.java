@@ -2,13 +2,18 @@ package io.upm.example.etcd;
 
 import module java.base;
 
+import io.upm.plugin.kit.backup.DiscardBackup;
+import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.spi.*;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.BackupProfile;
 import io.upm.spi.config.*;
 import io.upm.spi.engine.*;
+import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.*;
 import io.upm.spi.topology.TopologyManager;
+import java.util.Optional;
 
 /** The plugin's entry point. It describes etcd, and creates the classes that manage it. */
 public final class EtcdPlugin implements EnginePlugin {
@@ -17,21 +22,39 @@ public final class EtcdPlugin implements EnginePlugin {
   static final String CLUSTER = "cluster";
   static final Limits MINIMUM = new Limits(256L << 20, 100);
 
+  static final EngineDescriptor DESCRIPTOR =
+      EngineDescriptor.of("etcd", "etcd")
+          .series(EngineSeries.of("3.6", "3.6.0", "3.7", "etcd:v{version}"))
+          .port(CLIENT)
+          .port(PEER)
+          .volume(new Volume("data", Volume.Purpose.DATA, true))
+          .mode(
+              new Mode(
+                  CLUSTER,
+                  1,
+                  EtcdCluster.KIND,
+                  "One etcd cluster. 3 members tolerate one failure, and 5 tolerate two."))
+          .minimum(MINIMUM)
+          .build();
+
   @Override
   public EngineDescriptor descriptor() {
-    return EngineDescriptor.of("etcd", "etcd")
-        .series(EngineSeries.of("3.6", "3.6.0", "3.7", "etcd:v{version}"))
-        .port(CLIENT)
-        .port(PEER)
-        .volume(new Volume("data", Volume.Purpose.DATA, true))
-        .mode(
-            new Mode(
-                CLUSTER,
-                1,
-                EtcdCluster.KIND,
-                "One etcd cluster. 3 members tolerate one failure, and 5 tolerate two."))
-        .minimum(MINIMUM)
-        .build();
+    return DESCRIPTOR;
+  }
+
+  /**
+   * With these, a manifest needs only the type, the number of units and the size of the volumes.
+   */
+  @Override
+  public Optional<SetDefaults> unitSetDefaults() {
+    return Optional.of(
+        new SetDefaults("3.6.5", CLUSTER, CLUSTER, new Limits(512L << 20, 100), /* tls= */ false));
+  }
+
+  /** Every member has all keys, so the snapshot of one is a backup of the set. */
+  @Override
+  public Optional<BackupProfile> backupProfile(String mode) {
+    return Optional.of(BackupProfile.withoutLogs(EtcdBackup.NAME));
   }
 
   @Override
@@ -51,7 +74,15 @@ public final class EtcdPlugin implements EnginePlugin {
 
   @Override
   public List<AgentAction<?>> actions(AgentContext context) {
-    return List.of(EtcdSnapshots.SAVE, EtcdSnapshots.RESTORE, new DiscardReplaced());
+    return List.of(
+        new EtcdBackup(context.clock()),
+        new EtcdRestore(context.clock()),
+        new VerifyBackup(DESCRIPTOR),
+        new EtcdDataCheck(),
+        new DiscardBackup(EtcdBackup.SNAPSHOT::equals),
+        EtcdSnapshots.SAVE,
+        EtcdSnapshots.RESTORE,
+        new DiscardReplaced());
   }
 
   @Override

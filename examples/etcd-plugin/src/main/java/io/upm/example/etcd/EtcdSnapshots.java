@@ -5,7 +5,6 @@ import module java.base;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.volume.DataExchange;
-import io.upm.spi.PluginException;
 import io.upm.spi.action.*;
 import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.instance.*;
@@ -23,9 +22,11 @@ record EtcdSnapshots(
 
   /** The parameters of both actions. */
   record Parameters(
-      @JsonPropertyDescription("The name of the snapshot.")
+      @JsonPropertyDescription("The name of the snapshot, such as before-upgrade.")
           @NotNull
-          @Pattern(regexp = "[a-z0-9][a-z0-9-]{0,62}")
+          @Pattern(
+              regexp = "[a-z0-9][a-z0-9-]{0,62}",
+              message = "lower-case letters, digits and dashes")
           String name) {}
 
   static final EtcdSnapshots SAVE =
@@ -50,17 +51,12 @@ record EtcdSnapshots(
   private static ActionResult save(ActionContext context, Path file) {
     FileWork.run(
         file.getParent() + " can't be created", () -> Files.createDirectories(file.getParent()));
-    String endpoint =
-        "--endpoints=http://%s:%d"
-            .formatted(
-                context.instance().identity().host(), EtcdFiles.clientPort(context.instance()));
-    run(context, "etcdctl", endpoint, "snapshot", "save", file.toString());
+    new EtcdTools(context).save(file);
     return new ActionResult("saved " + file, Map.of("file", file.toString()));
   }
 
   private static ActionResult restore(ActionContext context, Path file) {
-    Instance instance = context.instance();
-    EtcdFiles files = EtcdFiles.of(instance);
+    EtcdFiles files = EtcdFiles.of(context.instance());
     long bytes = FileWork.get("the snapshot can't be read", () -> Files.size(file));
     ActionResult result =
         files
@@ -70,36 +66,10 @@ record EtcdSnapshots(
                 bytes,
                 InstantSource.system(),
                 (restored, staging) -> {
-                  run(
-                      context,
-                      "etcdutl",
-                      "snapshot",
-                      "restore",
-                      file.toString(),
-                      "--data-dir=" + restored,
-                      "--name=" + instance.identity().unit(),
-                      "--initial-advertise-peer-urls="
-                          + EtcdFiles.peerUrl(instance.identity().host()),
-                      "--initial-cluster-token="
-                          + instance.identity().set()
-                          + "-"
-                          + file.getFileName(),
-                      "--initial-cluster="
-                          + instance.peers().stream()
-                              .map(peer -> peer.unit() + "=" + EtcdFiles.peerUrl(peer.host()))
-                              .collect(Collectors.joining(",")));
+                  new EtcdTools(context).restore(file, restored, file.getFileName().toString());
                   return new ActionResult("restored " + file, Map.of());
                 });
     files.writeClusterId(RESTORED);
     return result;
-  }
-
-  private static void run(ActionContext context, String... command) {
-    var process = new ProcessSpec(List.of(command), Map.of(), context.instance().layout().data());
-    ProcessRunner.Result result =
-        context.processes().run(process, new byte[0], Duration.ofMinutes(30));
-    if (!result.succeeded()) {
-      throw PluginException.retryable(command[0] + " failed: " + result.output().strip(), null);
-    }
   }
 }
