@@ -162,7 +162,8 @@ oci_archive() {
 release_pages() {
   cp -r "$REPO"/{docs,examples,LICENSE,CHANGELOG.md} "$OUT/"
   # What the manual links to.
-  (cd "$REPO" && cp --parents README.md upm-testkit/README.md charts/upm/templates/{rbac,hub-roles}.yaml "$OUT/")
+  (cd "$REPO" && cp --parents README.md upm-testkit/README.md charts/upm/templates/{rbac,hub-roles}.yaml \
+    upm-hub/src/main/resources/openapi.yaml "$OUT/")
   find "$OUT/examples" -name target -prune -exec rm -r {} +
   sed "s/@VERSION@/$(project_version)/g" "$REPO/hack/upm/release/INSTALL.md" >"$OUT/INSTALL.md"
 }

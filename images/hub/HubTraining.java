@@ -1,5 +1,4 @@
 import java.io.IOException;
-import java.net.CookieManager;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -38,10 +37,7 @@ public final class HubTraining {
           "/api/v1/audit");
 
   private static final HttpClient CLIENT =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .cookieHandler(new CookieManager())
-          .build();
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   private HubTraining() {}
 
@@ -91,20 +87,26 @@ public final class HubTraining {
 
   private static void visit() throws IOException, InterruptedException {
     String login = "{\"token\":\"%s\",\"password\":\"%s\"}".formatted(TOKEN, UUID.randomUUID());
-    send(
-        HttpRequest.newBuilder(URI.create(HUB + "/api/v1/session/link"))
-            .headers("Content-Type", "application/json", "X-Requested-With", "training")
-            .POST(BodyPublishers.ofString(login)));
+    HttpResponse<String> session =
+        send(
+            HttpRequest.newBuilder(URI.create(HUB + "/api/v1/session/link"))
+                .headers("Content-Type", "application/json", "X-Requested-With", "training")
+                .POST(BodyPublishers.ofString(login)));
+    String cookie = session.headers().firstValue("Set-Cookie").orElseThrow().split(";", 2)[0];
     for (String path : PATHS) {
-      send(HttpRequest.newBuilder(URI.create(HUB + path)).header("Accept-Encoding", "gzip"));
+      send(
+          HttpRequest.newBuilder(URI.create(HUB + path))
+              .headers("Cookie", cookie, "Accept-Encoding", "gzip"));
     }
   }
 
-  private static void send(HttpRequest.Builder request) throws IOException, InterruptedException {
+  private static HttpResponse<String> send(HttpRequest.Builder request)
+      throws IOException, InterruptedException {
     HttpResponse<String> response =
         CLIENT.send(request.timeout(TIMEOUT).build(), BodyHandlers.ofString());
     if (response.statusCode() != 200) {
       throw new IOException(response + ": " + response.body());
     }
+    return response;
   }
 }

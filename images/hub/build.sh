@@ -70,7 +70,7 @@ run_hub_training() {
   local root=$1 cache=/tmp/training/hub.aot java=(/opt/java/bin/java -XX:MaxRAM=384m)
   in_root --offline "$root" timeout --kill-after=10 600 setpriv --reuid 65532 --regid 65532 --clear-groups \
     /opt/java/bin/java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -cp '/tmp/training:/opt/upm/lib/*' \
-    HubTraining /tmp/training "${java[@]}" "-XX:AOTCacheOutput=$cache" @/opt/upm/hub.args &&
+    HubTraining /tmp/training "${java[@]}" -Xlog:aot=error "-XX:AOTCacheOutput=$cache" @/opt/upm/hub.args &&
     [[ -s $root$cache ]] &&
     # A cache that can't be used is an error in this mode only.
     in_root --offline "$root" "${java[@]}" "-XX:AOTCache=$cache" -XX:AOTMode=on "$LOG_MACHINE_CODE" --dry-run @/opt/upm/hub.args
