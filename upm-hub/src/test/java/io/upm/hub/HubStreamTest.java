@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -104,6 +105,23 @@ class HubStreamTest extends WithRunningHub {
           throw new ApiProblem(Reason.CLUSTER_UNAVAILABLE, "It is down.");
         };
     assertThatThrownBy(() -> admin.get(LOG_PATH)).isInstanceOf(UncheckedIOException.class);
+  }
+
+  @Test
+  void aStreamThatIsNotSentStillReleasesItsSource() {
+    var released = new AtomicBoolean();
+    fixture.features.log =
+        _ -> {
+          try {
+            new CountDownLatch(1).await();
+          } finally {
+            released.set(true);
+          }
+        };
+
+    assertThat(admin.sendToOrigin("HEAD", "/api/v1" + LOG_PATH, null).status()).isEqualTo(200);
+
+    await().untilTrue(released);
   }
 
   @Test

@@ -2,11 +2,13 @@ package io.upm.hub.http;
 
 import io.javalin.http.Context;
 import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.HubJson;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Locale;
@@ -61,6 +63,7 @@ final class ReplyWriter {
             .getConnectionMetaData()
             .getConnection()
             .getEndPoint();
+    boolean started = false;
     try (var _ = streams.open(call, connection)) {
       writeHead(
           context,
@@ -68,6 +71,7 @@ final class ReplyWriter {
               .withHeader("X-Accel-Buffering", "no")
               .withHeader("Cache-Control", "no-store, no-transform"));
       if (!context.req().getMethod().equals("HEAD")) {
+        started = true;
         body.writeTo(context.res().getOutputStream());
       }
     } catch (IOException | InterruptedException e) {
@@ -83,7 +87,26 @@ final class ReplyWriter {
         context.res().setContentType(null);
         write(context, problem);
       }
+    } finally {
+      if (!started) {
+        cancel(body);
+      }
     }
+  }
+
+  /** A body may hold a connection to a cluster, which it closes only when it has run. */
+  private static void cancel(ApiReply.Streamed body) {
+    Thread.ofVirtual()
+        .start(() -> {
+          Thread.currentThread().interrupt();
+          try {
+            OutputStream closed = OutputStream.nullOutputStream();
+            closed.close();
+            body.writeTo(closed);
+          } catch (IOException | InterruptedException | ApiProblem expected) {
+            // It has ended at its first write or wait.
+          }
+        });
   }
 
   static byte[] gzip(byte[] plain) {
