@@ -7,13 +7,19 @@ import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.upm.api.Names;
 import io.upm.api.Unit;
+import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.testing.ControlPlane;
 import io.upm.runtime.testing.CrashInjector;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -110,10 +116,35 @@ class FaultsIT {
     }
 
     try {
+      // Secrets are not watched. That of an agent is checked when its connection breaks.
+      List.of("db-0", "db-1", "db-2").forEach(this::awaitCertificateAfterDisconnect);
       scene.awaitWhole(3, "1.2.3");
     } catch (AssertionError | RuntimeException e) {
       throw new AssertionError("-Dupm.faults.seed=%d: %s".formatted(SEED, vandal.deeds()), e);
     }
+  }
+
+  private void awaitCertificateAfterDisconnect(String unit) {
+    var cluster = scene.cluster();
+    scene
+        .runtime()
+        .agents()
+        .interrupt(
+            new UnitKey(cluster.namespace(), unit),
+            () ->
+                await()
+                    .atMost(FaultScene.SOON)
+                    .untilAsserted(() ->
+                        assertThat(cluster.all(Secret.class))
+                            .filteredOn(secret ->
+                                secret.getMetadata().getName().equals(Names.agentSecret(unit)))
+                            .singleElement()
+                            .satisfies(secret ->
+                                assertThat(
+                                        Base64.getDecoder()
+                                            .decode(secret.getData().get(Names.KEY_CERTIFICATE)))
+                                    .asString(StandardCharsets.UTF_8)
+                                    .contains("BEGIN CERTIFICATE"))));
   }
 
   static Stream<HasMetadata> foreign() {

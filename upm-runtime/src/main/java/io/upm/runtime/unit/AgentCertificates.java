@@ -103,6 +103,11 @@ final class AgentCertificates {
     return secret(unit, ca.forUnit(key.namespace(), key.name()));
   }
 
+  /** Has the Secret read again, unless that has happened since a time. */
+  void distrustCheckBefore(UnitKey key, Instant time) {
+    verified.computeIfPresent(key, (unit, found) -> found.at().isBefore(time) ? null : found);
+  }
+
   /** Records that a Pod is being created, so the Secret has to be read before the next one. */
   void markUsed(UnitKey key) {
     verified.computeIfPresent(key, (unit, found) -> new Verified(found.at(), false));

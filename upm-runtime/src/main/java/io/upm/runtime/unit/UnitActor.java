@@ -77,6 +77,11 @@ final class UnitActor {
     var writes = new RefusableWrites();
     decision.configMap().ifPresent(desired -> applyConfigMap(view, desired, writes));
     if (decision.configMap().isPresent()) {
+      // A damaged Secret locks the agent out, and a missing one keeps its Pod from starting after a
+      // reboot of the node.
+      view.agent()
+          .filter(agent -> !agent.connected() && agent.report().isPresent())
+          .ifPresent(agent -> certificates.distrustCheckBefore(key(view.unit()), agent.since()));
       writes.run(
           "the Secret with the agent's certificate",
           () -> certificates.ensure(view.unit(), view.now(), certificateCheck(view, decision)));

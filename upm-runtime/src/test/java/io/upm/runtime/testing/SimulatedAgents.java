@@ -67,6 +67,15 @@ public final class SimulatedAgents implements Agents {
     desired(unit).ifPresent(wanted -> report(unit, wanted));
   }
 
+  /** The connection to the unit's agent breaks, and is then made again. */
+  public void interrupt(UnitKey unit, Runnable whileDisconnected) {
+    views.computeIfPresent(
+        unit, (_, view) -> new AgentView(false, Instant.now(), "connection reset", view.report()));
+    listeners.forEach(listener -> listener.accept(unit));
+    whileDisconnected.run();
+    desired(unit).ifPresent(wanted -> report(unit, wanted));
+  }
+
   /** The unit's next Pod finds its volume empty. */
   public void empty(UnitKey unit) {
     FILLED.remove(unit);
