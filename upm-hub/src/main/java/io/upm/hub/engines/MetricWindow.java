@@ -23,6 +23,9 @@ final class MetricWindow {
       Pattern.compile("([a-zA-Z_:][\\w:]*)(?:\\{(.*)})?\\s+(\\S+)(?:\\s+\\d+)?");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
+  private static final Pattern NUMBER =
+      Pattern.compile("[-+]?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d+)?");
+
   /** The identity of a time series. */
   record SeriesKey(String name, Map<String, String> labels) {}
 
@@ -74,7 +77,7 @@ final class MetricWindow {
     long step = time.getEpochSecond() / stepSeconds;
     if (key.name().endsWith("_bucket")
         || step <= latestStep - size
-        || !value.matches("[-+]?[\\d.]+([eE][-+]?\\d+)?")
+        || !NUMBER.matcher(value).matches()
         || (rings.size() >= MAX_SERIES && !rings.containsKey(key))) {
       return;
     }

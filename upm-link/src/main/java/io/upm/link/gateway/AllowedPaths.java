@@ -13,7 +13,8 @@ final class AllowedPaths {
   private static final String IN_NAMESPACE = "/namespaces/" + NAME;
   private static final String UPM = "/apis/" + Pattern.quote(Names.GROUP);
   private static final String CORE = "/api/v1" + IN_NAMESPACE;
-  private static final String UPM_OBJECTS = UPM + "/v[a-z0-9]+(" + IN_NAMESPACE + ")?/[a-z]+";
+  private static final String UPM_OBJECTS =
+      UPM + "/v[a-z0-9]+(" + IN_NAMESPACE + ")?/(?!namespaces\\b)[a-z]+";
   private static final String BINDINGS =
       "/apis/rbac\\.authorization\\.k8s\\.io/v1(/clusterrolebindings|("
           + IN_NAMESPACE
