@@ -97,7 +97,7 @@ export async function openAs(
   onTestFinished(async ({ task }) => {
     const unexpected = errors.filter((text) => !/status of 4\d\d/.test(text) && !expectedErrors?.test(text));
     if (task.result?.state === 'fail') {
-      lastText = (await page.locator('body').innerText()).slice(0, 2000);
+      lastText = (await page.locator('body').innerText()).replace(/\s+/g, ' ').slice(0, 2000);
       await screenshot(page, `failed-${task.name.replace(/\W+/g, '-')}`);
     }
     await context.close();

@@ -4,6 +4,7 @@ import { api, button, checkPage, field, openAs, row, see, uniqueName } from './b
 
 test('the overview counts databases, and explains each problem', async () => {
   const { counts, items } = await api<ProblemList>('admin', 'GET', '/problems');
+  expect(items).not.toEqual([]);
   const worst = items[0]!;
   const page = await openAs('admin', '/');
   const problem = page

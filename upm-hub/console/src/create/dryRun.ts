@@ -17,7 +17,13 @@ export function useDryRun(path: { cluster: string; project: string }, body: NewU
   const query = useApi(
     ['dry-run', settled],
     (signal) => createUnitSet({ path: sent.path, body: sent.body!, query: { dryRun: true }, signal }),
-    { enabled: Boolean(sent.body), placeholderData: keepPreviousData, gcTime: 0 },
+    {
+      enabled: Boolean(sent.body),
+      placeholderData: keepPreviousData,
+      gcTime: 0,
+      // The operator needs a moment to create the namespace of a new project.
+      refetchInterval: ({ state }) => state.error?.status === 404 && 2000,
+    },
   );
   return { query, isCurrent: Boolean(body) && settled === input && !query.isFetching };
 }

@@ -141,7 +141,7 @@ export default function OverviewPage() {
             )}
             <Section title={t('overview.problems')}>
               {total === 0 ? (
-                <Empty title={t('overview.noProblems')} icon={CheckCircleIcon}>
+                <Empty title={t('overview.noProblems')} icon={CheckCircleIcon} status="success">
                   {t('overview.noProblemsHelp')}
                 </Empty>
               ) : (

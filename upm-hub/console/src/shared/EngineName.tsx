@@ -3,7 +3,7 @@ import { useEngines } from './queries';
 
 /** Stands in for a logo: two letters, on a color that follows from the engine's type. */
 export function Monogram({ type, name }: { type: string; name: string }) {
-  const hue = [...type].reduce((hash, letter) => (hash * 31 + letter.charCodeAt(0)) % 360, 0);
+  const hue = [...type].reduce((hash, letter) => (hash * 97 + letter.charCodeAt(0)) % 359, 0);
   const [first = '', second] = name.split(' ');
   const letters = second ? first.charAt(0) + second.charAt(0) : first.slice(0, 2);
   return (

@@ -29,13 +29,14 @@ export function Loading() {
 interface EmptyProps {
   title: string;
   icon?: ComponentType;
+  status?: 'success' | 'danger';
   action?: ReactNode;
   children?: ReactNode;
 }
 
-export function Empty({ title, icon = CubesIcon, action, children }: EmptyProps) {
+export function Empty({ title, icon = CubesIcon, status, action, children }: EmptyProps) {
   return (
-    <EmptyState variant="sm" headingLevel="h2" titleText={title} icon={icon}>
+    <EmptyState variant="sm" headingLevel="h2" titleText={title} icon={icon} status={status}>
       {children && <EmptyStateBody className="upm-break">{children}</EmptyStateBody>}
       {action && (
         <EmptyStateFooter>
@@ -78,6 +79,7 @@ export function ProblemState({ error, onRetry }: { error: ApiError; onRetry: () 
       <Empty
         title={title}
         icon={icon ?? ExclamationCircleIcon}
+        status={icon ? undefined : 'danger'}
         action={
           !icon && (
             <Button variant="secondary" onClick={onRetry}>

@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import type { UnitSetList } from '../src/api';
+import { api, button, checkPage, field, openAs, reviewAndApply, row, see, uniqueName } from './browser';
+
+test('a project is deleted, and a backup store is created once although an answer is lost', async () => {
+  const [project, store] = [uniqueName('spare'), uniqueName('vault')];
+  await api('admin', 'POST', '/clusters/local/projects', { name: project });
+  const page = await openAs('admin', '/projects', { expectedErrors: /ERR_FAILED/ });
+  const dialog = page.getByRole('dialog');
+  await see(row(page, 'shop').getByText('Admin'));
+  await checkPage(page, 'projects');
+  await page.getByRole('link', { name: project }).click();
+  await see(page.getByText('This project has no backup store.'));
+  await checkPage(page, 'project-empty');
+  await button(page, 'Delete project').click();
+  await button(dialog, 'Delete').click();
+  await page.waitForURL('/projects');
+  await row(page, project).waitFor({ state: 'detached' 
+  await page.getByRole('link', { name: 'sandbox' }).click();
+  await button(page, 'Create backup store').click();
+  await field(dialog, 'Name').fill(store);
+  await field(dialog, 'Bucket').fill('backups');
+  await button(dialog, 'Review').click();
+  await see(button(dialog, 'Create'));
+  // The hub creates the store, but the browser never learns that. Only the same Idempotency-Key lets the retry succeed.
+  await page.route(/backup-stores$/, async (route) => {
+    await route.fetch();
+    await route.abort();
+  }, { times: 1 });
+  await button(dialog, 'Create').click();
+  await see(dialog.getByText('The hub is unreachable'));
+  await button(dialog, 'Create').click();
+  await dialog.waitFor({ state: 'detached' });
+
+  await button(row(page, store), 'Delete').click();
+  await button(dialog, 'Delete').click();
+  await dialog.waitFor({ state: 'detached' });
+  await row(page, store).waitFor({ state: 'detached' });
+});
+});
+
+test('the backups of a deleted database are restored into a new one', async () => {
+  const name = uniqueName('restored');
+  // Other tests need orders, so it only looks deleted.
+  const list = await api<UnitSetList>('olivia', 'GET', '/unitsets');
+  const json = { ...list, items: list.items.filter((item) => item.name !== 'orders') };
+  const page = await openAs('olivia', '/projects/local/shop', { before: (page) => page.route('**/api/v1/unitsets?*', (route) => route.fulfill({ json })) });
+  await see(button(row(page, 'orders'), 'Restore'));
+  await checkPage(page, 'project');
+  await button(row(page, 'orders'), 'Restore').click();
+  await field(page, 'Name of the new database').fill(name);
+  await field(page, 'Restore point').selectOption('orders-before-migration');
+  await checkPage(page, 'project-restore');
+  await reviewAndApply(page, 'Restore');
+  await page.waitForURL(`/databases/local/shop/${name}`);
+  const path = `/clusters/local/projects/shop/unitsets/${name}`;
+  expect(JSON.stringify(await api('olivia', 'GET', path))).toContain('orders-before-migration');
+
+  await page.goto('/projects/local/analytics');
+  await see(page.getByText('This project does not exist, or you have no role in it.'));
+  await api('olivia', 'DELETE', `${path}?confirm=${name}`);
+});
