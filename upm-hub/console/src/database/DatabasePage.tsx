@@ -70,7 +70,7 @@ function TabBar({ current }: { current: string }) {
   const engine = useOwnEngine().data;
   const lacking: Record<string, boolean | undefined> = {
     access: engine && !engine.databases && !engine.users,
-    backups: engine && !engine.actions.some((action) => action.purpose === 'backup'),
+    backups: engine && (engine.proxyFor !== undefined || engine.actions.length === 0),
   };
   const running = detail.status.calls.length;
   return (

@@ -7,7 +7,7 @@ import { SchemaForm } from '../../forms/SchemaForm';
 import { ChangeDialog } from '../../shared/ChangeDialog';
 import { CheckField, SelectField } from '../../shared/Field';
 import { useDatabase, useOwnEngine } from '../context';
-import { dataBackupActions, remainingParameters } from './backupSchemas';
+import { defaultActionFirst, remainingParameters } from './backupSchemas';
 import { useStoreChoice } from './useStoreChoice';
 
 interface Props {
@@ -19,7 +19,7 @@ interface Props {
 export function BackupDialog({ actions, policy, onClose }: Props) {
   const { t } = useTranslation('database');
   const { path, detail } = useDatabase();
-  const offered = dataBackupActions(actions, useOwnEngine().data, detail.row.mode);
+  const offered = defaultActionFirst(actions, useOwnEngine().data, detail.row.mode);
   const { store, field, missing, creation } = useStoreChoice(policy?.store);
   const [actionName, setActionName] = useState(policy?.action);
   const [parameters, setParameters] = useState<Values>({});

@@ -9,6 +9,8 @@ import { ChangeDialog } from '../../shared/ChangeDialog';
 import { DataTable } from '../../shared/DataTable';
 import { NONE, useFormat } from '../../shared/format';
 import { keys } from '../../shared/keys';
+import { LinkButton } from '../../shared/LinkButton';
+import { databasePath } from '../../shared/paths';
 import { useApi } from '../../shared/queries';
 import { Empty, QueryState } from '../../shared/QueryState';
 import { Section } from '../../shared/Section';
@@ -81,7 +83,15 @@ export default function BackupsTab() {
       query={useBackups()}
       isEmpty={({ actions, items }) => actions.length === 0 && items.length === 0}
       empty={
-        <Empty title={t('backups.unsupported')} icon={ArchiveIcon}>
+        <Empty
+          title={t('backups.unsupported')}
+          icon={ArchiveIcon}
+          action={
+            <LinkButton variant="secondary" to={databasePath(path, 'operations')}>
+              {t('backups.toOperations')}
+            </LinkButton>
+          }
+        >
           {t('backups.unsupportedHelp')}
         </Empty>
       }

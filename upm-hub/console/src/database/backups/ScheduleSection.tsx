@@ -19,7 +19,7 @@ import { QueryState } from '../../shared/QueryState';
 import { Section } from '../../shared/Section';
 import { Time } from '../../shared/Time';
 import { useDatabase, useDenial, useOwnEngine } from '../context';
-import { dataBackupActions } from './backupSchemas';
+import { defaultActionFirst } from './backupSchemas';
 import { useStoreChoice } from './useStoreChoice';
 
 /** The defaults of spec.backup. */
@@ -132,7 +132,7 @@ function PolicyDialog({
   const { path, detail } = useDatabase();
   const engine = useOwnEngine().data;
   const mode = engine?.modes.find(({ name }) => name === detail.row.mode);
-  const offered = dataBackupActions(actions, engine, detail.row.mode);
+  const offered = defaultActionFirst(actions, engine, detail.row.mode);
   const { store, field, missing, creation } = useStoreChoice(policy?.store);
   const zones = useId();
   const { values, update, bind } = useForm({

@@ -11,14 +11,12 @@ export function remainingParameters(action: EngineAction | undefined): Schema {
   return { ...schema, type: 'object', additionalProperties: false, properties: Object.fromEntries(properties) };
 }
 
-/** Returns the backup actions without the one for logs, with the mode's default first. */
-export function dataBackupActions(
+/** Returns the backup actions with the mode's default first. */
+export function defaultActionFirst(
   actions: EngineAction[],
   engine: Engine | undefined,
   modeName: string,
 ): EngineAction[] {
   const mode = engine?.modes.find(({ name }) => name === modeName);
-  return actions
-    .filter(({ name }) => name !== mode?.logAction)
-    .toSorted((a, b) => Number(b.name === mode?.backupAction) - Number(a.name === mode?.backupAction));
+  return actions.toSorted((a, b) => Number(b.name === mode?.backupAction) - Number(a.name === mode?.backupAction));
 }

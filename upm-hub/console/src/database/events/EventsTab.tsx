@@ -33,10 +33,11 @@ export default function EventsTab() {
   const [search, setSearch] = useUrlSetting('q');
   const [kind, setKind] = useUrlSetting('kind');
   const [severity, setSeverity] = useUrlSetting('severity');
+  const titleOf = useEventTitle();
   const matches = (event: Event) =>
     (!kind || event.kind === kind) &&
     (!severity || event.severity === severity) &&
-    [event.title, event.message, event.object, event.user]
+    [titleOf(event), event.title, event.message, event.object, event.user]
       .join(' ')
       .toLowerCase()
       .includes(search.trim().toLowerCase());
@@ -89,9 +90,23 @@ export default function EventsTab() {
   );
 }
 
+/** The title of a change is its action in the audit log. Others are an identifier, such as a reason, or a phrase. */
+function useEventTitle(): (event: Event) => string {
+  const { t, i18n } = useTranslation('database');
+  return ({ kind, title }) => {
+    const operation = /^operation\.(.+)/.exec(title)?.[1];
+    const key = [`events.change.${title}`, `operation.${operation}.title`].find((one) =>
+      i18n.exists(one, { ns: 'database' }),
+    );
+    if (kind === 'change' && key) return t(key);
+    return title.includes(' ') ? title.charAt(0).toUpperCase() + title.slice(1) : labelOf(operation ?? title);
+  };
+}
+
 function Entry({ event }: { event: Event }) {
   const { t, i18n } = useTranslation('database');
   const format = useFormat();
+  const titleOf = useEventTitle();
   const Icon = ICONS[event.kind];
   const tone = event.severity === 'warning' ? 'yellow' : event.kind === 'event' ? 'grey' : 'blue';
   return (
@@ -104,7 +119,7 @@ function Entry({ event }: { event: Event }) {
       </span>
       <div>
         <div className="upm-row">
-          <strong className="upm-break">{event.title}</strong>
+          <strong className="upm-break">{titleOf(event)}</strong>
           {event.severity === 'warning' && (
             <Label isCompact color="yellow">
               {t('health.warning')}

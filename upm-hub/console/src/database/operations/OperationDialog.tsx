@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
 import { startOperation, type Change, type FieldError, type OperationOffer } from '../../api';
 import { useIncomplete } from '../../forms/fieldState';
-import { initialValues, propertiesOf, type Values } from '../../forms/schema';
+import { initialValues, propertiesOf, withProperty, type Values } from '../../forms/schema';
 import { SchemaForm } from '../../forms/SchemaForm';
 import { ChangeDialog } from '../../shared/ChangeDialog';
 import { Dialog } from '../../shared/Dialog';
@@ -41,7 +41,11 @@ function OfferDialog({ offer, preset, onClose }: Props & { offer: OperationOffer
   const navigate = useNavigate();
   const { titleOf, descriptionOf, schemaOf } = useOfferText();
   const schema = schemaOf(offer);
-  const [parameters, setParameters] = useState(() => ({ ...initialValues(schema), ...preset }));
+  const [parameters, setParameters] = useState(() => {
+    // The best successor may change between the review and the change, so the request names the one that was shown.
+    const successor = withProperty({}, 'to', schema.properties?.to?.default);
+    return { ...initialValues(schema), ...successor, ...preset };
+  });
   const isAction = offer.id.startsWith(ACTION_PREFIX);
   const showProgress = ({ created }: Change) => {
     if (created?.kind !== 'GrpcCall') return;

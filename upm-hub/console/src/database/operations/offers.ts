@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { OperationOffer } from '../../api';
 import { labelOf, type Schema } from '../../forms/schema';
-import { useDatabase } from '../context';
+import { useDatabase, useOwnEngine } from '../context';
 import { useRoleName } from '../roles';
 
 export const ACTION_PREFIX = 'action:';
@@ -9,16 +9,17 @@ export const ACTION_PREFIX = 'action:';
 /** Translates the built-in operations. A plugin's action, or a field that is new, keeps the server's words. */
 export function useOfferText() {
   const { t, i18n } = useTranslation('database');
-  const { units } = useDatabase().detail.status;
+  const { row, status } = useDatabase().detail;
+  const series = useOwnEngine().data?.series ?? [];
   const roleName = useRoleName();
   const translate = (...keys: string[]) => {
     const key = keys.find((one) => i18n.exists(one, { ns: 'database' }));
-    return key && t(key);
+    return key && t(key, { version: row.version, series: series.map(({ name }) => name).join(', ') });
   };
   const prefixOf = ({ id }: OperationOffer) => `operation.${id.startsWith(ACTION_PREFIX) ? 'action' : id}`;
   const unitLabels = Object.fromEntries(
-    units.map(({ name, role, ready, lagSeconds }) => {
-      const lag = lagSeconds !== undefined && t('unit.lagOf', { seconds: lagSeconds });
+    status.units.map(({ name, role, ready, lagSeconds }) => {
+      const lag = lagSeconds !== undefined && name !== row.primary && t('unit.lagOf', { seconds: lagSeconds });
       return [name, [name, roleName(role), ready ? lag : t('unit.notReady')].filter(Boolean).join(' · ')];
     }),
   );
@@ -29,7 +30,7 @@ export function useOfferText() {
     return {
       ...field,
       title: text('label'),
-      description: text('help') ?? field.description,
+      description: field.type === 'object' ? undefined : (text('help') ?? field.description),
       default: field.default ?? (field.type === 'boolean' ? false : undefined),
       'x-labels': omitted ? { ...unitLabels, '': omitted } : unitLabels,
     };
