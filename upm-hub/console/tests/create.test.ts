@@ -12,7 +12,7 @@ test('the wizard creates a project, a backup store and a database with a proxy',
   await field(page.getByRole('dialog'), 'Name').fill(project);
   await reviewAndApply(page, 'Create');
   expect(await field(page, 'Project').inputValue()).toBe(project);
-  // The recorded cluster has no operator that would create the namespace.
+  // The recorded cluster has no runtime that would create the namespace.
   await field(page, 'Project').selectOption('sandbox');
   await field(page, 'Name').fill(name);
   await see(yaml.getByText(`name: ${name}`));

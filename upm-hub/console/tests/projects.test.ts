@@ -15,7 +15,8 @@ test('a project is deleted, and a backup store is created once although an answe
   await button(page, 'Delete project').click();
   await button(dialog, 'Delete').click();
   await page.waitForURL('/projects');
-  await row(page, project).waitFor({ state: 'detached' 
+  await row(page, project).waitFor({ state: 'detached' });
+
   await page.getByRole('link', { name: 'sandbox' }).click();
   await button(page, 'Create backup store').click();
   await field(dialog, 'Name').fill(store);
@@ -23,10 +24,14 @@ test('a project is deleted, and a backup store is created once although an answe
   await button(dialog, 'Review').click();
   await see(button(dialog, 'Create'));
   // The hub creates the store, but the browser never learns that. Only the same Idempotency-Key lets the retry succeed.
-  await page.route(/backup-stores$/, async (route) => {
-    await route.fetch();
-    await route.abort();
-  }, { times: 1 });
+  await page.route(
+    /backup-stores$/,
+    async (route) => {
+      await route.fetch();
+      await route.abort();
+    },
+    { times: 1 },
+  );
   await button(dialog, 'Create').click();
   await see(dialog.getByText('The hub is unreachable'));
   await button(dialog, 'Create').click();
@@ -37,14 +42,15 @@ test('a project is deleted, and a backup store is created once although an answe
   await dialog.waitFor({ state: 'detached' });
   await row(page, store).waitFor({ state: 'detached' });
 });
-});
 
 test('the backups of a deleted database are restored into a new one', async () => {
   const name = uniqueName('restored');
   // Other tests need orders, so it only looks deleted.
   const list = await api<UnitSetList>('olivia', 'GET', '/unitsets');
   const json = { ...list, items: list.items.filter((item) => item.name !== 'orders') };
-  const page = await openAs('olivia', '/projects/local/shop', { before: (page) => page.route('**/api/v1/unitsets?*', (route) => route.fulfill({ json })) });
+  const page = await openAs('olivia', '/projects/local/shop', {
+    before: (page) => page.route('**/api/v1/unitsets?*', (route) => route.fulfill({ json })),
+  });
   await see(button(row(page, 'orders'), 'Restore'));
   await checkPage(page, 'project');
   await button(row(page, 'orders'), 'Restore').click();

@@ -74,7 +74,7 @@ function AuditLog() {
     from: get('from') || undefined,
     until: get('until') || undefined,
   };
-  const query = { ...selection, cursor: get('cursor') || undefined };
+  const query = { ...selection, cursor: get('cursor') || undefined, limit: 25 };
   const entries = useApi(keys.audit('list', query), (signal) => listAudit({ query, signal }), {
     placeholderData: keepPreviousData,
   });

@@ -21,7 +21,7 @@ export function useDryRun(path: { cluster: string; project: string }, body: NewU
       enabled: Boolean(sent.body),
       placeholderData: keepPreviousData,
       gcTime: 0,
-      // The operator needs a moment to create the namespace of a new project.
+      // The runtime needs a moment to create the namespace of a new project.
       refetchInterval: ({ state }) => state.error?.status === 404 && 2000,
     },
   );

@@ -148,9 +148,9 @@ function Plugins({ cluster, selector }: Pick<ReturnType<typeof useClusterChoice>
                 },
                 {
                   title: t('common.version'),
-                  cell: ({ version = NONE, desiredVersion }) => (
+                  cell: ({ version, desiredVersion }) => (
                     <span className="upm-nowrap">
-                      {desiredVersion && desiredVersion !== version ? `${version} → ${desiredVersion}` : version}
+                      {[...new Set([version, desiredVersion])].filter(Boolean).join(' → ') || NONE}
                     </span>
                   ),
                 },

@@ -117,8 +117,8 @@ export function ChangePreview({ change, expandYaml = false, children }: Props) {
         </Alert>
       )}
       {children}
-      {change.plan.map((plan) => (
-        <ObjectPlanView key={`${plan.kind}/${plan.namespace}/${plan.name}`} plan={plan} />
+      {change.plan.map((plan, index) => (
+        <ObjectPlanView key={index} plan={plan} />
       ))}
       {change.manifest && (
         <details open={expandYaml || Boolean(change.managedBy)}>
