@@ -14,29 +14,29 @@ import org.jspecify.annotations.Nullable;
 final class AccountTable {
   private AccountTable() {}
 
-  static Optional<Account> byName(Handle handle, String name) {
+  static Optional<HubAccount> byName(Handle handle, String name) {
     return select(handle, "u.user_name = ?", name).stream().findFirst();
   }
 
-  static Optional<Account> byId(Handle handle, String id) {
+  static Optional<HubAccount> byId(Handle handle, String id) {
     return select(handle, "u.id = ?", id).stream().findFirst();
   }
 
-  static Optional<Account> bySubject(Handle handle, String subjectDigest) {
+  static Optional<HubAccount> bySubject(Handle handle, String subjectDigest) {
     return select(handle, "u.subject_digest = ?", subjectDigest).stream().findFirst();
   }
 
-  static List<Account> all(Handle handle) {
+  static List<HubAccount> all(Handle handle) {
     return select(handle, "1 = 1");
   }
 
   /** Reads an account after locking its row until the end of the transaction. */
-  static Optional<Account> lock(Handle handle, String id) {
+  static Optional<HubAccount> lock(Handle handle, String id) {
     handle.execute("UPDATE users SET disabled = disabled WHERE id = ?", id);
     return byId(handle, id);
   }
 
-  static void insert(Handle handle, Account account) {
+  static void insert(Handle handle, HubAccount account) {
     handle.execute(
         """
         INSERT INTO users (id, user_name, display_name, subject_digest, disabled, created_at)
@@ -50,7 +50,7 @@ final class AccountTable {
     account.groups().forEach(group -> join(handle, account, group));
   }
 
-  static void update(Handle handle, Account before, Account after) {
+  static void update(Handle handle, HubAccount before, HubAccount after) {
     handle.execute(
         "UPDATE users SET display_name = ?, disabled = ? WHERE id = ?",
         after.displayName(),
@@ -64,22 +64,22 @@ final class AccountTable {
         .forEach(group -> join(handle, before, group));
   }
 
-  static void setPassword(Handle handle, Account account, String hash) {
+  static void setPassword(Handle handle, HubAccount account, String hash) {
     handle.execute("UPDATE users SET password_hash = ? WHERE id = ?", hash, account.id());
   }
 
-  static void setLastLogin(Handle handle, Account account, Instant now) {
+  static void setLastLogin(Handle handle, HubAccount account, Instant now) {
     handle.execute(
         "UPDATE users SET last_login_at = ? WHERE id = ?", now.toEpochMilli(), account.id());
   }
 
-  static void setMembers(Handle handle, String group, List<Account> members) {
+  static void setMembers(Handle handle, String group, List<HubAccount> members) {
     handle.execute("DELETE FROM group_members WHERE group_name = ?", group);
     members.forEach(member -> join(handle, member, group));
   }
 
   /** Foreign keys delete its memberships, sessions and tokens. */
-  static void delete(Handle handle, Account account) {
+  static void delete(Handle handle, HubAccount account) {
     handle.execute("DELETE FROM users WHERE id = ?", account.id());
   }
 
@@ -88,17 +88,17 @@ final class AccountTable {
     return row.wasNull() ? null : Instant.ofEpochMilli(millis);
   }
 
-  private static void join(Handle handle, Account account, String group) {
+  private static void join(Handle handle, HubAccount account, String group) {
     handle.execute(
         "INSERT INTO group_members (user_id, group_name) VALUES (?, ?)", account.id(), group);
   }
 
-  private static void leave(Handle handle, Account account, String group) {
+  private static void leave(Handle handle, HubAccount account, String group) {
     handle.execute(
         "DELETE FROM group_members WHERE user_id = ? AND group_name = ?", account.id(), group);
   }
 
-  private static List<Account> select(Handle handle, String condition, Object... arguments) {
+  private static List<HubAccount> select(Handle handle, String condition, Object... arguments) {
     Map<String, List<String>> groups =
         handle
             .select(
@@ -113,7 +113,7 @@ final class AccountTable {
     return handle
         .select("SELECT * FROM users u WHERE " + condition + " ORDER BY u.user_name", arguments)
         .map((row, _) ->
-            new Account(
+            new HubAccount(
                 row.getString("id"),
                 row.getString("user_name"),
                 row.getString("display_name"),

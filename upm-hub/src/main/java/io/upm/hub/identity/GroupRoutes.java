@@ -42,7 +42,7 @@ final class GroupRoutes {
   private ApiReply list(ApiCall call) {
     services.changes().requireManager(call.caller());
     var members = new TreeMap<String, List<String>>();
-    for (Account account : services.database().read(AccountTable::all)) {
+    for (HubAccount account : services.database().read(AccountTable::all)) {
       account
           .groups()
           .forEach(
@@ -65,15 +65,15 @@ final class GroupRoutes {
     if (!fields.has("members")) {
       throw fields.missing("members");
     }
-    List<Account> accounts = services.database().read(AccountTable::all);
+    List<HubAccount> accounts = services.database().read(AccountTable::all);
     List<String> before =
         accounts.stream()
             .filter(account -> account.groups().contains(group))
-            .map(Account::name)
+            .map(HubAccount::name)
             .toList();
     List<String> after =
         fields.texts("members").stream().map(AccountNames::normalize).distinct().sorted().toList();
-    List<Account> members =
+    List<HubAccount> members =
         after.stream()
             .map(name ->
                 accounts.stream()

@@ -53,7 +53,7 @@ final class LinkLogin {
       throw refusal;
     }
     Optional<String> hash = PasswordHasher.newPassword(fields).map(services.passwords()::hash);
-    if (hash.isEmpty() && findAdmin().map(Account::passwordHash).isEmpty()) {
+    if (hash.isEmpty() && findAdmin().map(HubAccount::passwordHash).isEmpty()) {
       throw ApiProblem.invalid(
           "password",
           "The account admin has no password yet. Choose one with 12 to 256 characters.");
@@ -73,7 +73,7 @@ final class LinkLogin {
                       "INSERT INTO used_login_links (token_digest, used_at) VALUES (?, ?)",
                       digest,
                       services.now().toEpochMilli());
-                  Account admin = restoreAdmin(handle);
+                  HubAccount admin = restoreAdmin(handle);
                   hash.ifPresent(newHash -> {
                     AccountTable.setPassword(handle, admin, newHash);
                     SessionTable.endAll(handle, admin);
@@ -89,20 +89,20 @@ final class LinkLogin {
             secret);
   }
 
-  private Optional<Account> findAdmin() {
+  private Optional<HubAccount> findAdmin() {
     return services.database().read(handle -> AccountTable.byName(handle, AccountNames.ADMIN));
   }
 
-  private Account restoreAdmin(Handle handle) {
-    Optional<Account> existing = AccountTable.byName(handle, AccountNames.ADMIN);
+  private HubAccount restoreAdmin(Handle handle) {
+    Optional<HubAccount> existing = AccountTable.byName(handle, AccountNames.ADMIN);
     if (existing.isEmpty()) {
       var admin =
-          Account.local(
+          HubAccount.local(
               AccountNames.ADMIN, "Administrator", List.of(Caller.ADMINISTRATORS), services.now());
       AccountTable.insert(handle, admin);
       return admin;
     }
-    Account admin = existing.get();
+    HubAccount admin = existing.get();
     AccountTable.update(
         handle,
         admin,

@@ -17,7 +17,7 @@ record LoginReplies(Optional<URI> publicUrl, String hubVersion) {
   record Me(
       String name, String displayName, String source, List<String> groups, String hubVersion) {}
 
-  Me me(Account account) {
+  Me me(HubAccount account) {
     return new Me(
         account.name(),
         account.displayName(),

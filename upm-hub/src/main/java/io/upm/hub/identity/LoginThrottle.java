@@ -60,7 +60,7 @@ final class LoginThrottle {
   }
 
   /** Lets a user sign in at once with a password that was reset. */
-  static void reset(Handle handle, Account account) {
+  static void reset(Handle handle, HubAccount account) {
     handle.execute(
         "UPDATE login_attempts SET user_name = NULL WHERE user_name = ?", keyOf(account.name()));
   }

@@ -108,9 +108,9 @@ final class OidcLogin {
 
   /** An account keeps its first name, because roles are bound to it. */
   private String signIn(OidcUser user, String address) {
-    Optional<Account> known =
+    Optional<HubAccount> known =
         services.database().read(handle -> AccountTable.bySubject(handle, user.subjectDigest()));
-    if (known.filter(Account::disabled).isPresent()) {
+    if (known.filter(HubAccount::disabled).isPresent()) {
       throw new OidcFailure(OidcFailure.Kind.DISABLED, "The account is disabled.");
     }
     if (known.isEmpty()
@@ -123,9 +123,9 @@ final class OidcLogin {
           OidcFailure.Kind.CONFLICT,
           "The name belongs to a local account, or to another user of the provider.");
     }
-    Account account =
+    HubAccount account =
         known.orElseGet(() ->
-            Account.oidc(user.name(), user.displayName(), user.subjectDigest(), services.now()));
+            HubAccount.oidc(user.name(), user.displayName(), user.subjectDigest(), services.now()));
     String method = "%s, in the groups %s".formatted(METHOD, user.groups());
     return services
         .changes()
@@ -137,7 +137,7 @@ final class OidcLogin {
               if (known.isEmpty()) {
                 AccountTable.insert(handle, account);
               }
-              Account current =
+              HubAccount current =
                   AccountTable.lock(handle, account.id())
                       .filter(locked -> !locked.disabled())
                       .orElseThrow(() ->

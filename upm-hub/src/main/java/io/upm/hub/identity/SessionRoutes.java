@@ -57,21 +57,22 @@ final class SessionRoutes {
     RequestFields fields = call.fields("name", "password");
     String name = AccountNames.normalize(fields.requiredText("name"));
     String password = fields.verbatim("password").orElseThrow(() -> fields.missing("password"));
-    Optional<Account> known = services.database().read(handle -> AccountTable.byName(handle, name));
-    Optional<Account> verified = verify(call, name, known, password);
+    Optional<HubAccount> known =
+        services.database().read(handle -> AccountTable.byName(handle, name));
+    Optional<HubAccount> verified = verify(call, name, known, password);
     if (verified.isEmpty()) {
       services
           .changes()
           .recordFailedLogin(
-              known.map(Account::name).orElse(UNKNOWN_USER),
+              known.map(HubAccount::name).orElse(UNKNOWN_USER),
               call.address(),
               METHOD,
-              known.filter(Account::disabled).isPresent()
+              known.filter(HubAccount::disabled).isPresent()
                   ? "The account is disabled."
                   : "The name or the password is wrong.");
       throw wrongLogin();
     }
-    Account account = verified.get();
+    HubAccount account = verified.get();
     String secret =
         services
             .changes()
@@ -86,8 +87,8 @@ final class SessionRoutes {
     return services.replies().withSession(ApiReply.ok(services.replies().me(account)), secret);
   }
 
-  private Optional<Account> verify(
-      ApiCall call, String name, Optional<Account> known, String password) {
+  private Optional<HubAccount> verify(
+      ApiCall call, String name, Optional<HubAccount> known, String password) {
     return services
         .throttle()
         .attempt(
@@ -96,13 +97,13 @@ final class SessionRoutes {
             () ->
                 services
                         .passwords()
-                        .matches(password, known.map(Account::passwordHash).orElse(null))
+                        .matches(password, known.map(HubAccount::passwordHash).orElse(null))
                     ? known.filter(account -> !account.disabled())
-                    : Optional.<Account>empty());
+                    : Optional.<HubAccount>empty());
   }
 
   /** The password may have been reset while it was being checked. */
-  private static void requireUnchanged(Handle handle, Account verified) {
+  private static void requireUnchanged(Handle handle, HubAccount verified) {
     if (AccountTable.lock(handle, verified.id())
         .filter(
             now -> !now.disabled() && Objects.equals(now.passwordHash(), verified.passwordHash()))
@@ -152,7 +153,7 @@ final class SessionRoutes {
 
   private ApiReply changePassword(ApiCall call) {
     SignedIn user = services.users().require(call);
-    Account account = user.account();
+    HubAccount account = user.account();
     if (!account.isLocal()) {
       throw ApiProblem.conflict(
           "User %s signs in with the OIDC provider. Change the password there."

@@ -17,7 +17,7 @@ final class SessionTable {
   private SessionTable() {}
 
   /** Starts a session, and returns the value of its cookie. */
-  static String start(Handle handle, Account account, String address, Instant now) {
+  static String start(Handle handle, HubAccount account, String address, Instant now) {
     String secret = StoreKeys.newSecret();
     handle.execute("DELETE FROM sessions WHERE expires_at <= ?", now.toEpochMilli());
     handle.execute(
@@ -68,7 +68,7 @@ final class SessionTable {
     handle.execute("DELETE FROM sessions WHERE id = ?", id);
   }
 
-  static void endAll(Handle handle, Account account) {
+  static void endAll(Handle handle, HubAccount account) {
     handle.execute("DELETE FROM sessions WHERE user_id = ?", account.id());
   }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param id of the session or token
  * @param token empty for a session
  */
-record SignedIn(Account account, String id, Instant expires, Optional<TokenTable.View> token) {
+record SignedIn(HubAccount account, String id, Instant expires, Optional<TokenTable.View> token) {
   static final String VIA_SESSION = "session";
 
   Caller asCaller(String address) {

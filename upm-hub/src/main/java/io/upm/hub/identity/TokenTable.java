@@ -60,7 +60,7 @@ final class TokenTable {
                         Optional.of(row.token()))));
   }
 
-  static List<View> of(Handle handle, Account account, Instant now) {
+  static List<View> of(Handle handle, HubAccount account, Instant now) {
     return handle
         .select(
             "SELECT * FROM tokens WHERE user_id = ? AND expires_at > ? ORDER BY token_name",
@@ -79,7 +79,7 @@ final class TokenTable {
     handle.execute("DELETE FROM tokens WHERE id = ?", id);
   }
 
-  static void revokeAll(Handle handle, Account account) {
+  static void revokeAll(Handle handle, HubAccount account) {
     handle.execute("DELETE FROM tokens WHERE user_id = ?", account.id());
   }
 

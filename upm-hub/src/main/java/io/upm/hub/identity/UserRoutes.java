@@ -45,7 +45,7 @@ final class UserRoutes {
             .filter(account ->
                 filter.isFoundIn(
                     account.name(), account.displayName(), String.join(" ", account.groups())))
-            .map(Account::view)
+            .map(HubAccount::view)
             .toList());
   }
 
@@ -56,7 +56,7 @@ final class UserRoutes {
     String password =
         PasswordHasher.newPassword(fields).orElseThrow(() -> fields.missing("password"));
     var account =
-        Account.local(
+        HubAccount.local(
             name, displayName(fields).orElse(name), groups(fields, List.of()), services.now());
     if (find(name).isPresent()) {
       throw ApiProblem.conflict("User %s already exists. Choose another name.".formatted(name));
@@ -81,9 +81,9 @@ final class UserRoutes {
   }
 
   private ApiReply change(ApiCall call) {
-    Account before = target(call, "user.change");
+    HubAccount before = target(call, "user.change");
     RequestFields fields = call.fields("displayName", "password", "disabled", "groups");
-    Account after = changed(call.caller(), before, fields);
+    HubAccount after = changed(call.caller(), before, fields);
     Optional<String> password = PasswordHasher.newPassword(fields);
     if (password.isPresent() && !before.isLocal()) {
       throw ApiProblem.invalid(
@@ -105,7 +105,7 @@ final class UserRoutes {
                   diff.strip()),
               handle -> {
                 // Fields that the request omits keep what another request has just written.
-                Account current =
+                HubAccount current =
                     AccountTable.lock(handle, before.id())
                         .orElseThrow(() -> ApiProblem.notFound("User", before.name()));
                 AccountTable.update(handle, current, changed(call.caller(), current, fields));
@@ -121,8 +121,8 @@ final class UserRoutes {
     return ApiReply.ok(after.view());
   }
 
-  private static Account changed(Caller caller, Account before, RequestFields fields) {
-    Account after =
+  private static HubAccount changed(Caller caller, HubAccount before, RequestFields fields) {
+    HubAccount after =
         before.with(
             fields.has("displayName")
                 ? displayName(fields).orElse(before.name())
@@ -141,7 +141,7 @@ final class UserRoutes {
     return after;
   }
 
-  private static String diff(Account before, Account after) {
+  private static String diff(HubAccount before, HubAccount after) {
     return diffLine("displayName", before.displayName(), after.displayName())
         + diffLine("disabled", before.disabled(), after.disabled())
         + diffLine("groups", before.groups(), after.groups());
@@ -152,7 +152,7 @@ final class UserRoutes {
   }
 
   private ApiReply delete(ApiCall call) {
-    Account account = target(call, "user.delete");
+    HubAccount account = target(call, "user.delete");
     if (account.name().equals(call.caller().name())) {
       throw notYourself("delete your own account");
     }
@@ -176,7 +176,7 @@ final class UserRoutes {
   }
 
   private ApiReply revokeCredentials(ApiCall call) {
-    Account account = target(call, "user.revoke");
+    HubAccount account = target(call, "user.revoke");
     if (!call.dryRun()) {
       services
           .changes()
@@ -195,13 +195,13 @@ final class UserRoutes {
     return ApiReply.noContent();
   }
 
-  private Account target(ApiCall call, String action) {
+  private HubAccount target(ApiCall call, String action) {
     String name = AccountNames.normalize(call.path("user"));
     services.changes().requireManager(call, action, name);
     return find(name).orElseThrow(() -> ApiProblem.notFound("User", name));
   }
 
-  private Optional<Account> find(String name) {
+  private Optional<HubAccount> find(String name) {
     return services.database().read(handle -> AccountTable.byName(handle, name));
   }
 

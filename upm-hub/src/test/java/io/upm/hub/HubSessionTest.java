@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class HubLoginTest extends WithRunningHub {
+class HubSessionTest extends WithRunningHub {
   private static final String NEW_PASSWORD = " a new pässword 密码 ";
 
   @Override

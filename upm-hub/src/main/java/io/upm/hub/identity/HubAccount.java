@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param subjectDigest of the OIDC issuer and subject; null for a local user
  * @param groups sorted, and without the group of all users
  */
-record Account(
+record HubAccount(
     String id,
     String name,
     String displayName,
@@ -33,12 +33,12 @@ record Account(
       Instant created,
       @Nullable Instant lastLogin) {}
 
-  Account {
+  HubAccount {
     groups = groups.stream().distinct().sorted().toList();
   }
 
-  static Account local(String name, String displayName, List<String> groups, Instant now) {
-    return new Account(
+  static HubAccount local(String name, String displayName, List<String> groups, Instant now) {
+    return new HubAccount(
         StoreKeys.newId(now),
         name,
         displayName,
@@ -50,8 +50,8 @@ record Account(
         null);
   }
 
-  static Account oidc(String name, String displayName, String subjectDigest, Instant now) {
-    return new Account(
+  static HubAccount oidc(String name, String displayName, String subjectDigest, Instant now) {
+    return new HubAccount(
         StoreKeys.newId(now),
         name,
         displayName,
@@ -63,8 +63,8 @@ record Account(
         null);
   }
 
-  Account with(String newDisplayName, boolean nowDisabled, List<String> newGroups) {
-    return new Account(
+  HubAccount with(String newDisplayName, boolean nowDisabled, List<String> newGroups) {
+    return new HubAccount(
         id,
         name,
         newDisplayName,
