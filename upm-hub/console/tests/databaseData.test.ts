@@ -1,9 +1,14 @@
-import { expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { BackupList, DatabaseUserList, UnitSetDetail } from '../src/api';
 import { api, button, checkPage, field, openAs, reviewAndApply, row, see, uniqueName } from './browser';
 
 const SHOP = '/databases/local/shop';
 const SETS = '/clusters/local/projects/shop/unitsets';
+
+/** No runtime observes a changed spec here, so the recorded sets would wait for it in all later tests. */
+const SCRATCH = uniqueName('scratch');
+beforeAll(() => api('olivia', 'POST', SETS, { name: SCRATCH, engine: 'postgresql' }));
+afterAll(() => api('olivia', 'DELETE', `${SETS}/${SCRATCH}?confirm=${SCRATCH}`));
 
 const specOf = async (name: string) => (await api<UnitSetDetail>('olivia', 'GET', `${SETS}/${name}`)).spec;
 
@@ -41,18 +46,19 @@ test('a restore to a local time leads to the new database, which is then deleted
 });
 
 test('a schedule is set and removed, and a backup is taken and deleted', async () => {
-  const page = await openAs('olivia', `${SHOP}/reports/backups`);
+  const page = await openAs('olivia', `${SHOP}/${SCRATCH}/backups`);
   const dialog = page.getByRole('dialog');
   await button(page, 'Set up schedule').click();
   await field(dialog, 'Full backups').selectOption('Every hour');
   await field(dialog, 'Retention').fill('30d');
   await checkPage(page, 'database-schedule');
   await reviewAndApply(page, 'Save');
-  expect((await specOf('reports')).backup).toEqual({ store: 's3', schedule: '0 * * * *', keepFor: '30d' });
+  expect((await specOf(SCRATCH)).backup).toEqual({ store: 's3', schedule: '0 * * * *', keepFor: '30d' });
   await button(page, 'Remove schedule').click();
   await button(dialog, 'Remove schedule').click();
   await see(page.getByText('This database is not backed up automatically.'));
 
+  await page.goto(`${SHOP}/reports/backups`);
   await button(page, 'Back up now').click();
   await field(dialog, 'Method').selectOption('Logical backup');
   await see(dialog.getByRole('button', { name: 'Review', disabled: true }));
@@ -67,7 +73,7 @@ test('a schedule is set and removed, and a backup is taken and deleted', async (
 });
 
 test('a parameter is found, checked, saved after its plan, and reset', async () => {
-  const page = await openAs('olivia', `${SHOP}/reports/parameters`);
+  const page = await openAs('olivia', `${SHOP}/${SCRATCH}/parameters`);
   const dialog = page.getByRole('dialog');
   const input = page.getByRole('textbox', { name: 'max_connections', exact: true });
   await page.getByRole('searchbox').fill('max connections');
@@ -79,9 +85,9 @@ test('a parameter is found, checked, saved after its plan, and reset', async () 
   await see(dialog.getByText('take effect only after a restart'));
   await button(dialog, 'Save').click();
   await dialog.waitFor({ state: 'detached' });
-  expect(await specOf('reports')).toMatchObject({ parameters: { max_connections: '321' } });
+  expect(await specOf(SCRATCH)).toMatchObject({ parameters: { max_connections: '321' } });
 
-  await page.goto(`${SHOP}/reports/parameters?show=changed`);
+  await page.goto(`${SHOP}/${SCRATCH}/parameters?show=changed`);
   await button(page, 'Reset max_connections to its default').click();
   await button(page, 'Review and save').click();
   await button(dialog, 'Save').click();
@@ -91,7 +97,7 @@ test('a parameter is found, checked, saved after its plan, and reset', async () 
   await field(dialog, 'Name').fill('app.tenant');
   await field(dialog, 'Value').fill('blue');
   await button(dialog, 'Review').click();
-  await see(dialog.getByText('upm set reports app.tenant=blue'));
+  await see(dialog.getByText(`upm set ${SCRATCH} app.tenant=blue`));
 });
 
 test('a developer creates a database and a user, changes the grants, and deletes both', async () => {

@@ -66,16 +66,14 @@ test('a viewer reads the YAML with the keyboard, and is told why the rest is dis
   await see(page.getByRole('heading', { name: 'Not found' }));
 });
 
-test('the timeline has the phases of a switchover, and who changed what', async () => {
-  const operations = '/clusters/local/projects/shop/unitsets/orders/operations';
-  await api('olivia', 'POST', operations, { operation: 'pause' });
-  await api('olivia', 'POST', operations, { operation: 'resume' });
+test('the timeline has the phases of a switchover, and who did what', async () => {
+  await api('dev', 'POST', '/clusters/local/projects/shop/unitsets/orders/connection/reveal', { secret: 'orders-reader-connection' });
   const page = await openAs('vera', `${SHOP}/orders/events`);
-  await see(page.getByRole('listitem').filter({ hasText: 'Resume changes' }).getByText('by olivia'));
+  await see(page.getByRole('listitem').filter({ hasText: 'Credentials read' }).getByText('by dev'));
   await see(page.getByText('<img src=x onerror=alert(1)>'));
   await page.getByLabel('Kind of event').selectOption('Failovers and switchovers');
   await see(page.getByRole('list', { name: 'Phases' }).getByRole('listitem'));
-  expect(await page.getByText('by olivia').count()).toBe(0);
+  expect(await page.getByText('by dev').count()).toBe(0);
   await checkPage(page, 'database-events');
   await page.getByRole('searchbox').fill('no such event');
   await see(page.getByText('Nothing matches'));

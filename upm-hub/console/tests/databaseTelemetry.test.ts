@@ -26,13 +26,12 @@ test('logs are merged, searched, followed, downloaded and shown side by side', a
   await page.reload();
   await expect.poll(() => log.getByRole('columnheader').count()).toBe(3);
   await checkPage(page, 'database-logs-columns');
+
+await page.getByLabel('Previous container').check();
+await see(page.getByText(/There is no such log.*orders-1/));
 });
 
-test('a unit without a log is named, and the others are still shown', async () => {
-  const page = await openAs('vera', `${SHOP}/reports/logs`);
-  await see(page.getByRole('log').getByText('reports-0', { exact: true }));
-  await see(page.getByText('There is no such log'));
-});
+
 
 test('metrics start with the usual charts, and others can be found and pinned', async () => {
   const page = await openAs('vera', `${SHOP}/orders/metrics`);

@@ -11,9 +11,9 @@ import { Loading } from '../shared/QueryState';
 import { Facts } from '../shared/Section';
 import { useDatabase } from './context';
 
-/** These entries come first. Every other one may contain the password, and is masked. */
-const PLAIN = ['host', 'port', 'database', 'username'];
-const ORDER = [...PLAIN, 'password', 'uri'];
+const ORDER = ['host', 'port', 'database', 'username', 'password', 'uri'];
+/** Any other entry may contain the password, and is masked. */
+const PLAIN = ['host', 'port', 'database', 'username', 'type', 'provider', 'ca.crt'];
 const MASK = '••••••••••••';
 
 /** Reads a connection Secret, which the hub audits. It is forgotten when the dialog closes. */

@@ -73,7 +73,7 @@ export function ChartCard({ metric, samples, pinned, onTogglePin }: Props) {
             onChange={setVariant}
             options={[
               { value: TOTAL, label: t('metrics.total') },
-              ...variants.map((value) => ({ value, label: value })),
+              ...variants.map((value) => ({ value, label: value.replace(/(^|, )\w+=/g, '$1') })),
             ]}
           />
         )}

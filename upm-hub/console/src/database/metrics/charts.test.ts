@@ -34,7 +34,7 @@ it('draws one line for each unit on one time axis, with gaps only for missing sa
 it('adds up counts, but not sizes', () => {
   const heap = [series('x_heap_bytes', [1], { kind: 'used' }), series('x_heap_bytes', [9], { kind: 'limit' })];
   const metrics = listMetrics([...units, { unit: 'c', timestamps: [10], series: heap }]);
-  expect(metrics.map(defaultVariant)).toEqual(['kind=limit', TOTAL]);
+  expect(metrics.map(defaultVariant)).toEqual(['kind=used', TOTAL]);
 });
 
 it.each([

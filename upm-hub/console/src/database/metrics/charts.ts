@@ -59,7 +59,8 @@ export function listMetrics(units: UnitSamples[]): Metric[] {
 /** Rates and counts add up. Sizes and ages may not: their labels can be "used" and "limit". */
 export function defaultVariant(metric: Metric): string {
   const addsUp = metric.rate || !/_(bytes|seconds|age|info|status|code)$/.test(metric.name);
-  return addsUp ? TOTAL : (metric.variants[0] ?? TOTAL);
+  if (addsUp || (metric.name.endsWith('_bytes') && metric.variants[0]?.startsWith('database='))) return TOTAL;
+return metric.variants.find((variant) => /=(data|used)$/.test(variant)) ?? metric.variants[0] ?? TOTAL;
 }
 
 export function timeAxis(units: UnitSamples[]): number[] {
