@@ -7,16 +7,20 @@ const SETS = '/clusters/local/projects/shop/unitsets';
 
 /** No runtime observes a changed spec here, so the recorded sets would wait for it in all later tests. */
 const SCRATCH = uniqueName('scratch');
-beforeAll(() => api('olivia', 'POST', SETS, { name: SCRATCH, engine: 'postgresql' }));
+beforeAll(() =>
+  api('olivia', 'POST', SETS, { name: SCRATCH, engine: 'postgresql', version: '17.10', mode: 'rpl_async' }),
+);
 afterAll(() => api('olivia', 'DELETE', `${SETS}/${SCRATCH}?confirm=${SCRATCH}`));
 
 const specOf = async (name: string) => (await api<UnitSetDetail>('olivia', 'GET', `${SETS}/${name}`)).spec;
 
 test('a restore to a local time leads to the new database, which is then deleted', async () => {
   const name = uniqueName('copy');
-  const { restorableFrom } = await api<BackupList>('olivia', 'GET', `${SETS}/orders/backups`);
+  // The log backups of this set cover the time. Otherwise the hub would wait for an agent to archive more.
+  const sets = '/clusters/local/projects/analytics/unitsets';
+  const { restorableFrom } = await api<BackupList>('admin', 'GET', `${sets}/warehouse/backups`);
   const target = new Date(Date.parse(restorableFrom!) + 1000);
-  const page = await openAs('olivia', `${SHOP}/orders/backups`, { timezoneId: 'Asia/Shanghai' });
+  const page = await openAs('admin', '/databases/local/analytics/warehouse/backups', { timezoneId: 'Asia/Shanghai' });
   const dialog = page.getByRole('dialog');
   await see(row(page, 'Succeeded'));
   await checkPage(page, 'database-backups');
@@ -29,9 +33,9 @@ test('a restore to a local time leads to the new database, which is then deleted
   await checkPage(page, 'database-restore');
   await reviewAndApply(page, 'Restore');
 
-  await page.waitForURL(`${SHOP}/${name}`);
+  await page.waitForURL(`/databases/local/analytics/${name}`);
   await see(page.getByRole('heading', { name: `${name} is starting from a backup` }));
-  expect(await specOf(name)).toMatchObject({
+  expect((await api<UnitSetDetail>('admin', 'GET', `${sets}/${name}`)).spec).toMatchObject({
     restoreFrom: { parameters: { until: `${target.toISOString().slice(0, 19)}Z` } },
   });
   await checkPage(page, 'database-restoring');
@@ -146,8 +150,9 @@ test('what an engine lacks is hidden', async () => {
   const page = await openAs('admin', `${SHOP}/sessions/access`);
   await see(button(page, 'Create user'));
   expect(await button(page, 'Create database').count()).toBe(0);
-  await page.goto('/databases/local/analytics/registry/backups');
+  await page.goto('/databases/local/analytics/events/backups');
   await see(page.getByText('This engine has no backups to a bucket'));
-  await see(page.getByText('etcd 3.6'));
+  await page.goto('/databases/local/analytics/registry/backups');
+  await see(button(page, 'Back up now'));
   await page.getByRole('link', { name: 'Databases & users' }).waitFor({ state: 'detached' });
 });

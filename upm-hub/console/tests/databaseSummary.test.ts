@@ -67,7 +67,9 @@ test('a viewer reads the YAML with the keyboard, and is told why the rest is dis
 });
 
 test('the timeline has the phases of a switchover, and who did what', async () => {
-  await api('dev', 'POST', '/clusters/local/projects/shop/unitsets/orders/connection/reveal', { secret: 'orders-reader-connection' });
+  await api('dev', 'POST', '/clusters/local/projects/shop/unitsets/orders/connection/reveal', {
+    secret: 'orders-reader-connection',
+  });
   const page = await openAs('vera', `${SHOP}/orders/events`);
   await see(page.getByRole('listitem').filter({ hasText: 'Credentials read' }).getByText('by dev'));
   await see(page.getByText('<img src=x onerror=alert(1)>'));

@@ -27,11 +27,9 @@ test('logs are merged, searched, followed, downloaded and shown side by side', a
   await expect.poll(() => log.getByRole('columnheader').count()).toBe(3);
   await checkPage(page, 'database-logs-columns');
 
-await page.getByLabel('Previous container').check();
-await see(page.getByText(/There is no such log.*orders-1/));
+  await page.getByLabel('Previous container').check();
+  await see(page.getByText(/There is no such log.*orders-1/));
 });
-
-
 
 test('metrics start with the usual charts, and others can be found and pinned', async () => {
   const page = await openAs('vera', `${SHOP}/orders/metrics`);

@@ -2,6 +2,7 @@ import { Alert, Checkbox, FormSelect, FormSelectOption, Label, type LabelProps }
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Option } from '../shared/Field';
+import { NONE, useFormat } from '../shared/format';
 import { useReadinessTone } from './context';
 
 interface ControlProps<T> {
@@ -71,4 +72,11 @@ export function UnitErrors({ units, errors }: { units: string[]; errors: (string
         </Alert>
       ),
   );
+}
+
+/** How long a backup or an action took. An object that was recreated from a bucket is younger than its end. */
+export function Duration({ created, ended = '' }: { created: string; ended?: string }) {
+  const format = useFormat();
+  const millis = Date.parse(ended) - Date.parse(created);
+  return millis >= 0 ? format.duration(millis) : NONE;
 }

@@ -16,8 +16,9 @@ import { Empty, QueryState } from '../../shared/QueryState';
 import { Section } from '../../shared/Section';
 import { Time } from '../../shared/Time';
 import { useDatabase, useDenial } from '../context';
-import { PhaseLabel } from '../controls';
+import { Duration, PhaseLabel } from '../controls';
 import { BackupDialog } from './BackupDialog';
+import { firstWholeSecond } from './pointInTime';
 import { RestoreDialog } from './RestoreDialog';
 import { ScheduleSection } from './ScheduleSection';
 import './backups.css';
@@ -133,7 +134,7 @@ function Figures({ list }: { list: BackupList }) {
               {list.restorableUntil ? <Time value={list.restorableUntil} /> : t('backups.untilNow')}
             </>,
             <>
-              {exact(list.restorableFrom)} –{' '}
+              {exact(firstWholeSecond(list.restorableFrom))} –{' '}
               {list.restorableUntil ? exact(list.restorableUntil) : t('backups.untilNow')}
             </>,
           )
@@ -196,12 +197,21 @@ function BackupTable({ onOpen }: { onOpen: (dialog: OpenDialog) => void }) {
                 title: t('column.content'),
                 cell: (backup) => <span className="upm-nowrap">{t(`backups.content.${backup.content}`)}</span>,
               },
-              { title: t('column.started'), cell: (backup) => <Time value={backup.created} /> },
+              {
+                title: t('column.time'),
+                cell: ({ created, ended = created }) => (
+                  <>
+                    <Time value={ended} />
+                    <div className="upm-subtle upm-small">
+                      <Time value={ended} absolute />
+                    </div>
+                  </>
+                ),
+              },
               {
                 title: t('column.duration'),
                 kind: 'number',
-                cell: ({ created, ended }) =>
-                  ended && ended >= created ? format.duration(Date.parse(ended) - Date.parse(created)) : NONE,
+                cell: (backup) => <Duration {...backup} />,
               },
               {
                 title: t('column.size'),

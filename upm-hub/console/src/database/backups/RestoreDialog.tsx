@@ -10,7 +10,7 @@ import { useFormat } from '../../shared/format';
 import { databasePath } from '../../shared/paths';
 import { useDatabase } from '../context';
 import { ChoiceField } from '../../shared/ChoiceField';
-import { localZoneName, parseWallClock, toRfc3339, toWallClock, type Zone } from './pointInTime';
+import { firstWholeSecond, localZoneName, parseWallClock, toRfc3339, toWallClock, type Zone } from './pointInTime';
 
 type Target = 'latest' | 'backup' | 'time';
 
@@ -53,7 +53,7 @@ export function RestoreDialog({ list, backup, scheduled, onClose }: Props) {
   return (
     <ChangeDialog
       title={t('restore.title', { name: path.name })}
-      description={t('restore.description')}
+      description={t(list.pointInTime && target !== 'backup' ? 'restore.descriptionWithLogs' : 'restore.description')}
       submitLabel={t('restore.submit')}
       incomplete={(target === 'time' && time.error) || unitsError}
       request={(options) => restore({ path: { cluster: path.cluster, project: path.project }, body, ...options })}
@@ -108,7 +108,9 @@ export function RestoreDialog({ list, backup, scheduled, onClose }: Props) {
   );
 }
 
-function usePointInTime({ restorableFrom, restorableUntil }: BackupList) {
+function usePointInTime(list: BackupList) {
+  const { restorableUntil } = list;
+  const restorableFrom = list.restorableFrom && firstWholeSecond(list.restorableFrom);
   const { t } = useTranslation('database');
   const [opened] = useState(() => new Date());
   const [zone, setZone] = useState<Zone>('local');

@@ -10,6 +10,7 @@ import {
   type EngineAction,
 } from '../../api';
 import { labelOf } from '../../forms/schema';
+import { validate } from '../../forms/validate';
 import { ActionButton } from '../../shared/ActionButton';
 import { ChangeDialog } from '../../shared/ChangeDialog';
 import { DataTable } from '../../shared/DataTable';
@@ -19,7 +20,7 @@ import { QueryState } from '../../shared/QueryState';
 import { Section } from '../../shared/Section';
 import { Time } from '../../shared/Time';
 import { useDatabase, useDenial, useOwnEngine } from '../context';
-import { defaultActionFirst } from './backupSchemas';
+import { defaultActionFirst, remainingParameters } from './backupSchemas';
 import { useStoreChoice } from './useStoreChoice';
 
 /** The defaults of spec.backup. */
@@ -132,7 +133,10 @@ function PolicyDialog({
   const { path, detail } = useDatabase();
   const engine = useOwnEngine().data;
   const mode = engine?.modes.find(({ name }) => name === detail.row.mode);
-  const offered = defaultActionFirst(actions, engine, detail.row.mode);
+  // A schedule can't give an action parameters of its own.
+  const offered = defaultActionFirst(actions, engine, detail.row.mode).filter(
+    (one) => validate(remainingParameters(one), {}).length === 0,
+  );
   const { store, field, missing, creation } = useStoreChoice(policy?.store);
   const zones = useId();
   const { values, update, bind } = useForm({
@@ -153,7 +157,7 @@ function PolicyDialog({
     schedule: optional(values.schedule),
     timeZone: optional(values.timeZone),
     keepFor: optional(values.keepFor),
-    action: action === mode?.backupAction && !policy?.action ? undefined : optional(action),
+    action: optional(mode && !mode.backupAction ? action : values.action),
     archiveLogs: values.archiveLogs && policy?.archiveLogs === undefined ? undefined : values.archiveLogs,
     logSchedule: optional(values.logSchedule),
     verify: !values.verify && policy?.verify === undefined ? undefined : values.verify,

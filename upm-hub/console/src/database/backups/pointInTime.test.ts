@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { localZoneName, parseWallClock, toWallClock } from './pointInTime';
+import { firstWholeSecond, localZoneName, parseWallClock, toWallClock } from './pointInTime';
 
 beforeEach(() => vi.stubEnv('TZ', 'Europe/Berlin'));
 afterEach(() => vi.unstubAllEnvs());
@@ -24,4 +24,9 @@ it('names the zone with its offset at that time', () => {
     '2026-07-22 10:15:07',
     'Europe/Berlin (UTC+02:00)',
   ]);
+});
+
+it('starts a range at its first whole second', () => {
+  expect(firstWholeSecond('2026-11-22T10:15:07.717004Z')).toBe('2026-11-22T10:15:08Z');
+  expect(firstWholeSecond('2026-11-22T10:15:07Z')).toBe('2026-11-22T10:15:07Z');
 });

@@ -39,3 +39,8 @@ export function localZoneName(at: Date): string {
   const offset = `${minutes < 0 ? '-' : '+'}${twoDigits(Math.abs(minutes) / 60)}:${twoDigits(Math.abs(minutes) % 60)}`;
   return `${Intl.DateTimeFormat().resolvedOptions().timeZone} (UTC${offset})`;
 }
+
+/** Rounds the start of a range up, so that the time that is shown can itself be restored. */
+export function firstWholeSecond(time: string): string {
+  return toRfc3339(new Date(Math.ceil(Date.parse(time) / 1000) * 1000));
+}

@@ -60,7 +60,7 @@ export function listMetrics(units: UnitSamples[]): Metric[] {
 export function defaultVariant(metric: Metric): string {
   const addsUp = metric.rate || !/_(bytes|seconds|age|info|status|code)$/.test(metric.name);
   if (addsUp || (metric.name.endsWith('_bytes') && metric.variants[0]?.startsWith('database='))) return TOTAL;
-return metric.variants.find((variant) => /=(data|used)$/.test(variant)) ?? metric.variants[0] ?? TOTAL;
+  return metric.variants.find((variant) => /=(data|used)$/.test(variant)) ?? metric.variants[0] ?? TOTAL;
 }
 
 export function timeAxis(units: UnitSamples[]): number[] {

@@ -7,11 +7,11 @@ import { ActionButton } from '../../shared/ActionButton';
 import { ChangeDialog } from '../../shared/ChangeDialog';
 import { CodeBlock } from '../../shared/CommandLine';
 import { DataTable } from '../../shared/DataTable';
-import { NONE, useFormat } from '../../shared/format';
+
 import { Facts, Section } from '../../shared/Section';
 import { Time } from '../../shared/Time';
 import { useDatabase, useDenial } from '../context';
-import { PhaseLabel } from '../controls';
+import { Duration, PhaseLabel } from '../controls';
 import { CallProgress } from './CallProgress';
 
 export const isActive = (run: OperationRecord) => run.phase === 'Pending' || run.phase === 'Running';
@@ -68,7 +68,11 @@ export function OperationRun({ run, chosen, onKeep, onClose }: RunProps) {
           )
         }
       >
-        {isActive(run) ? <CallProgress {...run} /> : <Outcome run={run} />}
+        {isActive(run) ? (
+          <CallProgress {...run} message={run.message || t(`phase.${run.phase}`)} />
+        ) : (
+          <Outcome run={run} />
+        )}
         {run.waitingFor && (
           <Alert
             variant="info"
@@ -107,7 +111,7 @@ function Outcome({ run }: { run: OperationRecord }) {
 
 export function OperationHistory({ runs, onChoose }: { runs: OperationRecord[]; onChoose: (name: string) => void }) {
   const { t } = useTranslation('database');
-  const format = useFormat();
+
   return (
     <Section title={t('operations.history')} description={t('operations.historyHelp')}>
       {runs.length === 0 ? (
@@ -132,7 +136,7 @@ export function OperationHistory({ runs, onChoose }: { runs: OperationRecord[]; 
             {
               title: t('column.duration'),
               kind: 'number',
-              cell: (run) => (run.ended ? format.duration(Date.parse(run.ended) - Date.parse(run.created)) : NONE),
+              cell: (run) => <Duration {...run} />,
             },
             { title: t('column.message'), cell: (run) => <span className="upm-db-clamp">{run.message}</span> },
           ]}

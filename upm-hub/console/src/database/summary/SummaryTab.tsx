@@ -56,9 +56,9 @@ function RunningOperations() {
   const { t } = useTranslation('database');
   const { path, detail } = useDatabase();
   const { calls, concerns } = detail.status;
-const reported = useOperations().data?.progress;
-// A rollout that is stuck repeats the problem that is shown above it.
-const progress = concerns.some(({ message }) => message && reported?.includes(message)) ? undefined : reported;
+  const reported = useOperations().data?.progress;
+  // A rollout that is stuck repeats the problem that is shown above it.
+  const progress = concerns.some(({ message }) => message && reported?.includes(message)) ? undefined : reported;
   if (!progress && calls.length === 0) return null;
   return (
     <Section title={t('summary.running')}>

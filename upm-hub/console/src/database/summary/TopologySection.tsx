@@ -44,7 +44,10 @@ export function TopologySection() {
                 title: t('column.role'),
                 cell: (unit) => <span className="upm-nowrap">{roleName(unit.role) || NONE}</span>,
               },
-              { title: t('column.status'), cell: (unit) => <Readiness ready={unit.ready} text={unit.state === 'unknown' ? '' : unit.state} /> },
+              {
+                title: t('column.status'),
+                cell: (unit) => <Readiness ready={unit.ready} text={unit.state === 'unknown' ? '' : unit.state} />,
+              },
               rows.some((unit) => unit.lagSeconds !== undefined) && {
                 title: t('column.lag'),
                 kind: 'number',

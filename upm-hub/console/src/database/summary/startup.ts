@@ -11,9 +11,12 @@ export function isStarting({ row }: UnitSetDetail): boolean {
   return row.health === 'changing' && (row.state === 'Starting' || row.readyUnits === 0);
 }
 
-/** spec.restoreFrom remains after the restore, so a later start lists the step too. */
-export function isRestore({ spec }: UnitSetDetail): boolean {
-  return spec.restoreFrom !== undefined;
+const FIRST_START_MILLIS = 600_000;
+
+/** spec.restoreFrom remains after the restore. It only counts for a set that has been starting since its creation. */
+export function isRestore({ spec, row, status }: UnitSetDetail): boolean {
+  const isFirstStart = Date.parse(row.since ?? row.created) - Date.parse(row.created) < FIRST_START_MILLIS;
+  return spec.restoreFrom !== undefined && (isFirstStart || status.calls.length > 0);
 }
 
 export function startupSteps(detail: UnitSetDetail): Step[] {
