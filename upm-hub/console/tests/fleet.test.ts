@@ -3,14 +3,13 @@ import type { ClusterList, ProblemList, UnitSetList } from '../src/api';
 import { api, button, checkPage, field, openAs, row, see, uniqueName } from './browser';
 
 test('the overview counts databases, and explains each problem', async () => {
-  const { counts, items } = await api<ProblemList>('admin', 'GET', '/problems');
-  expect(items).not.toEqual([]);
-  const worst = items[0]!;
+  const { counts } = await api<ProblemList>('admin', 'GET', '/problems');
   const page = await openAs('admin', '/');
-  const problem = page
-    .getByRole('listitem')
-    .filter({ has: page.getByRole('heading', { name: worst.unitSet.name, exact: true }) });
-  await see(problem.getByText(worst.concerns[0]!.advice));
+  const problem = page.getByRole('listitem').filter({ has: page.getByRole('heading', { name: 'billing' }) });
+  for (const text of ['No writes', 'ImagePullBackOff', 'What to do:']) await see(problem.getByText(text));
+  expect(await problem.getByRole('link', { name: 'Investigate' }).getAttribute('href')).toBe(
+    '/databases/local/shop/billing',
+  );
   await checkPage(page, 'overview');
   await page.getByRole('link', { name: `Healthy ${counts.healthy}` }).click();
   await page.waitForURL('/databases?health=healthy');

@@ -17,6 +17,15 @@ test('a plugin is installed with an image, and removed', async () => {
   await expect.poll(() => field(dialog, 'Source').getAttribute('aria-invalid')).toBe('true');
   await checkPage(page, 'plugins-install-invalid');
   await field(dialog, 'Source').fill('oci://registry.example.com/upm/demo');
+  // What is typed during the dry run was not reviewed, so it must not be applied.
+  await page.route(
+    /dryRun/,
+    async (route) => {
+      await field(dialog, 'Image 1').fill('registry.example.com/unreviewed');
+      await route.continue();
+    },
+    { times: 1 },
+  );
   const applied = page.waitForResponse(
     (response) => response.request().method() === 'POST' && !response.url().includes('dryRun'),
   );

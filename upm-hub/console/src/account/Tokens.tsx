@@ -1,7 +1,8 @@
-import { Alert, AlertActionCloseButton, Button } from '@patternfly/react-core';
+import { AlertActionCloseButton, Button } from '@patternfly/react-core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { createToken, listTokens, revokeToken, type Token } from '../api';
+import { Alert } from '../shared/Alert';
 import { CommandLine } from '../shared/CommandLine';
 import { DataTable } from '../shared/DataTable';
 import { CheckField, TextField } from '../shared/Field';

@@ -1,4 +1,4 @@
-import { Alert, Button, TextInput } from '@patternfly/react-core';
+import { Button, TextInput } from '@patternfly/react-core';
 import DownloadIcon from '@patternfly/react-icons/dist/esm/icons/download-icon';
 import SearchIcon from '@patternfly/react-icons/dist/esm/icons/search-icon';
 import { keepPreviousData, useMutation } from '@tanstack/react-query';
@@ -6,6 +6,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { listAudit, verifyAudit, type AuditEntry, type AuditVerification } from '../api';
 import { client } from '../api/client.gen';
+import { Alert } from '../shared/Alert';
 import { CommandLine } from '../shared/CommandLine';
 import { DataTable } from '../shared/DataTable';
 import { buildFilter } from '../shared/filter';

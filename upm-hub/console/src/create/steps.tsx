@@ -1,7 +1,8 @@
-import { Alert, Button } from '@patternfly/react-core';
+import { Button } from '@patternfly/react-core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NewUnitSet } from '../api';
+import { Alert } from '../shared/Alert';
 import { BackupStoreDialog } from '../shared/BackupStoreDialog';
 import { ChoiceField } from '../shared/ChoiceField';
 import { CheckField, SelectField, TextField } from '../shared/Field';

@@ -33,6 +33,8 @@ export default function DatabasesPage() {
   };
   const list = useApi(keys.fleet('unitsets', query), (signal) => listUnitSets({ query, signal }), {
     placeholderData: keepPreviousData,
+    // Health also changes when a grace period ends, which the stream may not announce.
+    refetchInterval: 30_000,
   });
   const noMatch = (
     <Empty

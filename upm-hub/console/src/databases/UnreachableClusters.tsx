@@ -1,6 +1,6 @@
-import { Alert } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
 import type { Cluster } from '../api';
+import { Alert } from '../shared/Alert';
 import { useFormat } from '../shared/format';
 
 export function UnreachableClusters({ clusters }: { clusters: Cluster[] }) {

@@ -1,10 +1,11 @@
-import { Alert, Button, Form, Title } from '@patternfly/react-core';
+import { Button, Form, Title } from '@patternfly/react-core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, Navigate, useLocation, useNavigate, useSearchParams } from 'react-router';
 import { signIn, signInWithLink, type Me, type SessionState } from '../api';
 import { ActionButton } from '../shared/ActionButton';
+import { Alert } from '../shared/Alert';
 import { CommandLine } from '../shared/CommandLine';
 import { FieldErrors, TextField } from '../shared/Field';
 import { useForm } from '../shared/form';

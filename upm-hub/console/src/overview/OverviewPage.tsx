@@ -1,4 +1,3 @@
-import { Alert } from '@patternfly/react-core';
 import CheckCircleIcon from '@patternfly/react-icons/dist/esm/icons/check-circle-icon';
 import { keepPreviousData } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
@@ -7,6 +6,7 @@ import { listAudit, listProblems, type HealthCounts } from '../api';
 import { CreateDatabaseButton, NoDatabases } from '../databases/CreateDatabaseButton';
 import { UnreachableClusters } from '../databases/UnreachableClusters';
 import { useAccess } from '../shared/access';
+import { Alert } from '../shared/Alert';
 import { HEALTH, HEALTHS } from '../shared/HealthLabel';
 import { keys } from '../shared/keys';
 import { PageHeader } from '../shared/PageHeader';
@@ -104,6 +104,8 @@ export default function OverviewPage() {
   const query = { cursor: useSearchParams()[0].get('cursor') ?? undefined, limit: 20 };
   const problems = useApi(keys.fleet('problems', query), (signal) => listProblems({ query, signal }), {
     placeholderData: keepPreviousData,
+    // Health also changes when a grace period ends, which the stream may not announce.
+    refetchInterval: 30_000,
   });
   return (
     <>

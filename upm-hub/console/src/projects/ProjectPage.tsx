@@ -1,4 +1,3 @@
-import { Alert } from '@patternfly/react-core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate, useParams } from 'react-router';
@@ -7,6 +6,7 @@ import { CreateDatabaseButton } from '../databases/CreateDatabaseButton';
 import { DatabaseTable } from '../databases/DatabaseTable';
 import { useAccess } from '../shared/access';
 import { ActionButton } from '../shared/ActionButton';
+import { Alert } from '../shared/Alert';
 import { ChangeDialog } from '../shared/ChangeDialog';
 import { buildFilter } from '../shared/filter';
 import { keys } from '../shared/keys';

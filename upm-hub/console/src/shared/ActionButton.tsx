@@ -1,28 +1,30 @@
 import { Button, Tooltip, type ButtonProps } from '@patternfly/react-core';
-import { useId } from 'react';
+import { useId, useRef } from 'react';
 
 interface Props extends Omit<ButtonProps, 'isDisabled' | 'isAriaDisabled' | 'ref'> {
   /** Disables the button. It stays focusable, and shows this as its tooltip. */
   disabledReason?: string | false;
 }
 
+// Screen readers expect content inside of a landmark.
+const landmark = () =>
+  document.querySelector<HTMLElement>('[role=dialog]') ?? document.querySelector('main') ?? document.body;
+
 export function ActionButton({ disabledReason, ...props }: Props) {
   const id = useId();
-  if (!disabledReason) return <Button {...props} />;
+  const button = useRef<HTMLButtonElement>(null);
+  // The tooltip is a sibling, so that the button keeps the focus when it is enabled or disabled.
   return (
     <>
-      <Tooltip
-        content={disabledReason}
-        aria="none"
-        appendTo={() =>
-          document.querySelector<HTMLElement>('[role=dialog]') ?? document.querySelector('main') ?? document.body
-        }
-      >
-        <Button {...props} isAriaDisabled aria-describedby={id} />
-      </Tooltip>
-      <span id={id} hidden>
-        {disabledReason}
-      </span>
+      <Button {...props} {...(disabledReason && { isAriaDisabled: true, 'aria-describedby': id })} ref={button} />
+      {disabledReason && (
+        <>
+          <Tooltip content={disabledReason} aria="none" triggerRef={button} appendTo={landmark} />
+          <span id={id} hidden>
+            {disabledReason}
+          </span>
+        </>
+      )}
     </>
   );
 }

@@ -43,16 +43,17 @@ export function ChangeDialog({
   const { t } = useTranslation();
   const [typed, setTyped] = useState('');
   const hasForm = Boolean(children);
-  const dryRun = async () => (await request({ query: { dryRun: true } })).data;
+  const dryRun = async (send: ChangeRequest) => (await send({ query: { dryRun: true } })).data;
   const onSubmit = useMutation({ mutationFn: dryRun });
   const onOpen = useQuery({
     queryKey: ['dry-run', useId()],
-    queryFn: dryRun,
+    queryFn: () => dryRun(request),
     enabled: !hasForm,
     gcTime: 0,
     staleTime: Infinity,
   });
-  const apply = useApplyChange(request, (change) => {
+  // What is applied is what was reviewed, even if the user kept typing during the dry run.
+  const apply = useApplyChange(onSubmit.variables ?? request, (change) => {
     onClose();
     onDone?.(change);
   });
@@ -69,7 +70,7 @@ export function ChangeDialog({
   function submit() {
     if (busy || disabledReason) return;
     if (planned) apply.mutate(planned);
-    else if (hasForm) onSubmit.mutate();
+    else if (hasForm) onSubmit.mutate(request);
     else void onOpen.refetch();
   }
 

@@ -1,7 +1,8 @@
-import { Alert, Label, type LabelProps } from '@patternfly/react-core';
+import { Label, type LabelProps } from '@patternfly/react-core';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Change, ObjectPlan, UnitPlan } from '../api';
+import { Alert } from './Alert';
 import { CodeBlock, CommandLine, Diff } from './CommandLine';
 import { DataTable } from './DataTable';
 import { NONE } from './format';

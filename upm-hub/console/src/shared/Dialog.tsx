@@ -1,5 +1,7 @@
-import { Form, Modal, ModalBody, ModalFooter, ModalHeader } from '@patternfly/react-core';
+import { Button, Form, Modal, ModalBody, ModalFooter, ModalHeader } from '@patternfly/react-core';
+import TimesIcon from '@patternfly/react-icons/dist/esm/icons/times-icon';
 import { useEffect, useId, useRef, type ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
 import { FieldErrors } from './Field';
 import type { ApiError } from './problem';
 import { ProblemAlert } from './QueryState';
@@ -32,6 +34,7 @@ export function Dialog({
   onClose,
   children,
 }: Props) {
+  const { t } = useTranslation();
   const id = useId();
   const content = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -44,7 +47,11 @@ export function Dialog({
     return () => cancelAnimationFrame(frame);
   }, [error, step]);
   return (
-    <Modal isOpen variant={size} position="top" onClose={onClose} aria-labelledby={`${id}-title`}>
+    <Modal isOpen variant={size} position="top" onEscapePress={onClose} aria-labelledby={`${id}-title`}>
+      {/* PatternFly's own button has a label that cannot be translated. */}
+      <div className="pf-v6-c-modal-box__close">
+        <Button variant="plain" icon={<TimesIcon />} aria-label={t('common.closeDialog')} onClick={onClose} />
+      </div>
       <ModalHeader
         title={title}
         labelId={`${id}-title`}

@@ -1,5 +1,4 @@
 import {
-  Alert,
   AlertActionLink,
   Button,
   EmptyState,
@@ -15,6 +14,7 @@ import SearchIcon from '@patternfly/react-icons/dist/esm/icons/search-icon';
 import type { UseQueryResult } from '@tanstack/react-query';
 import type { ComponentType, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Alert } from './Alert';
 import type { ApiError } from './problem';
 
 export function Loading() {

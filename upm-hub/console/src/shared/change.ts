@@ -1,5 +1,5 @@
 import { useMutation } from '@tanstack/react-query';
-import { useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Change } from '../api';
 import { refreshAll } from './queries';
@@ -27,6 +27,14 @@ const newIdempotencyKey = () =>
 export function useApplyChange(request: ChangeRequest, onDone: (change: Change) => void) {
   const { t } = useTranslation();
   const attempt = useRef<{ planned: Change; key: string }>(undefined);
+  // The user may close the dialog or leave the page before the answer arrives.
+  const isOpen = useRef(false);
+  useEffect(() => {
+    isOpen.current = true;
+    return () => {
+      isOpen.current = false;
+    };
+  }, []);
   return useMutation({
     mutationFn: async (planned: Change) => {
       if (attempt.current?.planned !== planned) attempt.current = { planned, key: newIdempotencyKey() };
@@ -36,6 +44,7 @@ export function useApplyChange(request: ChangeRequest, onDone: (change: Change) 
     onError: (error) => {
       // Without the hub's answer the change may have been made, so a retry must repeat the key.
       if (error.reason !== 'unreachable') attempt.current = undefined;
+      if (!isOpen.current) notify({ variant: 'danger', title: t('problem.title.other'), detail: error.message });
     },
     onSuccess: (change) => {
       notify({
@@ -44,7 +53,7 @@ export function useApplyChange(request: ChangeRequest, onDone: (change: Change) 
         detail: change.summary,
       });
       refreshAll();
-      onDone(change);
+      if (isOpen.current) onDone(change);
     },
   });
 }
