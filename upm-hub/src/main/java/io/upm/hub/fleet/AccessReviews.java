@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AccessReviews {
   private static final Duration TIME_TO_LIVE = Duration.ofSeconds(30);
+
+  /** The API server authorizes from a cache, so an answer soon after a change may predate it. */
+  private static final Duration PROPAGATION = Duration.ofSeconds(1);
+
   private static final int MAX_ANSWERS = 20_000;
   private static final int CONCURRENT_REVIEWS = 8;
 
@@ -97,7 +101,7 @@ public final class AccessReviews {
 
   /** Makes a role binding that the hub has changed take effect at once. */
   void expire() {
-    validFrom = Instant.now();
+    validFrom = Instant.now().plus(PROPAGATION);
   }
 
   private static Question question(Caller caller, HubPermission permission, String project) {
