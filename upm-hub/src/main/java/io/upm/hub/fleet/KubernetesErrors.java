@@ -121,10 +121,12 @@ public final class KubernetesErrors {
             .valueStream()
             // The API server adds one without a field when it skips its remaining rules.
             .filter(cause -> !cause.path("field").asText("<nil>").equals("<nil>"))
+            // A path with a leading dot repeats an error, from the subresource scale.
+            .filter(cause -> !cause.path("field").asText().startsWith("."))
             .map(cause ->
                 new ApiProblem.FieldError(
                     requestField(cause.path("field").asText(), requestFields),
-                    cause.path("message").asText()))
+                    withoutTypeName(cause.path("message").asText())))
             .toList();
     if (errors.isEmpty()) {
       Matcher field = LEADING_FIELD.matcher(message);
@@ -133,7 +135,12 @@ public final class KubernetesErrors {
               new ApiProblem.FieldError(
                   requestField(field.find() ? field.group(1) : "spec", requestFields), message));
     }
-    return new ApiProblem(ApiProblem.Reason.INVALID, message, errors);
+    return new ApiProblem(ApiProblem.Reason.INVALID, withoutTypeName(message), errors);
+  }
+
+  /** Where a CRD's rule fails, the API server calls the schema's type the invalid value. */
+  private static String withoutTypeName(String message) {
+    return message.replaceAll("Invalid value: \"(object|array|string|integer)\": ", "");
   }
 
   /** The longest matching prefix wins. One that ends with a dot keeps the rest of the path. */
