@@ -4,10 +4,24 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
-/** A cluster's answer. Closing it ends a stream, also while another thread reads it. */
-public record GatewayResponse(int status, InputStream body) implements AutoCloseable {
+/**
+ * A cluster's answer. Closing it ends a stream, also while another thread reads it.
+ *
+ * @param warnings those that {@code kubectl} would print, such as an admission webhook's
+ */
+public record GatewayResponse(int status, InputStream body, List<String> warnings)
+    implements AutoCloseable {
   private static final int MAX_BYTES = 32 << 20;
+
+  public GatewayResponse {
+    warnings = List.copyOf(warnings);
+  }
+
+  public GatewayResponse(int status, InputStream body) {
+    this(status, body, List.of());
+  }
 
   public static GatewayResponse of(int status, String body) {
     return new GatewayResponse(

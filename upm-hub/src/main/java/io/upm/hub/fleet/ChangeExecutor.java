@@ -46,7 +46,7 @@ public final class ChangeExecutor {
                   change.takesTime() ? "started" : "applied",
                   prepared,
                   preview,
-                  new ChangePreview.Forecast(preview.outline(), List.of()),
+                  new ChangePreview.Forecast(preview.outline(), preview.warnings()),
                   created);
             });
     return change.takesTime() ? ApiReply.accepted(report) : ApiReply.ok(report);
@@ -108,7 +108,8 @@ public final class ChangeExecutor {
     for (ClusterWrite write : change.writes()) {
       JsonNode object;
       try {
-        object = write.sendTo(change.cluster(), ClusterWrite.Mode.REAL, change.requestFields());
+        object =
+            write.sendTo(change.cluster(), ClusterWrite.Mode.REAL, change.requestFields()).object();
       } catch (ApiProblem problem) {
         throw done.isEmpty()
             ? problem

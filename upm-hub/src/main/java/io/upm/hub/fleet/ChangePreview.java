@@ -9,6 +9,7 @@ import io.upm.view.plan.PlanView;
 import io.upm.view.plan.PlanView.FieldChange;
 import io.upm.view.plan.PlanView.ObjectPlan;
 import io.upm.view.plan.PlanView.Verb;
+import io.upm.view.plan.Redaction;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
@@ -24,7 +25,8 @@ public final class ChangePreview {
   /**
    * @param before an empty object for a creation, as is {@code after} for a deletion
    */
-  private record Effect(ClusterWrite write, JsonNode before, JsonNode after) {
+  private record Effect(
+      ClusterWrite write, JsonNode before, JsonNode after, List<String> warnings) {
     List<FieldChange> fields() {
       return write.verb() == ClusterWrite.Verb.DELETE
           ? List.of()
@@ -55,7 +57,7 @@ public final class ChangePreview {
   public static ChangePreview of(PlannedChange change) {
     var effects = new ArrayList<Effect>();
     for (ClusterWrite write : change.writes()) {
-      JsonNode after =
+      ClusterWrite.Written written =
           write.sendTo(change.cluster(), ClusterWrite.Mode.DRY_RUN, change.requestFields());
       JsonNode before =
           write.verb() == ClusterWrite.Verb.CREATE || write.kind().equals("Secret")
@@ -63,9 +65,17 @@ public final class ChangePreview {
               : change.cluster().findJson(write.objectPath()).orElseGet(HubJson::object);
       effects.add(
           new Effect(
-              write, before, write.verb() == ClusterWrite.Verb.DELETE ? HubJson.object() : after));
+              write,
+              before,
+              write.verb() == ClusterWrite.Verb.DELETE ? HubJson.object() : written.object(),
+              written.warnings()));
     }
     return new ChangePreview(change, effects);
+  }
+
+  /** Returns the API server's warnings, such as of settings that have no effect. */
+  public List<String> warnings() {
+    return effects.stream().flatMap(effect -> effect.warnings().stream()).distinct().toList();
   }
 
   public Optional<String> managedBy() {
@@ -87,6 +97,8 @@ public final class ChangePreview {
 
   /** Returns the changed fields as text without secrets, for the audit log. */
   public String diff() {
+    // A field with a harmless name may still contain a password, such as in a URL.
+    var redaction = new Redaction(List.of());
     var lines = new ArrayList<String>();
     for (Effect effect : effects) {
       ClusterWrite write = effect.write();
@@ -99,10 +111,10 @@ public final class ChangePreview {
       lines.add("%s %s %s".formatted(verb, write.kind(), write.name()));
       for (FieldChange field : effect.fields()) {
         if (!field.before().isEmpty()) {
-          lines.add("- %s: %s".formatted(field.path(), field.before()));
+          lines.add("- %s: %s".formatted(field.path(), redaction.text(field.before())));
         }
         if (!field.after().isEmpty()) {
-          lines.add("+ %s: %s".formatted(field.path(), field.after()));
+          lines.add("+ %s: %s".formatted(field.path(), redaction.text(field.after())));
         }
       }
     }
@@ -139,7 +151,7 @@ public final class ChangePreview {
    */
   public Forecast forecast() {
     var objects = new ArrayList<ObjectPlan>();
-    var warnings = new ArrayList<String>();
+    var warnings = new ArrayList<>(warnings());
     for (Effect effect : effects) {
       ObjectPlan outline = outline(effect);
       boolean plannable = outline.verb() != Verb.NOTHING && !effect.after().isEmpty();
@@ -168,6 +180,7 @@ public final class ChangePreview {
         }
       }
     }
+    objects.forEach(plan -> warnings.removeAll(plan.notes()));
     return new Forecast(objects, warnings);
   }
 

@@ -7,6 +7,7 @@ import io.upm.hub.api.HubJson;
 import io.upm.link.GatewayRequest;
 import io.upm.link.GatewayResponse;
 import java.net.HttpURLConnection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -81,22 +82,23 @@ public record ClusterWrite(
   }
 
   /**
-   * Returns the object as it is after the write.
-   *
    * @param requestFields the request's field for each prefix of a manifest's field
    */
-  JsonNode sendTo(UserCluster cluster, Mode mode, Map<String, String> requestFields) {
+  Written sendTo(UserCluster cluster, Mode mode, Map<String, String> requestFields) {
     GatewayResponse response =
         cluster.send(verb.method, path(mode), verb.contentType, payload(mode).toString());
     String answer = cluster.text(response);
     if (verb == Verb.DELETE && response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-      return HubJson.object();
+      return new Written(HubJson.object(), List.of());
     }
     if (!response.succeeded()) {
       throw KubernetesErrors.toProblem(response.status(), answer, requestFields);
     }
-    return cluster.parse(answer);
+    return new Written(cluster.parse(answer), response.warnings());
   }
+
+  /** The object as it is after a write, and the API server's warnings about it. */
+  record Written(JsonNode object, List<String> warnings) {}
 
   /** Whether a write takes effect. */
   enum Mode {

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -67,7 +68,12 @@ public final class ApiServerClient implements AutoCloseable {
     try {
       HttpResponse<InputStream> response =
           http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
-      return new GatewayResponse(response.statusCode(), response.body());
+      return new GatewayResponse(
+          response.statusCode(),
+          response.body(),
+          response.headers().allValues("Warning").stream()
+              .map(ApiServerClient::warningText)
+              .toList());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("the request was interrupted");
@@ -77,6 +83,13 @@ public final class ApiServerClient implements AutoCloseable {
               .formatted(Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName())),
           e);
     }
+  }
+
+  /** The header has the form {@code 299 - "text"}. Its UTF-8 arrives as one character per byte. */
+  private static String warningText(String header) {
+    return new String(header.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)
+        .replaceFirst("^\\d+ \\S+ \"(.*)\"$", "$1")
+        .replaceAll("\\\\(.)", "$1");
   }
 
   public GatewayResponse get(String path, Duration timeout) throws IOException {
