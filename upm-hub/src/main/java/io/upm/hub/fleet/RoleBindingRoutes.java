@@ -122,12 +122,12 @@ public record RoleBindingRoutes(ClusterFleet fleet, ChangeExecutor executor) {
 
   private PlannedChange grant(ApiCall call) {
     RequestFields fields = call.fields("cluster", "project", "role", "subjectKind", "subject");
-    var cluster = new UserCluster(fleet.require(fields.requiredText("cluster")), call.caller());
-    String project =
+    String clusterName =
         fields
-            .text("project")
-            .map(name -> ResourcePath.requireName("Project", name.toLowerCase(Locale.ROOT)))
-            .orElse("");
+            .choice("cluster", fleet.all().stream().map(FleetCluster::name).toList())
+            .orElseThrow(() -> fields.missing("cluster"));
+    var cluster = new UserCluster(fleet.require(clusterName), call.caller());
+    String project = projectOf(fields);
     String role = fields.choice("role", ROLES).orElseThrow(() -> fields.missing("role"));
     String kind =
         fields
@@ -171,6 +171,16 @@ public record RoleBindingRoutes(ClusterFleet fleet, ChangeExecutor executor) {
             project.isEmpty() ? command : command.in(project))
         .write(ClusterWrite.create(type, manifest))
         .blame("metadata.name", "subject");
+  }
+
+  /** A script's unset variable must not grant a role in the whole cluster. */
+  private static String projectOf(RequestFields fields) {
+    String project = fields.text("project").orElse("").toLowerCase(Locale.ROOT);
+    if (fields.has("project") && !project.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")) {
+      throw ApiProblem.notAllowed(
+          "project", project, "the name of a project, or omit the field for the whole cluster");
+    }
+    return project;
   }
 
   private PlannedChange revoke(Caller caller, String id) {
