@@ -16,6 +16,8 @@
   <logger name="org.eclipse.jetty" level="WARN"/>
   <logger name="org.flywaydb" level="WARN"/>
   <logger name="io.javalin" level="WARN"/>
+  <!-- It warns of every kind whose version is an alpha, which all of UPM's are. -->
+  <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="ERROR"/>
   <root level="INFO">
     <appender-ref ref="console"/>
   </root>

@@ -185,7 +185,11 @@ record BackupRoutes(RequestedSet.Finder sets) {
         status.map(BackupStatus::message).orElse(""),
         backup.getMetadata().getCreationTimestamp(),
         status.map(BackupStatus::completionTime).orElse(null),
-        status.map(BackupStatus::progress).map(GrpcCallStatus.ProgressStatus::percent).orElse(null),
+        status
+            .filter(one -> !one.finished())
+            .map(BackupStatus::progress)
+            .map(GrpcCallStatus.ProgressStatus::percent)
+            .orElse(null),
         status.map(BackupStatus::storedBytes).orElse(null),
         status.map(BackupStatus::location).orElse(null),
         status.map(BackupStatus::trial).map(TrialStatus::passed).orElse(null),
@@ -262,15 +266,28 @@ record BackupRoutes(RequestedSet.Finder sets) {
         .describe("Back up %s to %s.".formatted(set.name(), store), command.in(set.project()));
   }
 
-  private static String store(RequestedSet set, RequestFields fields) {
+  /** The API server accepts any name, and a set whose store is missing rolls out no change. */
+  static String existingStore(UserCluster cluster, String project, RequestFields fields) {
+    return fields
+        .choice("store", stores(cluster, project, fields))
+        .orElseThrow(() -> fields.missing("store"));
+  }
+
+  private static List<String> stores(UserCluster cluster, String project, RequestFields fields) {
     List<String> stores =
-        set.cluster().list(BackupStore.class, set.project()).stream()
+        cluster.list(BackupStore.class, project).stream()
             .map(store -> store.getMetadata().getName())
             .toList();
     if (stores.isEmpty()) {
       throw ApiProblem.invalid(
-          "store", "Project %s has no backup store. Create one first.".formatted(set.project()));
+          fields.path("store"),
+          "Project %s has no backup store. Create one first.".formatted(project));
     }
+    return stores;
+  }
+
+  private static String store(RequestedSet set, RequestFields fields) {
+    List<String> stores = stores(set.cluster(), set.project(), fields);
     return fields
         .choice("store", stores)
         .or(() -> Optional.ofNullable(set.spec().backup()).map(SetBackupSpec::store))
@@ -343,6 +360,8 @@ record BackupRoutes(RequestedSet.Finder sets) {
   private PlannedChange setPolicy(ApiCall call) {
     ObjectNode policy = policy(RequestFields.of(call.body(), ""));
     RequestedSet set = sets.of(call);
+    policy.put(
+        "store", existingStore(set.cluster(), set.project(), RequestFields.of(call.body(), "")));
     // In a merge patch, only null removes a field that the new policy omits.
     UserCluster.toJson(set.spec())
         .path("backup")

@@ -1,9 +1,11 @@
 package io.upm.hub.engines;
 
+import io.upm.api.Unit;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.fleet.ClusterRoutes;
+import io.upm.hub.fleet.ResourcePath;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +46,10 @@ record MetricRoutes(
     Duration range = call.query("range").map(MetricRoutes::range).orElse(AgentMetrics.RANGE);
     RequestedSet set = sets.of(call);
     String unit = call.path("unit");
-    if (!set.hasUnit(unit)) {
+    if (!set.hasUnit(unit)
+        || set.cluster()
+            .findJson(ResourcePath.of(Unit.class).object(set.project(), unit))
+            .isEmpty()) {
       throw ApiProblem.notFound("Unit", unit);
     }
     var source = new AgentMetrics.Source(set.cluster().name(), set.project(), unit);

@@ -2,6 +2,7 @@ package io.upm.hub.engines;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.upm.api.Database;
 import io.upm.api.EngineSpec;
 import io.upm.api.UnitSet;
@@ -101,7 +102,11 @@ final class NewSetRequest {
     addResources();
     addPlacement();
     if (fields.has("backup")) {
-      spec.set("backup", BackupRoutes.policy(fields.object("backup")));
+      RequestFields backup = fields.object("backup");
+      spec.set(
+          "backup",
+          BackupRoutes.policy(backup)
+              .put("store", BackupRoutes.existingStore(cluster, project, backup)));
     }
     fields
         .text("proxy")
@@ -114,6 +119,7 @@ final class NewSetRequest {
             ResourcePath.of(UnitSet.class).manifest(project, name).set("spec", spec)));
     addDatabase(change);
     FIELD_OF_MANIFEST.forEach(change::blame);
+    missingStorageClass().ifPresent(change::warn);
     List<String> claims = UnitSetRoutes.claimsOf(cluster, project, name);
     if (!claims.isEmpty()) {
       change.warn(
@@ -124,6 +130,18 @@ final class NewSetRequest {
         ONLY_IN_MANIFESTS.stream().anyMatch(fields::has)
             ? ShellCommand.applyManifest()
             : command.in(project));
+  }
+
+  /** It is no error, because PersistentVolumes that were created by hand may name any class. */
+  private Optional<String> missingStorageClass() {
+    return fields
+        .text("storageClass")
+        .filter(wanted ->
+            cluster.listJson(ResourcePath.of(StorageClass.class).collection("")).stream()
+                .noneMatch(one -> one.at("/metadata/name").asText().equals(wanted)))
+        .map(
+            "There is no storage class %s. The units won't start until it exists, or PersistentVolumes with that class do."
+                ::formatted);
   }
 
   private void addSize() {

@@ -125,7 +125,8 @@ record OperationRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
 
   private static CallItem item(RequestedSet set, GrpcCall call) {
     Optional<GrpcCallStatus> status = Optional.ofNullable(call.getStatus());
-    Optional<GrpcCallStatus.ProgressStatus> progress = status.map(GrpcCallStatus::progress);
+    Optional<GrpcCallStatus.ProgressStatus> progress =
+        status.filter(one -> !one.ended()).map(GrpcCallStatus::progress);
     return new CallItem(
         call.getMetadata().getName(),
         call.getSpec().action(),

@@ -120,6 +120,9 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
                       + URLEncoder.encode(next, StandardCharsets.UTF_8))
               .orElseGet(HubJson::object);
       page.path("items")
+          .valueStream()
+          // A hibernated unit has no Pod, and only remembers its last node.
+          .filter(unit -> !unit.at("/spec/hibernate").asBoolean())
           .forEach(unit -> counts.merge(unit.at("/status/nodeName").asText(), 1L, Long::sum));
       next = page.at("/metadata/continue").asText();
     } while (!next.isEmpty());
