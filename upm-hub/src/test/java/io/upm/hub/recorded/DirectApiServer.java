@@ -63,6 +63,10 @@ public final class DirectApiServer implements AutoCloseable {
     return send("POST", path, object.toString(), List.of("Content-Type", "application/json"));
   }
 
+  public Answer put(String path, JsonNode object) {
+    return send("PUT", path, object.toString(), List.of("Content-Type", "application/json"));
+  }
+
   /** Sends a JSON merge patch. */
   public Answer patch(String path, String patch) {
     return send("PATCH", path, patch, List.of("Content-Type", "application/merge-patch+json"));

@@ -145,6 +145,10 @@ public final class RecordedHub implements AutoCloseable {
     return sessions.computeIfAbsent(account, _ -> anonymous().signIn(account, password));
   }
 
+  public RecordedCluster cluster() {
+    return cluster;
+  }
+
   public HubTestClient anonymous() {
     return HubTestClient.of(hub.port());
   }

@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes the API server's objects equal to the recorded ones. An object is recreated if it changed
- * since it was loaded, or if an object that it refers to was recreated, because that has a new UID.
- * Objects are identified by their path in the API server.
+ * Makes the API server's objects equal to the recorded ones. An object that changed since it was
+ * loaded is changed back, or else recreated. So is one that refers to a recreated object, because
+ * that has a new UID. Objects are identified by their path in the API server.
  */
 final class RecordedObjects {
   private static final String MANAGER = "upm-recorded";
@@ -84,56 +84,85 @@ final class RecordedObjects {
     ObjectNode object = Optional.ofNullable(recorded.get(path)).orElseThrow();
     JsonNode current = live.get(path);
     JsonNode previous = loaded.get(path);
-    var stale =
-        CompletableFuture.completedFuture(
-            current == null || previous == null || !version(current).equals(version(previous)));
+    var lostTarget = CompletableFuture.completedFuture(false);
     for (JsonNode reference : references(object)) {
       Optional<String> target = target(object, reference);
       if (target.isPresent()) {
-        stale = stale.thenCombine(schedule(target.get(), live, loads, threads), Boolean::logicalOr);
+        lostTarget =
+            lostTarget.thenCombine(
+                schedule(target.get(), live, loads, threads), Boolean::logicalOr);
       }
     }
     CompletableFuture<Boolean> load =
-        stale.thenApplyAsync(
-            recreate -> {
-              if (recreate) {
-                if (current != null) {
-                  remove(path);
-                }
-                loaded.put(path, create(object.deepCopy()));
+        lostTarget.thenApplyAsync(
+            lost -> {
+              if (!lost && current != null && previous != null && keep(object, current, previous)) {
+                return false;
               }
-              return recreate;
+              if (current != null) {
+                remove(path);
+              }
+              ObjectNode manifest = manifest(object);
+              String manager = object.at("/metadata/managedFields/0/manager").asText(MANAGER);
+              loadStatus(
+                  manifest,
+                  server.post(collection(object) + "?fieldManager=" + manager, manifest).orThrow());
+              return true;
             },
             threads);
     loads.put(path, load);
     return load;
   }
 
-  private JsonNode create(ObjectNode object) {
-    String manager = object.at("/metadata/managedFields/0/manager").asText(MANAGER);
+  /** Returns whether the object is unchanged, or the API server let it be changed back. */
+  private boolean keep(ObjectNode object, JsonNode current, JsonNode previous) {
+    if (version(current).equals(version(previous))) {
+      return true;
+    }
+    if (!current.at("/metadata/uid").equals(previous.at("/metadata/uid"))
+        || current.path("metadata").has("deletionTimestamp")) {
+      return false;
+    }
+    ObjectNode manifest = manifest(object);
+    manifest
+        .withObjectProperty("metadata")
+        .set("resourceVersion", current.at("/metadata/resourceVersion"));
+    DirectApiServer.Answer replaced = server.put(path(object), manifest);
+    if (replaced.status() == 200) {
+      loadStatus(manifest, replaced.body());
+    }
+    return replaced.status() == 200;
+  }
+
+  private ObjectNode manifest(ObjectNode recordedObject) {
+    ObjectNode object = recordedObject.deepCopy();
     object
         .withObjectProperty("metadata")
         .remove(List.of("uid", "generation", "creationTimestamp", "managedFields"));
-    object
-        .findParents("observedGeneration")
-        .forEach(one -> ((ObjectNode) one).put("observedGeneration", 1));
     for (JsonNode reference : references(object)) {
       target(object, reference)
           .map(loaded::get)
           .ifPresent(target -> ((ObjectNode) reference).set("uid", target.at("/metadata/uid")));
     }
     adapt(object);
-    JsonNode created =
-        server.post(collection(object) + "?fieldManager=" + manager, object).orThrow();
-    return !object.has("status")
-            || RECONCILED_KINDS.contains(kind(object))
-            || kind(object).equals("Service")
-        ? created
-        : server
-            .patch(
-                path(object) + "/status?fieldManager=" + MANAGER,
-                object.deepCopy().retain("status").toString())
-            .orThrow();
+    return object;
+  }
+
+  private void loadStatus(ObjectNode manifest, JsonNode written) {
+    String path = path(manifest);
+    if (!manifest.has("status")
+        || RECONCILED_KINDS.contains(kind(manifest))
+        || kind(manifest).equals("Service")) {
+      loaded.put(path, written);
+      return;
+    }
+    ObjectNode object = written.deepCopy();
+    object.withObjectProperty("metadata").remove("managedFields");
+    object.set("status", manifest.path("status"));
+    for (JsonNode parent : object.findParents("observedGeneration")) {
+      ((ObjectNode) parent).set("observedGeneration", written.at("/metadata/generation"));
+    }
+    loaded.put(path, server.put(path + "/status?fieldManager=" + MANAGER, object).orThrow());
   }
 
   /**

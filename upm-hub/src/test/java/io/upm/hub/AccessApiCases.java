@@ -1,0 +1,216 @@
+package io.upm.hub;
+
+import static io.upm.hub.ApiProbe.ANALYTICS;
+import static io.upm.hub.ApiProbe.ORDERS;
+import static io.upm.hub.ApiProbe.RUNNING_CALL;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.hub.ApiProbe.Right;
+import io.upm.hub.HubTestClient.Answer;
+import io.upm.hub.api.ApiProblem.Reason;
+import io.upm.hub.recorded.RecordedCluster;
+import io.upm.hub.recorded.RecordedHub;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** What each role may do and see. */
+abstract class AccessApiCases extends OnRecordedHub {
+  AccessApiCases(RecordedHub hub) {
+    super(hub);
+  }
+
+  @Test
+  void hasAProbeForEveryRouteThatWorksWithClusters() {
+    List<ApiProbe> probes = ApiProbe.all(hub);
+
+    assertThat(ContractCheck.operations())
+        .filteredOn(operation ->
+            operation
+                .path()
+                .matches("/(clusters|projects|unitsets|problems|role-bindings|me/permissions).*"))
+        .allMatch(operation ->
+            probes.stream()
+                .anyMatch(
+                    probe -> operation.matches(probe.method(), probe.path().split("\\?", 2)[0])));
+  }
+
+  @Test
+  void letsEachRoleDoWhatItIsForAndNoMoreAndDryRunsChangeNothing() {
+    addUnusedStore(server);
+    hub.addAccount("ada", List.of());
+    grant(admin, "admin", "user", "ada").ok();
+    Map<String, Set<Right>> rights =
+        Map.of(
+            "nobody", EnumSet.of(Right.NONE),
+            "vera", EnumSet.of(Right.NONE, Right.VIEW),
+            "oscar", EnumSet.of(Right.NONE, Right.VIEW, Right.OPERATE),
+            "dev", EnumSet.of(Right.NONE, Right.VIEW, Right.DEVELOP),
+            "olivia", EnumSet.range(Right.NONE, Right.OWN),
+            "ada", EnumSet.range(Right.NONE, Right.GRANT),
+            "admin", EnumSet.allOf(Right.class));
+    List<ApiProbe> probes = ApiProbe.all(hub);
+    eventually(() -> hub.as("ada").get(ORDERS + "/databases").ok());
+
+    assertUnchanged(() ->
+        assertSoftly(softly ->
+            rights.forEach((user, allowed) ->
+                probes.parallelStream()
+                    .forEach(probe -> {
+                      Answer answer = probe.tryAs(hub.as(user));
+                      softly
+                          .assertThat(answer.status())
+                          .as("%s: %s: %s", user, probe, answer.text())
+                          .isEqualTo(allowed.contains(probe.right()) ? 200 : 403);
+                      if (!probe.path().endsWith("/reveal")) {
+                        softly
+                            .assertThat(answer.text())
+                            .as("%s", probe)
+                            .doesNotContain(RecordedCluster.SECRET, "cmVjb3JkZWQtc2VjcmV0");
+                      }
+                    }))));
+  }
+
+  @Test
+  void refusesAndAuditsTheChangesOfAViewer() {
+    addUnusedStore(server);
+
+    assertUnchanged(() ->
+        ApiProbe.all(hub).parallelStream()
+            .filter(ApiProbe::isChange)
+            .forEach(probe -> probe.sendAs(viewer).problem(Reason.FORBIDDEN)));
+
+    Answer audit = admin.get("/audit?limit=500&filter=user:vera%20project:shop");
+    assertThat(audit.each("action")).contains("unitset.delete", "operation.switchover");
+    assertThat(audit.each("outcome")).containsOnly("denied");
+  }
+
+  @Test
+  void answersNobodyWhoIsNotSignedIn() {
+    ApiProbe.all(hub)
+        .forEach(probe -> probe.sendAs(hub.anonymous()).problem(Reason.UNAUTHENTICATED));
+  }
+
+  @Test
+  void givesARoleInOneProjectNothingInAnother() {
+    ApiProbe.ofSet("analytics", "warehouse")
+        .forEach(probe -> probe.tryAs(owner).problem(Reason.FORBIDDEN));
+    // Whether a name exists there is not disclosed either.
+    owner.get(ANALYTICS + "/unitsets/missing").problem(Reason.FORBIDDEN);
+  }
+
+  @Test
+  void showsNothingOfOtherProjectsInListsAndCounts() {
+    assertThat(owner.get("/unitsets").each("project")).hasSize(6).containsOnly("shop");
+    assertHas(owner.get("/unitsets?filter=project:analytics").ok(), "{'total':0}");
+    assertThat(owner.get("/projects").each("name")).containsExactly("shop");
+    assertHas(named(owner.get("/clusters"), "local"), "{'unitSets':6}");
+    assertHas(owner.get("/problems").ok(), "{'counts':{'healthy':3},'withoutBackup':5}");
+    assertThat(owner.get("/role-bindings").items()).isEmpty();
+
+    HubTestClient nobody = hub.as("nobody");
+    assertHas(nobody.get("/unitsets").ok(), "{'items':[],'total':0}");
+    assertHas(
+        nobody.get("/problems").ok(),
+        "{'items':[],'counts':{'down':0,'healthy':0},'withoutBackup':0}");
+    assertThat(nobody.get("/projects").items()).isEmpty();
+  }
+
+  @Test
+  void streamsOnlyTheKeysOfVisibleObjects() {
+    try (var ofAdmin = admin.open("/stream");
+        var ofViewer = viewer.open("/stream")) {
+      ofAdmin.awaitKey("all");
+      ofViewer.awaitKey("all");
+
+      patch("analytics/unitsets/warehouse", "{'spec':{'pause':true}}");
+      patch("plugins/etcd", "{'spec':{'suspend':true}}");
+      ofAdmin.awaitKey("unitsets/local/analytics/warehouse");
+      ofAdmin.awaitKey("plugins/local");
+      // A stream keeps the order, so these arrive after any key of the changes above.
+      patch("shop/postgresreplications/reports/status", "{'status':{'message':'changed'}}");
+      patch("shop/grpccalls/" + RUNNING_CALL + "/status", "{'status':{'progress':{'percent':43}}}");
+      ofViewer.awaitKey("unitsets/local/shop/reports");
+      ofViewer.awaitKey("unitsets/local/shop/orders");
+
+      assertThat(ofViewer.keys())
+          .noneMatch(key -> key.contains("analytics") || key.startsWith("plugins"));
+    }
+  }
+
+  @Test
+  void reportsThePermissions() {
+    assertHas(
+        operator.get("/me/permissions?project=shop").ok(), "{'permissions':['view','operate']}");
+    assertHas(
+        named(owner.get("/projects"), "shop"),
+        "{'permissions':['view','operate','develop','own']}");
+    assertHas(owner.get("/me/permissions").ok(), "{'permissions':[]}");
+    assertThat(admin.get("/me/permissions").ok().path("permissions")).hasSize(11);
+  }
+
+  @Test
+  void grantsAndRevokesARoleOfAGroupWithoutWaitingForTheCache() {
+    hub.addAccount("gina", List.of("support"));
+    HubTestClient gina = hub.as("gina");
+    assertThat(gina.get("/unitsets").items()).isEmpty();
+
+    JsonNode change = grant(admin, "Viewer", "Group", " Support ").ok();
+    assertHas(
+        stored("shop/rolebindings/" + change.at("/created/name").asText()),
+        """
+        {'roleRef':{'name':'upm-hub-viewer'},'subjects':[{'apiGroup':'rbac.authorization.k8s.io','kind':'Group','name':'upm:support'}]}\
+        """);
+    soonerThanTheCacheExpires(() -> assertThat(gina.get("/unitsets").items()).hasSize(6));
+    grant(admin, "viewer", "group", "support").problem(Reason.CONFLICT);
+
+    admin
+        .delete(
+            "/role-bindings/"
+                + one(admin.get("/role-bindings").ok().path("items"), "subject", "support")
+                    .path("id")
+                    .asText())
+        .ok();
+    soonerThanTheCacheExpires(() -> assertThat(gina.get("/unitsets").items()).isEmpty());
+  }
+
+  @Test
+  void leavesTheBindingsOfTheChartAlone() {
+    JsonNode binding =
+        one(admin.get("/role-bindings").ok().path("items"), "subject", "administrators");
+
+    assertHas(binding, "{'role':'admin','project':null,'removable':false}");
+    admin.delete("/role-bindings/" + binding.path("id").asText()).problem(Reason.CONFLICT);
+    admin.delete("/role-bindings/local::cluster-admin").problem(Reason.NOT_FOUND);
+  }
+
+  @Test
+  void revokesTheRolesOfADeletedAccount() {
+    hub.addAccount("leaver", List.of());
+    String binding = grant(admin, "owner", "user", "leaver").ok().at("/created/name").asText();
+
+    admin.delete("/users/leaver");
+
+    assertThat(exists("shop/rolebindings/" + binding)).isFalse();
+  }
+
+  private static Answer grant(HubTestClient by, String role, String kind, String subject) {
+    return by.post(
+        "/role-bindings",
+        Map.of(
+            "cluster",
+            "local",
+            "project",
+            "shop",
+            "role",
+            role,
+            "subjectKind",
+            kind,
+            "subject",
+            subject));
+  }
+}

@@ -1,0 +1,283 @@
+package io.upm.hub;
+
+import static io.upm.hub.ApiProbe.ANALYTICS;
+import static io.upm.hub.ApiProbe.ORDERS;
+import static io.upm.hub.ApiProbe.SHOP;
+import static io.upm.hub.ApiProbe.WAREHOUSE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.hub.HubTestClient.Answer;
+import io.upm.hub.api.ApiProblem.Reason;
+import io.upm.hub.recorded.RecordedHub;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Backups, restores and stores, and the databases and users inside a UnitSet. */
+abstract class DataApiCases extends OnRecordedHub {
+  DataApiCases(RecordedHub hub) {
+    super(hub);
+  }
+
+  @Test
+  void listsBackupsWithoutLogBackups() {
+    Answer orders = viewer.get(ORDERS + "/backups");
+    assertHas(
+        orders.ok(), "{'total':2,'pointInTime':true,'restorableUntil':null,'lastVerified':null}");
+    assertHas(
+        named(orders, "orders-backup-202612290215"),
+        "{'content':'full','phase':'Succeeded','scheduled':true,'restorable':true,'storedBytes':3801923}");
+    assertThat(orders.ok().path("restorableFrom"))
+        .isEqualTo(
+            stored("shop/backups/orders-backup-202612290215").at("/status/values/recoverableFrom"));
+
+    Answer warehouse = admin.get(WAREHOUSE + "/backups");
+    assertThat(warehouse.items())
+        .singleElement()
+        .satisfies(backup -> assertHas(backup, "{'action':'logical-backup','percent':null}"));
+    assertThat(each(warehouse.ok().path("actions"), "name"))
+        .containsExactlyInAnyOrder("logical-backup", "physical-backup");
+    assertThat(admin.get(ANALYTICS + "/backups").items()).isEqualTo(warehouse.items());
+  }
+
+  @Test
+  void takesABackupThatExpiresUnlessItIsKept() {
+    JsonNode expiring =
+        created("backups", operator.post(ORDERS + "/backups", Map.of("verify", "yes")));
+    assertHas(
+        expiring,
+        "{'metadata':{'labels':{'upm.io/backup-schedule':'orders-backup'}},'spec':{'unitSet':'orders','store':'s3','action':'physical-backup','verify':{}}}");
+    assertHas(
+        named(viewer.get(ORDERS + "/backups"), expiring.at("/metadata/name").asText()),
+        "{'phase':'Pending','restorable':false}");
+
+    JsonNode kept =
+        created(
+            "backups", operator.post(SHOP + "/unitsets/sessions/backups", Map.of("keep", true)));
+    assertHas(kept, "{'metadata':{'labels':null},'spec':{'store':'s3','action':'backup'}}");
+  }
+
+  @Test
+  void refusesABackupThatCannotRun() {
+    assertProblem(
+        operator.post(SHOP + "/unitsets/archive/backups", "{}"), Reason.CONFLICT, "hibernated");
+    assertProblem(
+        admin.post(ANALYTICS + "/unitsets/events/backups", "{}"),
+        Reason.CONFLICT,
+        "has no backups");
+  }
+
+  @Test
+  void discardsABackup() {
+    operator
+        .delete(ORDERS + "/backups/orders-before-migration?confirm=orders-before-migration")
+        .ok();
+
+    assertHas(stored("shop/backups/orders-before-migration"), "{'spec':{'discard':true}}");
+    assertHas(
+        named(viewer.get(ORDERS + "/backups"), "orders-before-migration"), "{'restorable':false}");
+  }
+
+  @Test
+  void replacesAndRemovesTheBackupPolicy() {
+    String schedules = WAREHOUSE + "/backup-schedules";
+    Answer before = admin.get(schedules);
+    assertThat(before.each("name")).containsExactly("warehouse-backup", "warehouse-logs");
+    assertHas(before.ok(), "{'policy':{'store':'s3','logSchedule':'* * * * *'}}");
+
+    admin.put(schedules, json("{'store':' S3 ','keepFor':'30d','verify':'on'}")).ok();
+    assertThat(stored("analytics/unitsets/warehouse").at("/spec/backup"))
+        .isEqualTo(tree("{'store':'s3','keepFor':'30d','verify':true}"));
+
+    admin.delete(schedules).ok();
+    assertHas(stored("analytics/unitsets/warehouse"), "{'spec':{'backup':null}}");
+  }
+
+  @Test
+  void restoresAChosenBackup() {
+    Answer change =
+        owner.post(
+            SHOP + "/restores",
+            json(
+                "{'name':'Copy','from':'Orders','backup':'orders-before-migration','units':2,'storageSize':'30 GB','continueBackups':true}"));
+
+    assertHas(
+        created("unitsets", change).path("spec"),
+        """
+        {'type':'postgresql','version':'17.10','units':2,'storageSize':'30Gi','parameters':{'max_connections':'200'},
+         'backup':{'store':'s3'},'restoreFrom':{'backup':'orders-before-migration'}}\
+        """);
+  }
+
+  @Test
+  void restoresToAPointInTimeAfterArchivingTheNewestLogs() {
+    Instant between =
+        Instant.parse(viewer.get(ORDERS + "/backups").ok().path("restorableFrom").asText())
+            .truncatedTo(ChronoUnit.SECONDS)
+            .plusSeconds(30);
+    var restore =
+        CompletableFuture.supplyAsync(
+            () ->
+                owner.post(
+                    SHOP + "/restores",
+                    Map.of(
+                        "name",
+                        "then",
+                        "from",
+                        "orders",
+                        "until",
+                        between.atOffset(ZoneOffset.ofHours(8)).toString())),
+            Thread::startVirtualThread);
+
+    eventually(() -> assertThat(flushes()).hasSize(1));
+    assertThat(exists("shop/unitsets/then")).isFalse();
+    patch(
+        "shop/grpccalls/" + flushes().getFirst() + "/status",
+        "{'status':{'phase':'Succeeded','result':'Success'}}");
+
+    assertHas(
+        created("unitsets", restore.join()).at("/spec/restoreFrom"),
+        "{'backup':'orders-backup-202612290215','parameters':{'until':'%s'}}".formatted(between));
+  }
+
+  private List<String> flushes() {
+    return stored("shop/grpccalls")
+        .path("items")
+        .valueStream()
+        .map(call -> call.at("/metadata/name").asText())
+        .filter(name -> name.startsWith("orders-1-flush-"))
+        .toList();
+  }
+
+  @Test
+  void restoresADeletedSet() {
+    admin.delete(WAREHOUSE + "?confirm=warehouse").ok();
+    JsonNode backups = admin.get(WAREHOUSE + "/backups").ok();
+    assertThat(backups.path("restorableUntil"))
+        .isEqualTo(
+            stored("analytics/backups/warehouse-logs-202612290218")
+                .at("/status/values/recoverableUntil"));
+
+    admin.post(ANALYTICS + "/restores", Map.of("name", "rescued", "from", "warehouse")).ok();
+
+    assertHas(
+        stored("analytics/unitsets/rescued").path("spec"),
+        "{'type':'mysql','version':'8.0.33','restoreFrom':{'backup':'warehouse-backup-202612290214'}}");
+  }
+
+  @Test
+  void createsAndDeletesAStore() {
+    String stores = SHOP + "/backup-stores";
+    String request =
+        json("{'name':'offsite','bucket':'s3://vault/shop','accessKey':' key ','secretKey':'secret','encryptionKey':'%s'}")
+            .formatted("A".repeat(43) + "=");
+
+    owner.post(stores, request).ok();
+    assertHas(
+        named(viewer.get(stores), "offsite"),
+        "{'bucket':'vault','prefix':'shop','encrypted':true}");
+    assertThat(
+            Base64.getDecoder()
+                .decode(stored("shop/secrets/offsite-store").at("/data/accessKey").asText()))
+        .asString()
+        .isEqualTo("key");
+
+    owner.delete(stores + "/offsite").ok();
+    assertThat(exists("shop/backupstores/offsite")).isFalse();
+    // The previous Secret may have the only key of the backups.
+    owner.post(stores, request).ok();
+    assertHas(
+        stored("shop/backupstores/offsite").path("spec"),
+        "{'secretRef':{'name':'offsite-store-2'}}");
+    assertProblem(owner.delete(stores + "/s3"), Reason.CONFLICT, "The backups of orders go to s3");
+  }
+
+  @Test
+  void createsAndDropsADatabase() {
+    String databases = ORDERS + "/databases";
+    assertHas(
+        named(viewer.get(databases), "orders-shop"),
+        "{'inEngine':'shop','owner':'shop','ready':true}");
+
+    JsonNode blog =
+        created(
+            "databases",
+            developer.post(
+                databases,
+                json("{'name':' My_Blog ','owner':'blog','options':{'connectionLimit':5}}")));
+    assertHas(
+        blog.path("spec"),
+        "{'unitSet':'orders','name':'My_Blog','owner':'blog','options':{'connectionLimit':'5'}}");
+    String name = blog.at("/metadata/name").asText();
+    assertHas(named(viewer.get(databases), name), "{'ready':false}");
+
+    developer.delete(databases + "/" + name + "?drop&confirm=My_Blog").ok();
+    // The finalizer keeps it until the runtime has dropped the database.
+    assertHas(stored("shop/databases/" + name), "{'spec':{'deletionPolicy':'Delete'}}");
+    assertThat(exists("shop/databases/" + name)).isFalse();
+  }
+
+  @Test
+  void createsChangesAndReleasesAUser() {
+    String users = ORDERS + "/database-users";
+    JsonNode app =
+        created(
+            "databaseusers",
+            developer.post(
+                users,
+                json(
+                    "{'name':'app','grants':[{'database':'shop','privileges':['SELECT']}],'options':{'roles':'a'}}")));
+    assertHas(
+        app.path("spec"),
+        "{'name':'app','grants':[{'database':'shop','privileges':['SELECT']}],'options':{'roles':'a'}}");
+
+    developer
+        .patch(
+            users + "/orders-app",
+            json("{'grants':[{'database':'shop','privileges':['INSERT']}],'options':{}}"))
+        .ok();
+    assertHas(
+        stored("shop/databaseusers/orders-app").path("spec"),
+        "{'grants':[{'database':'shop','privileges':['INSERT']}],'options':{'roles':null}}");
+
+    assertHas(developer.delete(users + "/orders-app").ok(), "{'mayLoseData':false}");
+    assertThat(server.get(pathOf("shop/databaseusers/orders-app")).status()).isEqualTo(404);
+  }
+
+  @Test
+  void leavesTheOwnerOfADatabaseToThatDatabase() {
+    assertHas(
+        named(viewer.get(ORDERS + "/database-users"), "orders-shop-owner"),
+        "{'ownerOf':'orders-shop'}");
+
+    assertProblem(
+        developer.delete(ORDERS + "/database-users/orders-shop-owner"),
+        Reason.CONFLICT,
+        "belongs to Database orders-shop");
+  }
+
+  @Test
+  void revealsOnlyTheConnectionSecretsOfTheSet() {
+    JsonNode connection = developer.get(ORDERS + "/connection").ok();
+    assertHas(connection, "{'tls':true,'command':'upm connect orders -n shop'}");
+    assertHas(one(connection.path("logins"), "administrator", "true"), "{'revealable':false}");
+    assertHas(one(connection.path("logins"), "user", "reader"), "{'revealable':true}");
+
+    String reveal = ORDERS + "/connection/reveal";
+    assertHas(
+        developer.post(reveal, Map.of("secret", "orders-reader-connection")).ok(),
+        "{'entries':{'username':'reader','password':'recorded-secret'}}");
+    assertHas(
+        admin.get("/audit").items().getFirst(),
+        "{'user':'dev','action':'connection.reveal','outcome':'succeeded'}");
+    for (String other : List.of("s3-keys", "orders-secret", "sessions-admin-connection")) {
+      admin.post(reveal, Map.of("secret", other)).problem(Reason.NOT_FOUND);
+    }
+  }
+}

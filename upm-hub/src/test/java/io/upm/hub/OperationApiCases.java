@@ -1,0 +1,216 @@
+package io.upm.hub;
+
+import static io.upm.hub.ApiProbe.ANALYTICS;
+import static io.upm.hub.ApiProbe.ORDERS;
+import static io.upm.hub.ApiProbe.RUNNING_CALL;
+import static io.upm.hub.ApiProbe.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.hub.HubTestClient.Answer;
+import io.upm.hub.api.ApiProblem.Reason;
+import io.upm.hub.recorded.RecordedHub;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Operations: what is offered, and what each writes to the API server. */
+abstract class OperationApiCases extends OnRecordedHub {
+  OperationApiCases(RecordedHub hub) {
+    super(hub);
+  }
+
+  @Test
+  void saysWhyAnOperationIsNotPossible() {
+    JsonNode forOwner = owner.get(ORDERS + "/operations").ok().path("offers");
+    JsonNode forOperator = operator.get(ORDERS + "/operations").ok().path("offers");
+
+    assertHas(
+        one(forOwner, "id", "switchover"),
+        "{'available':true,'schema':{'properties':{'to':{'enum':['orders-0','orders-2']}}}}");
+    assertHas(
+        one(forOwner, "id", "promote"),
+        "{'available':false,'reason':'The primary is healthy. Use a switchover instead.'}");
+    assertThat(each(forOwner, "id"))
+        .contains("action:rebuild-indexes")
+        .doesNotContain("action:drop-database", "action:physical-backup");
+    assertHas(
+        one(forOperator, "id", "scale"),
+        "{'available':false,'reason':'This needs the role owner in project shop.'}");
+    assertThat(each(viewer.get(ORDERS + "/operations").ok().path("offers"), "available"))
+        .containsOnly("false");
+    assertProblem(start("resume", "{}"), Reason.CONFLICT, "not paused");
+    assertProblem(
+        owner.post(SHOP + "/unitsets/reports/operations", Map.of("operation", "switchover")),
+        Reason.CONFLICT,
+        "not possible for reports");
+  }
+
+  @Test
+  void offersTheActionsOfAnInstalledPlugin() {
+    String operations = ANALYTICS + "/unitsets/registry/operations";
+    assertThat(each(admin.get(operations).ok().path("offers"), "id"))
+        .contains("action:snapshot")
+        .doesNotContain("switchover");
+
+    JsonNode change =
+        admin
+            .post(
+                operations,
+                json(
+                    "{'operation':'action:snapshot','parameters':{'parameters':{'name':'nightly'}}}"))
+            .ok();
+
+    assertHas(
+        stored("analytics/grpccalls/" + change.at("/created/name").asText()).path("spec"),
+        "{'type':'etcd','action':'snapshot','targetUnit':'registry-0','parameters':{'name':'nightly'}}");
+  }
+
+  @Test
+  void showsProgressOnlyWhileAnActionRuns() {
+    Answer calls = viewer.get(ORDERS + "/operations");
+
+    assertHas(
+        named(calls, RUNNING_CALL),
+        "{'phase':'Running','percent':42,'secondsLeft':152,'cancellable':true}");
+    assertHas(
+        named(calls, "orders-1-rebuild-indexes-m4q8z"), "{'phase':'Failed','cancellable':false}");
+    assertThat(calls.items())
+        .filteredOn(call -> call.has("ended"))
+        .isNotEmpty()
+        .noneMatch(call -> call.has("percent"));
+  }
+
+  @Test
+  void cancelsARunningActionOnce() {
+    operator.delete(ORDERS + "/operations/" + RUNNING_CALL).ok();
+
+    assertHas(stored("shop/grpccalls/" + RUNNING_CALL), "{'spec':{'cancel':true}}");
+    operator.delete(ORDERS + "/operations/" + RUNNING_CALL).problem(Reason.CONFLICT);
+  }
+
+  @Test
+  void switchesOver() {
+    JsonNode change = start("Switchover", "{'to':' ORDERS-2 '}").ok();
+
+    assertHas(change, "{'command':'upm switchover orders --to orders-2 -n shop'}");
+    JsonNode spec = stored("shop/postgresreplications/orders").path("spec");
+    assertThat(spec.at("/primary/name").asText()).isEqualTo("orders-2");
+    assertThat(each(spec.path("standby"), "name"))
+        .containsExactlyInAnyOrder("orders-0", "orders-1");
+  }
+
+  @Test
+  void promotesOnlyWithoutAHealthyPrimary() {
+    assertProblem(start("promote", "{'to':'orders-2'}"), Reason.CONFLICT, "Use a switchover");
+    patch(
+        "shop/postgresreplications/orders/status",
+        "{'status':{'ready':false,'topology':{'orders-1':{'ready':false}}}}");
+    String request =
+        json("{'operation':'promote','parameters':{'to':'orders-2','acceptDataLoss':true}}");
+
+    operator.post(ORDERS + "/operations", request).problem(Reason.CONFIRMATION_REQUIRED);
+    operator.post(ORDERS + "/operations?confirm=orders-2", request).ok();
+
+    JsonNode topology = stored("shop/postgresreplications/orders");
+    assertHas(
+        topology.at("/spec/promotion"),
+        "{'to':'orders-2','acceptDataLoss':true,'epoch':%s}"
+            .formatted(topology.at("/status/epoch")));
+  }
+
+  @Test
+  void fencesAndUnfences() {
+    start("fence", "{'unit':'orders-2'}").ok();
+    assertThat(standby("orders-2").path("isolated").asBoolean()).isTrue();
+
+    start("unfence", "{'unit':'orders-2'}").ok();
+    assertThat(standby("orders-2").path("isolated").asBoolean()).isFalse();
+  }
+
+  @Test
+  void rebuildsAReplica() {
+    Answer change =
+        operator.post(
+            ORDERS + "/operations?confirm=orders-2",
+            json("{'operation':'rebuild','parameters':{'unit':'orders-2'}}"));
+
+    assertHas(
+        created("grpccalls", change).path("spec"),
+        "{'action':'clone','targetUnit':'orders-2','parameters':{'donor':'orders-0'}}");
+  }
+
+  @Test
+  void restartsTheSetOrOneUnit() {
+    assertHas(
+        start("restart", "{}").ok(),
+        "{'summary':'Restart orders-2, then orders-0, then orders-1.'}");
+    assertThat(stored("shop/unitsets/orders").at("/metadata/annotations").has("upm.io/restartedAt"))
+        .isTrue();
+
+    assertThat(start("restart", "{'unit':'orders-1'}").ok().at("/warnings/0").asText())
+        .contains("Writes fail");
+    assertThat(stored("shop/units/orders-1").findValues("upm.io/restartedAt")).hasSize(1);
+    assertThat(stored("shop/units/orders-0").findValues("upm.io/restartedAt")).isEmpty();
+  }
+
+  @Test
+  void stopsAndStartsAUnit() {
+    start("stop", "{'unit':'orders-2'}").ok();
+    assertHas(stored("shop/units/orders-2"), "{'spec':{'startup':false}}");
+    assertHas(stored("shop/units/orders-0"), "{'spec':{'startup':true}}");
+
+    start("start", "{}").ok();
+    assertHas(stored("shop/units/orders-2"), "{'spec':{'startup':true}}");
+  }
+
+  @Test
+  void hibernatesPausesAndResumes() {
+    owner
+        .post(
+            SHOP + "/unitsets/sessions/operations?confirm=sessions",
+            Map.of("operation", "hibernate"))
+        .ok();
+    assertHas(stored("shop/unitsets/sessions"), "{'spec':{'hibernate':true}}");
+    owner.post(SHOP + "/unitsets/archive/operations", Map.of("operation", "start")).ok();
+    assertThat(stored("shop/unitsets/archive").at("/spec/hibernate").asBoolean()).isFalse();
+
+    assertThat(start("pause", "{}").status()).isEqualTo(200);
+    assertHas(stored("shop/unitsets/orders"), "{'spec':{'pause':true}}");
+    start("resume", "{}").ok();
+    assertThat(stored("shop/unitsets/orders").at("/spec/pause").asBoolean()).isFalse();
+  }
+
+  @Test
+  void scalesResizesAndUpgrades() {
+    assertThat(start("scale", "{'units':' 2 '}").ok().at("/warnings/0").asText())
+        .contains("are kept");
+    start("resize", "{'memory':'2 GB','cpu':'500m','storageSize':'50gi'}").ok();
+    start("upgrade", "{'version':'v17.11'}").ok();
+
+    assertHas(
+        stored("shop/unitsets/orders").path("spec"),
+        """
+        {'units':2,'version':'17.11','storageSize':'50Gi',
+         'resources':{'requests':{'cpu':'500m','memory':'2Gi'},'limits':{'memory':'2Gi'}}}\
+        """);
+  }
+
+  @Test
+  void repeatsNoOperationWithTheSameIdempotencyKey() {
+    HubTestClient retrying = operator.withHeader("Idempotency-Key", "rebuild-1");
+    Map<String, String> request = Map.of("operation", "action:rebuild-indexes");
+    JsonNode first = retrying.post(ORDERS + "/operations", request).ok();
+
+    assertUnchanged(
+        () -> assertThat(retrying.post(ORDERS + "/operations", request).ok()).isEqualTo(first));
+  }
+
+  private Answer start(String operation, String parameters) {
+    return owner.post(
+        ORDERS + "/operations", Map.of("operation", operation, "parameters", tree(parameters)));
+  }
+
+  private JsonNode standby(String name) {
+    return one(stored("shop/postgresreplications/orders").at("/spec/standby"), "name", name);
+  }
+}
