@@ -90,8 +90,18 @@ release_maven() {
   mkdir -p "$OUT/sbom"
   maven "-Dmaven.repo.local=$REPOSITORY" --projects '!acceptance' "$SBOM_PLUGIN:makeAggregateBom" -DincludeTestScope=false \
     -DoutputFormat=json -DoutputName="upm-$version.cdx" "-DoutputDirectory=$OUT/sbom"
-  "$REPO/hack/console" npm sbom --omit=dev --sbom-format=cyclonedx >"$OUT/sbom/upm-console-$version.cdx.json"
+  console_sbom "$version" >"$OUT/sbom/upm-console-$version.cdx.json"
 }
+
+# console_sbom VERSION: from a copy of the lock file, because npm needs a version and the console's package has none.
+console_sbom() (
+  local work=$OUT/.work/upm-console nodejs
+  nodejs=$("$REPO/hack/console" path)
+  PATH=$nodejs:$PATH
+  mkdir -p "$work"
+  cp "$REPO"/upm-hub/console/package{,-lock}.json "$work/"
+  cd "$work" && npm version --no-git-tag-version "$1" >/dev/null && npm sbom --package-lock-only --omit=dev --sbom-format=cyclonedx
+)
 
 # release_command_line ARCHITECTURE
 release_command_line() {

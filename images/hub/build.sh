@@ -28,6 +28,8 @@ make_hub() {
   mkdir -p "$upm"
   cp -r "$taken/lib" "$upm/"
   extract_sqlite "$upm" "$architecture"
+  # Java leaves the classes of a signed jar out of the AOT cache, and each start would verify and load 400 of Bouncy Castle's.
+  zip -qd "$upm"/lib/bcprov-*.jar 'META-INF/*.SF' 'META-INF/*.?SA'
   # Java uses the AOT cache only with the same class path, so it can't be a wildcard.
   { grep -v '^ *\(#\|$\)' "$IMAGES/hub/jvm.flags"
     echo "-cp $(cd "$upm" && printf '/opt/upm/%s\n' lib/*.jar | LC_ALL=C sort | paste -sd:)"

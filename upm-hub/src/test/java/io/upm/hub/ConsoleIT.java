@@ -7,10 +7,12 @@ import io.upm.hub.recorded.RecordedHub;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the console's browser tests against a hub on the recorded cluster. */
+@Tag("quick")
 class ConsoleIT {
   private static final String SCRIPT = Path.of("../hack/console").toAbsolutePath().toString();
 

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * hub, and each test starts from the recorded objects.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("quick")
 class HubApiIT {
   private final RecordedCluster recorded;
   private final CuttableProxy proxy;
