@@ -229,6 +229,14 @@ class HubHttpTest extends WithRunningHub {
   }
 
   @Test
+  void aRefusalBeforeTheBodyAnnouncesThatTheConnectionCloses() throws IOException {
+    assertThat(exchangeRaw("POST /api/v1/users HTTP/1.1\r\nHost: hub\r\nContent-Length: 2\r\n\r\n"))
+        .startsWith("HTTP/1.1 401")
+        .contains("Connection: close");
+    assertThat(admin.post(PROJECTS, "{}").header("Connection")).isEmpty();
+  }
+
+  @Test
   void limitsTheRateOfEachUser() {
     HubTestClient bob = fixture.user(admin, "bob");
     IntStream.range(0, 1_000)

@@ -273,11 +273,23 @@ public final class HubServer implements AutoCloseable {
   private static void writeProblem(Context context, ApiReply problem) {
     try {
       if (!context.res().isCommitted()) {
+        // Jetty closes a connection with an unread body, so the client must not reuse it.
+        if (hasUnreadBody(context)) {
+          context.res().setHeader("Connection", "close");
+        }
         ReplyWriter.write(context, problem);
       }
     } catch (IOException clientGone) {
       // Nobody is left to read the problem.
     }
+  }
+
+  private static boolean hasUnreadBody(Context context) throws IOException {
+    // Asking for the body would make Jetty answer "100 Continue".
+    return context.header("Expect") != null
+        || ((context.req().getContentLengthLong() > 0
+                || context.header("Transfer-Encoding") != null)
+            && !context.req().getInputStream().isFinished());
   }
 
   @Override
