@@ -73,10 +73,12 @@ test('the timeline has the phases of a switchover, and who did what', async () =
   const page = await openAs('vera', `${SHOP}/orders/events`);
   await see(page.getByRole('listitem').filter({ hasText: 'Credentials read' }).getByText('by dev'));
   await see(page.getByText('<img src=x onerror=alert(1)>'));
+  await see(page.getByText('More Kubernetes events'));
+  await checkPage(page, 'database-timeline');
   await page.getByLabel('Kind of event').selectOption('Failovers and switchovers');
   await see(page.getByRole('list', { name: 'Phases' }).getByRole('listitem'));
   expect(await page.getByText('by dev').count()).toBe(0);
-  await checkPage(page, 'database-events');
+
   await page.getByRole('searchbox').fill('no such event');
   await see(page.getByText('Nothing matches'));
 });

@@ -95,7 +95,9 @@ function Properties({ schema, path, value, onChange, errors }: FieldProps) {
       {properties.filter((property) => !property.advanced).map(field)}
       {advanced.length > 0 && (
         <details open={opened || refused} onToggle={(event) => setOpened(event.currentTarget.open)}>
-          <summary>{t('form.advanced')}</summary>
+          <summary>
+            {t('form.advanced', { labels: advanced.map((one) => one.schema.title ?? labelOf(one.name)).join(', ') })}
+          </summary>
           <div className="upm-form-fields">{advanced.map(field)}</div>
         </details>
       )}

@@ -12,7 +12,7 @@ import {
   type Provisioning,
 } from '../../api';
 import { useIncomplete } from '../../forms/fieldState';
-import { asList, asText, asValues, type Schema, type Values } from '../../forms/schema';
+import { asList, asText, asValues, kindOf, type Schema, type Values } from '../../forms/schema';
 import { SchemaForm } from '../../forms/SchemaForm';
 import type { ChangeOptions } from '../../shared/change';
 import { ChangeDialog } from '../../shared/ChangeDialog';
@@ -38,6 +38,11 @@ function formOf(required: string[], fields: Record<string, Schema | false | unde
   };
 }
 
+/** The description lists the options, which only helps if they aren't fields of their own. */
+function optionsField({ options }: Provisioning, title: string): Schema | undefined {
+  return options && { ...options, title, ...(kindOf(options) === 'object' && { description: undefined }) };
+}
+
 /** The options of a Database or DatabaseUser are text. */
 function optionsOf(values: Values): Record<string, string> {
   return Object.fromEntries(Object.entries(asValues(values.options)).map(([name, value]) => [name, asText(value)]));
@@ -52,7 +57,7 @@ export function DatabaseDialog({ provisioning, onClose }: Props) {
   const schema = formOf(['name'], {
     name: { title: t('common.name') },
     owner: provisioning.owner && { title: t('access.owner'), description: t('access.ownerHelp') },
-    options: provisioning.options && { ...provisioning.options, title: t('access.options') },
+    options: optionsField(provisioning, t('access.options')),
   });
   const body = { name: asText(values.name), owner: optional(asText(values.owner)), options: optionsOf(values) };
   return (
@@ -99,7 +104,7 @@ export function UserDialog({
       description: t('access.grantsHelp'),
       items: grant,
     },
-    options: provisioning.options && { ...provisioning.options, title: t('access.options') },
+    options: optionsField(provisioning, t('access.options')),
   });
   const change = { grants: asList(values.grants) as Grant[], options: optionsOf(values) };
   const request = (options: ChangeOptions) =>

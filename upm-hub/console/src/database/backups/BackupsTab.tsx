@@ -6,6 +6,7 @@ import { discardBackup, listBackups, listBackupSchedules, type Backup, type Back
 import { labelOf } from '../../forms/schema';
 import { ActionButton } from '../../shared/ActionButton';
 import { ChangeDialog } from '../../shared/ChangeDialog';
+import { CopyButton } from '../../shared/CommandLine';
 import { DataTable } from '../../shared/DataTable';
 import { NONE, useFormat } from '../../shared/format';
 import { keys } from '../../shared/keys';
@@ -251,7 +252,12 @@ function BackupName({ backup }: { backup: Backup }) {
   const { t } = useTranslation('database');
   return (
     <div title={backup.location}>
-      <div className="upm-nowrap">{backup.name}</div>
+      <div className="upm-nowrap">
+        {backup.name}
+        {backup.location && (
+          <CopyButton text={backup.location} label={t('backups.locationOf', { name: backup.name })} />
+        )}
+      </div>
       <div className="upm-subtle upm-small">
         {labelOf(backup.action)} · {t(backup.scheduled ? 'backups.scheduled' : 'backups.manual')}
       </div>

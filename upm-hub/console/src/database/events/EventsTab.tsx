@@ -18,6 +18,7 @@ import { useDatabase } from '../context';
 import { CompactSelect, Toggle } from '../controls';
 import { useUrlSetting } from '../useUrlSetting';
 import './events.css';
+import { foldRuns } from './folding';
 
 const ICONS = { failover: ExchangeAltIcon, operation: CogIcon, backup: ArchiveIcon, change: UserIcon, event: InfoIcon };
 
@@ -42,16 +43,15 @@ export default function EventsTab() {
       .toLowerCase()
       .includes(search.trim().toLowerCase());
   const dayOf = (event: Event) => new Date(event.time).toLocaleDateString(i18n.language, { dateStyle: 'full' });
+  const fold = (events: Event[]) => (search || kind || severity ? events : foldRuns(events));
   const timeline = (events: Event[]) =>
     [...new Set(events.map(dayOf))].map((day) => (
       <div key={day}>
         <h2 className="upm-db-day">{day}</h2>
         <ol className="upm-db-timeline">
-          {events
-            .filter((event) => dayOf(event) === day)
-            .map((event, index) => (
-              <Entry key={index} event={event} />
-            ))}
+          {fold(events.filter((event) => dayOf(event) === day)).map((entry, index) =>
+            Array.isArray(entry) ? <FoldedEntries key={index} events={entry} /> : <Entry key={index} event={entry} />,
+          )}
         </ol>
       </div>
     ));
@@ -101,6 +101,23 @@ function useEventTitle(): (event: Event) => string {
     if (kind === 'change' && key) return t(key);
     return title.includes(' ') ? title.charAt(0).toUpperCase() + title.slice(1) : labelOf(operation ?? title);
   };
+}
+
+function FoldedEntries({ events }: { events: Event[] }) {
+  const { t } = useTranslation('database');
+  const warnings = events.filter(({ severity }) => severity === 'warning').length;
+  return (
+    <li className="upm-db-folded">
+      <details>
+        <summary>{t('events.folded', { total: events.length, warnings })}</summary>
+        <ol className="upm-db-timeline">
+          {events.map((event, index) => (
+            <Entry key={index} event={event} />
+          ))}
+        </ol>
+      </details>
+    </li>
+  );
 }
 
 function Entry({ event }: { event: Event }) {

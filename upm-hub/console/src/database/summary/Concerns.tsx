@@ -23,13 +23,22 @@ export function Concerns() {
   const calm = row.health === 'changing' || row.health === 'stopped';
   const problems = all.filter(({ concern }) => concern.condition !== 'waiting');
   const waits = all.filter(({ concern }) => concern.condition === 'waiting');
+  // The reason of a wait is the awaited state, which would read like a fact on its own.
+  const worded = (concern: Concern): Concern =>
+    concern.condition === 'waiting' && concern.reason
+      ? {
+          ...concern,
+          reason: '',
+          message: `${t('summary.until', { state: concern.reason })}\n${concern.message}`.trim(),
+        }
+      : concern;
   const section = (title: string, tone: string, items: typeof all) =>
     items.length > 0 && (
       <div className={`upm-db-accent upm-db-${tone}`}>
         <Section title={title}>
           {items.map(({ concern, proxy }, index) => (
             <div key={index} className="upm-db-concern">
-              <ConcernList concerns={[concern]} />
+              <ConcernList concerns={[worded(concern)]} />
               <div className="upm-row">{proxy ? <ProxyButton proxy={proxy} /> : <Remedies concern={concern} />}</div>
             </div>
           ))}

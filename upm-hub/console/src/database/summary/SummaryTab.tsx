@@ -27,6 +27,14 @@ export default function SummaryTab() {
         <StartupProgress />
       ) : (
         <>
+          {detail.row.health === 'stopped' && (
+            <Alert
+              variant="info"
+              isInline
+              component="p"
+              title={t(detail.row.state === 'Stopped' ? 'summary.stopped' : 'summary.hibernated')}
+            />
+          )}
           <Concerns />
           <RunningOperations />
         </>
