@@ -258,8 +258,9 @@ public final class Main {
     scheduler.scheduleWithFixedDelay(
         () -> {
           try {
-            registration.ensure();
+            // Plans need the certificate too, so a failure with the webhook must not hold it up.
             webhook.certificate().renewWhenDue();
+            registration.ensure();
           } catch (RuntimeException e) {
             LOG.warn("The webhook's CA bundle or certificate couldn't be updated", e);
           }

@@ -348,10 +348,9 @@ record BackupRoutes(RequestedSet.Finder sets) {
 
   /** Returns a value for {@code spec.backup}. */
   static ObjectNode policy(RequestFields fields) {
-    fields
-        .only(Stream.concat(POLICY_TEXTS.stream(), POLICY_FLAGS.stream()).toArray(String[]::new))
-        .requiredText("store");
-    ObjectNode policy = HubJson.object();
+    String[] allowed =
+        Stream.concat(POLICY_TEXTS.stream(), POLICY_FLAGS.stream()).toArray(String[]::new);
+    ObjectNode policy = HubJson.object().put("store", fields.only(allowed).requiredText("store"));
     POLICY_TEXTS.forEach(name -> fields.text(name).ifPresent(value -> policy.put(name, value)));
     POLICY_FLAGS.forEach(name -> fields.flag(name).ifPresent(value -> policy.put(name, value)));
     return policy;

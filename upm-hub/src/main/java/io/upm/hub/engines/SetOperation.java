@@ -55,7 +55,7 @@ record SetOperation(
 
   static List<String> unitNames(Snapshot snapshot) {
     return snapshot.units().stream()
-        .sorted(Comparator.comparing(UnitLabels::ordinal))
+        .sorted(Comparator.comparingInt(UnitLabels::ordinal))
         .map(unit -> unit.getMetadata().getName())
         .toList();
   }
