@@ -179,7 +179,6 @@ build_s3() (
 # Dex has no go.mod in this version, so ours selects its dependencies. It needs its folder "web" next to it.
 build_dex() (
   use_go_cache
-  export GOMODCACHE=$BUILD_TMP/mod
   cd "$HERE/dex" || return
   go build -ldflags="-s -w" -o "$1/" github.com/dexidp/dex/cmd/dex
   cp -r --no-preserve=mode "$(go list -m -f '{{.Dir}}' github.com/dexidp/dex)/web" "$1/"
