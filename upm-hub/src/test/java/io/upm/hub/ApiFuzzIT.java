@@ -55,6 +55,8 @@ class ApiFuzzIT {
               // The stream never ends, and the other one could revoke this token.
               "--exclude-operation-id=stream",
               "--exclude-operation-id=revokeToken",
+              // The contract calls YAML a string, and schemathesis parses it before it compares.
+              "--exclude-operation-id=getOpenApi",
               "--generation-with-security-parameters=false",
               "--generation-database=none",
               "--max-redirects=0",

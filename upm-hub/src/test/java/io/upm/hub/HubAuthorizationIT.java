@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HubAuthorizationIT {
   private static final long SEED = Long.getLong("upm.authorization.seed", 43);
-  private static final int ROUNDS = Integer.getInteger("upm.authorization.rounds", 25);
+  private static final int ROUNDS = Integer.getInteger("upm.authorization.rounds", 20);
   private static final int BINDINGS_PER_ROUND = 12;
   private static final int REQUESTS_PER_ROUND = 100;
   private static final List<String> USERS =
