@@ -66,6 +66,26 @@ abstract class OperationApiCases extends OnRecordedHub {
   }
 
   @Test
+  void anActionThatReadsABucketTakesABackupStore() {
+    JsonNode store =
+        one(owner.get(ORDERS + "/operations").ok().path("offers"), "id", "action:verify")
+            .at("/schema/properties/store");
+    String name = store.path("default").asText();
+    assertThat(store.path("enum")).extracting(JsonNode::asText).contains(name);
+
+    JsonNode change =
+        start(
+                "action:verify",
+                "{'store':'%s','parameters':{'source':'s3://backups/shop/orders/a/'}}"
+                    .formatted(name))
+            .ok();
+
+    assertHas(
+        stored("shop/grpccalls/" + change.at("/created/name").asText()).path("spec"),
+        "{'store':'%s'}".formatted(name));
+  }
+
+  @Test
   void showsProgressOnlyWhileAnActionRuns() {
     Answer calls = viewer.get(ORDERS + "/operations");
 

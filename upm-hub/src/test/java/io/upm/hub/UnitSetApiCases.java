@@ -35,6 +35,8 @@ abstract class UnitSetApiCases extends OnRecordedHub {
     assertHas(
         viewer.get(SHOP + "/unitsets/archive").ok(),
         "{'writable':'no','row':{'health':'stopped'}}");
+    // Its standby is unschedulable, and its primary doesn't wait for that.
+    assertHas(viewer.get(SHOP + "/unitsets/reports").ok(), "{'writable':'yes'}");
     viewer.get(SHOP + "/unitsets/missing").problem(Reason.NOT_FOUND);
   }
 

@@ -28,6 +28,9 @@ class EngineNamesTest {
         "upm-view/src/main",
         "upm-runtime/src/main",
         "upm-cli/src/main",
+        "upm-link/src/main",
+        "upm-hub/src/main",
+        "upm-hub/console/src",
         "upm-testkit/src/main",
         "upm-scenarios/src/main",
         "agent/protocol/src/main",
@@ -47,8 +50,8 @@ class EngineNamesTest {
   }
 
   private boolean isCode(Path file) {
-    return file.toString().matches(".*\\.(java|go|proto|properties|xml|peb)")
-        && !file.toString().endsWith("_test.go");
+    return file.toString().matches(".*\\.(java|go|proto|properties|xml|peb|tsx?|json|css)")
+        && !file.toString().matches(".*(_test\\.go|\\.test\\.tsx?)");
   }
 
   private static List<String> enginesIn(Path root, Path file) {

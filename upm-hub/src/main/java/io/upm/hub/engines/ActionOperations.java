@@ -1,6 +1,9 @@
 package io.upm.hub.engines;
 
+import io.upm.api.BackupStore;
 import io.upm.api.EngineSpec;
+import io.upm.api.GrpcCall;
+import io.upm.api.SetBackupSpec;
 import io.upm.api.Unit;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
@@ -19,9 +22,18 @@ import java.util.Set;
  * A plugin's own actions, each as a GrpcCall. Backups are taken as Backup objects instead, so that
  * they are tracked.
  */
-record ActionOperations(RequestedSet set, Snapshot snapshot) {
+record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores) {
   private static final Set<String> OFFERED_PURPOSES =
       Set.of(EngineSpec.Action.GENERAL, EngineSpec.Action.RESTORE);
+
+  static ActionOperations of(RequestedSet set, Snapshot snapshot) {
+    return new ActionOperations(
+        set,
+        snapshot,
+        set.cluster().list(BackupStore.class, set.project()).stream()
+            .map(store -> store.getMetadata().getName())
+            .toList());
+  }
 
   List<SetOperation> all() {
     return set.engine().stream()
@@ -43,6 +55,16 @@ record ActionOperations(RequestedSet set, Snapshot snapshot) {
             .field("parameters", action.schema(), "The action's parameters.");
     if (!action.schema().path("required").isEmpty()) {
       form.required();
+    }
+    if (action.schema().path("properties").has("endpoint") && !stores.isEmpty()) {
+      form.choice(
+              "store",
+              stores,
+              "A backup store, which provides the endpoint, the region and the keys.")
+          .withDefault(
+              Optional.ofNullable(set.spec().backup())
+                  .map(SetBackupSpec::store)
+                  .filter(stores::contains));
     }
     if (action.engineState().equals("stopped")) {
       form.flag(
@@ -74,6 +96,9 @@ record ActionOperations(RequestedSet set, Snapshot snapshot) {
             fields.object("parameters").tree(),
             fields.text("secret"),
             fields.flag("stopEngine").orElse(false));
+    GrpcCall call = ActionCall.of(unit, request);
+    Optional<String> store = fields.choice("store", stores);
+    call.setSpec(call.getSpec().withStore(store.orElse(null)));
     ShellCommand command = ShellCommand.upm("run", unitName, action.name());
     request
         .parameters()
@@ -87,17 +112,19 @@ record ActionOperations(RequestedSet set, Snapshot snapshot) {
                         : entry.getValue().toString())));
     PlannedChange change =
         set.change("operation." + action.name())
-            .write(ClusterWrite.create(ActionCall.of(unit, request)))
+            .write(ClusterWrite.create(call))
             .takingTime()
             .blame("spec.parameters", "parameters.parameters")
             .blame("spec.parameters.", "parameters.parameters.")
             .blame("spec.secretRef", "parameters.secret")
             .describe(
                 "Run %s on %s.".formatted(action.name(), unitName),
-                command
-                    .option("--secret", request.secret())
-                    .flag("--stop-engine", request.stopEngine())
-                    .in(set.project()));
+                store.isPresent()
+                    ? ShellCommand.kubectl("create", "-f", "manifest.yaml")
+                    : command
+                        .option("--secret", request.secret())
+                        .flag("--stop-engine", request.stopEngine())
+                        .in(set.project()));
     return action.destructive() ? change.losesData(unitName) : change;
   }
 }

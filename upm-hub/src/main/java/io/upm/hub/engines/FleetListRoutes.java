@@ -13,6 +13,7 @@ import io.upm.hub.fleet.FleetCluster;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.link.FeedItem;
 import io.upm.view.Fields;
+import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
 import java.time.Duration;
 import java.time.Instant;
@@ -139,11 +140,11 @@ record FleetListRoutes(ClusterFleet fleet, SetStatusReader statuses) {
 
   private ProblemItem explained(UnitSetRow row, Caller caller) {
     var cluster = new UserCluster(fleet.require(row.cluster()), caller);
-    StatusView status =
-        statuses.status(cluster, statuses.snapshot(cluster, row.project(), row.name()));
+    Snapshot snapshot = statuses.snapshot(cluster, row.project(), row.name());
+    StatusView status = statuses.status(cluster, snapshot);
     return new ProblemItem(
         row,
-        SetStatusReader.writable(status),
+        SetStatusReader.writable(snapshot, status),
         status.concerns().isEmpty() ? brief(row).concerns() : status.concerns());
   }
 

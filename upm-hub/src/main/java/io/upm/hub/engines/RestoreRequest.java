@@ -79,6 +79,9 @@ final class RestoreRequest {
     }
     // The preview assumes what the flush will provide: logs up to now.
     return plan(backups, new StoredSet(project, from, stored.backups(), /* logArchive= */ true))
+        .warn(
+            "%s first archives its newest logs. That takes a few seconds, and at most 90 s."
+                .formatted(from))
         .preparedBy(() -> afterFlush(backups, store.get()));
   }
 

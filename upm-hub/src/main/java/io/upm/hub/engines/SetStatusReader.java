@@ -1,11 +1,13 @@
 package io.upm.hub.engines;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.link.GatewayResponse;
+import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
 import io.upm.view.status.ClusterReader;
@@ -63,10 +65,10 @@ final class SetStatusReader {
   }
 
   /**
-   * Says whether clients can write: yes, no or unknown. A primary without a ready replica may be
-   * waiting for acknowledgements, and only its plugin knows that.
+   * Says whether clients can write: yes, no or unknown. A primary that has a problem and few
+   * replicas may be waiting for acknowledgements, and only its plugin knows that.
    */
-  static String writable(StatusView status) {
+  static String writable(Snapshot snapshot, StatusView status) {
     StatusView.Subject set = status.subject();
     if (set.wasStopped() || status.units().stream().noneMatch(StatusView.UnitRow::ready)) {
       return "no";
@@ -74,17 +76,29 @@ final class SetStatusReader {
     if (set.ready()) {
       return "yes";
     }
-    boolean hasPrimary =
-        status.topologies().stream().anyMatch(topology -> !topology.source().isEmpty());
     Optional<StatusView.ServiceRow> readWrite =
         status.services().stream()
             .filter(service -> service.name().equals(Names.readWriteService(set.name())))
             .findFirst();
-    if (readWrite.isPresent() && readWrite.get().endpoints().isEmpty()) {
+    if (readWrite.isEmpty()) {
+      return "unknown";
+    }
+    if (readWrite.get().endpoints().isEmpty()) {
       return "no";
     }
-    return readWrite.isPresent() && hasPrimary && set.readyUnits() > set.wantedUnits() / 2
+    boolean hasMajority = set.readyUnits() > set.wantedUnits() / 2;
+    return snapshot.topologies().stream()
+            .anyMatch(topology -> hasWorkingPrimary(topology, status, hasMajority))
         ? "yes"
         : "unknown";
+  }
+
+  private static boolean hasWorkingPrimary(
+      GenericKubernetesResource topology, StatusView status, boolean hasMajority) {
+    String primary = Fields.text(Fields.at(topology, "status", "source"));
+    return status.units().stream().anyMatch(unit -> unit.name().equals(primary) && unit.ready())
+        && Fields.at(topology, "status", "intent") == null
+        && (hasMajority
+            || Boolean.TRUE.equals(Fields.at(topology, "status", "topology", primary, "ready")));
   }
 }

@@ -96,7 +96,7 @@ record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
         new Detail(
             UnitSetRow.of(
                 cluster.cluster(), key, ObjectFacts.set(json).with(related), Instant.now()),
-            SetStatusReader.writable(status),
+            SetStatusReader.writable(snapshot, status),
             status,
             UserCluster.toJson(set.effectiveSpec()),
             pinned.isEmpty() ? null : pinned,

@@ -83,7 +83,13 @@ public final class KubernetesErrors {
               ApiProblem.Reason.FORBIDDEN,
               message.lines().findFirst().orElse("")
                   + ". An administrator of the project can grant a role.");
-      case HttpURLConnection.HTTP_NOT_FOUND -> new ApiProblem(ApiProblem.Reason.NOT_FOUND, message);
+      case HttpURLConnection.HTTP_NOT_FOUND ->
+          new ApiProblem(
+              ApiProblem.Reason.NOT_FOUND,
+              status.at("/details/kind").asText().equals("namespaces")
+                  ? "Project %s doesn't exist, or is not ready yet."
+                      .formatted(status.at("/details/name").asText())
+                  : message);
       case HttpURLConnection.HTTP_CONFLICT -> conflict(status, message, requestFields);
       case HttpURLConnection.HTTP_ENTITY_TOO_LARGE ->
           new ApiProblem(ApiProblem.Reason.TOO_LARGE, message);
