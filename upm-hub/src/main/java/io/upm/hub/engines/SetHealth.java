@@ -28,12 +28,19 @@ public enum SetHealth {
   /** A first start may take much longer, because it pulls an image. */
   private static final Duration START_GRACE = Duration.ofMinutes(5);
 
+  /** A set is also Updating while a lost Pod is replaced, and that may be an outage. */
+  private static final Duration UPDATE_GRACE = Duration.ofMinutes(1);
+
   static SetHealth of(FeedItem.SetSummary set, Instant now) {
     SetHealth unready = set.readyUnits() == 0 ? DOWN : DEGRADED;
     return switch (set.state()) {
       case "Stopped", "Hibernating", "Hibernated" -> STOPPED;
-      case "", "Starting", "Updating" ->
+      case "", "Starting" ->
           !set.ready() && hasWarningFor(START_GRACE, set, now) ? unready : CHANGING;
+      case "Updating" ->
+          !set.ready() && (set.readyUnits() == 0 || hasWarningFor(UPDATE_GRACE, set, now))
+              ? unready
+              : CHANGING;
       case "Ready", "Paused" ->
           !set.ready() ? unready : hasWarningFor(GRACE, set, now) ? WARNING : HEALTHY;
       default -> unready;

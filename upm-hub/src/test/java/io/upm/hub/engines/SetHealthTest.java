@@ -12,13 +12,21 @@ class SetHealthTest {
 
   @ParameterizedTest
   @CsvSource({
-    "Ready, true, 3, -1, HEALTHY", "Ready, true, 3, 5, HEALTHY", "Ready, true, 3, 60, WARNING",
-    "Starting, false, 0, 60, CHANGING", "Starting, false, 0, 600, DOWN",
-        "Updating, false, 2, 600, DEGRADED",
-    "NotReady, false, 2, -1, DEGRADED", "Degraded, false, 0, -1, DOWN",
-        "Invalid, true, 3, -1, DEGRADED",
-    "Paused, false, 0, -1, DOWN", "Hibernated, false, 0, 600, STOPPED",
-        "OfANewerRuntime, false, 1, -1, DEGRADED"
+    "Ready, true, 3, -1, HEALTHY",
+    "Ready, true, 3, 5, HEALTHY",
+    "Ready, true, 3, 60, WARNING",
+    "Starting, false, 0, 60, CHANGING",
+    "Starting, false, 0, 600, DOWN",
+    "Updating, false, 2, 90, DEGRADED",
+    "Updating, false, 2, 20, CHANGING",
+    "Updating, false, 0, 5, DOWN",
+    "Updating, true, 3, 600, CHANGING",
+    "NotReady, false, 2, -1, DEGRADED",
+    "Degraded, false, 0, -1, DOWN",
+    "Invalid, true, 3, -1, DEGRADED",
+    "Paused, false, 0, -1, DOWN",
+    "Hibernated, false, 0, 600, STOPPED",
+    "OfANewerRuntime, false, 1, -1, DEGRADED"
   })
   void followsTheStateAndLastingWarnings(
       String state, boolean ready, int readyUnits, int warningSeconds, SetHealth expected) {
