@@ -190,6 +190,30 @@ abstract class FleetApiCases extends OnRecordedHub {
   }
 
   @Test
+  void returnsToTheActivePluginAfterAnAutomaticRollback() {
+    String etcd = CLUSTER + "/plugins/etcd";
+    admin.patch(etcd, Map.of("version", "0.9.0")).ok();
+    patch(
+        "plugins/etcd/status",
+        "{'status':{'rollout':{'version':'0.9.0','digest':'sha256:%s','generation':%s,'phase':'RolledBack','since':'2026-12-29T02:00:00Z'}}}"
+            .formatted("b27d40c3".repeat(8), stored("plugins/etcd").at("/metadata/generation")));
+
+    assertThat(admin.patch(etcd, Map.of("version", "0.9.0")).text()).contains("does not retry it");
+    assertThat(
+            admin
+                .post(etcd + "/rollback?dryRun", Map.of("version", "0.9.0"))
+                .ok()
+                .path("summary")
+                .asText())
+        .endsWith("0.9.0.");
+
+    admin.post(etcd + "/rollback", "{}").ok();
+    JsonNode plugin = stored("plugins/etcd");
+    assertThat(plugin.at("/spec/digest")).isEqualTo(plugin.at("/status/digest"));
+    admin.patch(etcd, Map.of("version", "0.9.0")).ok();
+  }
+
+  @Test
   void createsAndDeletesAProject() {
     assertHas(
         named(admin.get("/projects"), "sandbox"), "{'declared':true,'ready':true,'unitSets':0}");

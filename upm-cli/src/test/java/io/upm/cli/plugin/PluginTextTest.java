@@ -105,6 +105,22 @@ class PluginTextTest {
             "no other build of version 1.2.0 of plugin toy is cached. Available versions: 1.1.0, 1.0.0");
   }
 
+  @Test
+  void rollsBackToTheActiveBuildAfterAnAutomaticRollback() {
+    var versions =
+        List.of(
+            entry("1.2.0", "c", Phase.RECLAIMED, null), entry("1.1.0", "b", Phase.ACTIVE, null));
+    var failed =
+        new PluginPackageStatus.Rollout(
+            "1.2.0", "c", 1, PluginPackageStatus.RolloutPhase.ROLLED_BACK, "", null, "it hung");
+    Plugin plugin = plugin("1.2.0", SERVING);
+    plugin.setStatus(
+        new PluginPackageStatus(1L, "1.1.0", "b", 0, null, versions, failed, List.of()));
+
+    assertThat(RollbackTarget.of(plugin, null).digest()).isEqualTo("b");
+    assertThat(RollbackTarget.of(plugin, "1.2.0").digest()).isEqualTo("c");
+  }
+
   private static Plugin plugin(String version, DesiredCondition ready, VersionStatus... versions) {
     var plugin = new Plugin();
     plugin.getMetadata().setName("toy");

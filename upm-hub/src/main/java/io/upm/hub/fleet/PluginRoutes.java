@@ -7,6 +7,7 @@ import io.upm.api.Plugin;
 import io.upm.api.PluginPackageStatus;
 import io.upm.api.PluginPackageStatus.VersionStatus;
 import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.RequestFields;
@@ -158,8 +159,18 @@ public record PluginRoutes(ClusterFleet fleet, EngineCatalog engines) {
   private PlannedChange upgrade(ApiCall call) {
     RequestFields fields = call.fields("version", "source", "digest");
     UserCluster cluster = fleet.of(call);
-    String id = cluster.require(Plugin.class, "", call.path("id")).getMetadata().getName();
+    Plugin plugin = cluster.require(Plugin.class, "", call.path("id"));
+    String id = plugin.getMetadata().getName();
     String version = version(fields);
+    if (RollbackTarget.failedRollout(plugin).isPresent()
+        && version.equals(plugin.getSpec().version())
+        && digest(fields).equals(Optional.ofNullable(plugin.getSpec().digest()))
+        && fields.text("source").stream().allMatch(plugin.getSpec().source()::equals)) {
+      throw ApiProblem.invalid(
+          "version",
+          "%s failed and was rolled back, and the same request does not retry it. Roll the plugin back first, and then upgrade again."
+              .formatted(version));
+    }
     // Null removes the digest of the previous version.
     ObjectNode spec =
         HubJson.object().put("version", version).put("digest", digest(fields).orElse(null));
