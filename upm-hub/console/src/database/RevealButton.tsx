@@ -70,11 +70,13 @@ function Entries({ entries }: { entries: Record<string, string> }) {
             </div>,
           ])}
       />
-      <div>
-        <Button variant="secondary" size="sm" icon={<EyeIcon />} onClick={() => setVisible(!visible)}>
-          {t(visible ? 'connection.hide' : 'connection.show')}
-        </Button>
-      </div>
+      {Object.keys(entries).some((name) => !PLAIN.includes(name)) && (
+        <div>
+          <Button variant="secondary" size="sm" icon={<EyeIcon />} onClick={() => setVisible(!visible)}>
+            {t(visible ? 'connection.hide' : 'connection.show')}
+          </Button>
+        </div>
+      )}
     </div>
   );
 }

@@ -131,6 +131,11 @@ export function ChangePreview({ change, expandYaml = false, children }: Props) {
         <div className="upm-stack upm-tight">
           <span className="upm-subtle upm-small">{t('change.command')}</span>
           <CommandLine command={change.command} />
+          {change.command.includes('manifest.yaml') && (
+            <span className="upm-subtle upm-small">
+              {t(change.manifest?.includes('(hidden)') ? 'change.saveWithSecrets' : 'change.saveManifest')}
+            </span>
+          )}
         </div>
       )}
     </div>

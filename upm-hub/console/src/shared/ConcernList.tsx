@@ -12,7 +12,6 @@ export function ConcernList({ concerns }: { concerns: Concern[] }) {
           <div className="upm-row upm-small upm-subtle">
             <strong className="upm-break">{concern.about}</strong>
             <span className="upm-break">{concern.reason}</span>
-            {concern.node && <span>{t('concern.node', { node: concern.node })}</span>}
             {concern.since && (
               <span>
                 {t('concern.since')} <Time value={concern.since} />

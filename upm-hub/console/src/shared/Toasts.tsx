@@ -7,6 +7,8 @@ interface Toast {
   title: string;
   detail?: string;
   variant?: 'success' | 'info' | 'warning' | 'danger';
+  /** It is shown until it is dismissed, as errors always are. */
+  stays?: boolean;
 }
 
 let toasts: (Toast & { id: number })[] = [];
@@ -35,13 +37,13 @@ export function Toasts() {
   const shown = useSyncExternalStore(subscribe, () => toasts);
   return (
     <AlertGroup isToast isLiveRegion hasAnimations={false} className="upm-toasts">
-      {shown.map(({ id, title, detail, variant = 'success' }) => (
+      {shown.map(({ id, title, detail, stays, variant = 'success' }) => (
         <Alert
           key={id}
           variant={variant}
           title={title}
           component="p"
-          timeout={variant === 'danger' ? false : 8000}
+          timeout={stays || variant === 'danger' ? false : 8000}
           onTimeout={() => dismiss(id)}
           actionClose={<AlertActionCloseButton aria-label={t('common.dismiss')} onClose={() => dismiss(id)} />}
         >

@@ -46,12 +46,16 @@ export function useApplyChange(request: ChangeRequest, onDone: (change: Change) 
       if (error.reason !== 'unreachable') attempt.current = undefined;
       if (!isOpen.current) notify({ variant: 'danger', title: t('problem.title.other'), detail: error.message });
     },
-    onSuccess: (change) => {
+    onSuccess: (change, planned) => {
       notify({
         variant: RESULT_VARIANTS[change.state],
         title: t(`change.state.${change.state}`),
         detail: change.summary,
       });
+      // Some problems only show while the change is made, such as logs that a restore couldn't get.
+      const unseen = change.warnings.filter((warning) => !planned.warnings.includes(warning));
+      if (unseen.length > 0)
+        notify({ variant: 'warning', title: t('change.newWarnings'), detail: unseen.join('\n'), stays: true });
       refreshAll();
       if (isOpen.current) onDone(change);
     },

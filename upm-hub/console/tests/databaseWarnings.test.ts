@@ -1,0 +1,70 @@
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import type { Change, UnitSetDetail } from '../src/api';
+import { button, field, openAs, reviewAndApply, row, see } from './browser';
+
+const ORDERS = '/databases/local/shop/orders';
+
+test('a warning that the review did not have stays on the screen', async () => {
+  const warning = 'the restore may lack the last changes';
+  const page = await openAs('olivia', `${ORDERS}/backups`);
+  let planned: Change;
+  await page.route('**/restores*', async (route) => {
+    if (route.request().url().includes('dryRun')) {
+      planned = (await (await route.fetch()).json()) as Change;
+      return route.fulfill({ json: planned });
+    }
+    const created = { kind: 'UnitSet', name: 'orders' };
+    return route.fulfill({ json: { ...planned, state: 'started', created, warnings: [...planned.warnings, warning] } });
+  });
+
+  await button(page, 'Restore…').click();
+  await reviewAndApply(page, 'Restore');
+
+  await see(page.getByText(warning, { exact: true }));
+  await page.mouse.move(0, 0);
+  await page.locator('.upm-toasts').getByText('Restore orders into the new database').waitFor({ state: 'detached' });
+  expect(await page.getByText(warning).count()).toBe(1);
+});
+
+test("a topology's server is not called a Kubernetes node", async () => {
+  const about = 'PostgresReplication orders, server orders-1';
+  const concern = { about, condition: '', reason: '', message: 'there is no primary', advice: '', node: 'orders-1' };
+  const before = (page: Page) =>
+    page.route('**/api/**/unitsets/orders', async (route) => {
+      const detail = (await (await route.fetch()).json()) as UnitSetDetail;
+      await route.fulfill({ json: { ...detail, status: { ...detail.status, concerns: [concern] } } });
+    });
+  const page = await openAs('olivia', ORDERS, { before });
+
+  await see(page.getByText(about));
+  expect(await page.getByText('node orders-1').count()).toBe(0);
+});
+
+test('credentials without a password offer none', async () => {
+  const page = await openAs('olivia', ORDERS);
+  const dialog = page.getByRole('dialog');
+  await page.route('**/connection/reveal', (route) =>
+    route.fulfill({ json: { entries: { host: 'kv.shop.svc', port: '2379', type: 'acme', provider: 'upm' } } }),
+  );
+
+  await row(page, 'Administrator').getByRole('button').click();
+
+  await see(dialog.getByText('acme'));
+  expect(await button(dialog, 'Show password').count()).toBe(0);
+});
+
+test('a command says that its manifest lacks the secrets', async () => {
+  const page = await openAs('olivia', `${ORDERS}/backups`);
+  const dialog = page.getByRole('dialog', { name: 'Create backup store' });
+  await button(page, 'Back up now').click();
+  await button(page, 'Create backup store').click();
+  await field(dialog, 'Name').fill('only-planned');
+  await field(dialog, 'Bucket').fill('backups');
+  await field(dialog, 'Access key').fill('an-access-key');
+  await field(dialog, 'Secret key').fill('a-secret-key');
+
+  await button(dialog, 'Review').click();
+
+  await see(dialog.getByText('Replace each (hidden)'));
+});
