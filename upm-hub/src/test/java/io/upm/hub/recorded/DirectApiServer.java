@@ -88,6 +88,8 @@ public final class DirectApiServer implements AutoCloseable {
   }
 
   /**
+   * Sends any request, and repeats it while the API server asks for that.
+   *
    * @param headers names and values in turn
    */
   public Answer send(String method, String path, String body, List<String> headers) {

@@ -151,9 +151,10 @@ public final class RecordedCluster implements AutoCloseable {
   Config hubCredentials(String url) {
     ObjectNode request = HubJson.object();
     request.putObject("spec").put("expirationSeconds", Duration.ofDays(1).toSeconds());
-    String account = "/api/v1/namespaces/%s/serviceaccounts/upm-hub/token";
-    JsonNode issued =
-        server.post(account.formatted(RecordedInstallation.NAMESPACE), request).orThrow();
+    String account =
+        "/api/v1/namespaces/%s/serviceaccounts/upm-hub/token"
+            .formatted(RecordedInstallation.NAMESPACE);
+    JsonNode issued = server.post(account, request).orThrow();
     Config config = Config.empty();
     config.setMasterUrl(url);
     config.setCaCertData(server.config().getCaCertData());
@@ -206,11 +207,13 @@ public final class RecordedCluster implements AutoCloseable {
   }
 
   private void renewLeases() {
-    String lease =
-        "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: %s}, spec: {renewTime: '%s'}}";
     String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString().replace("Z", ".000000Z");
     try {
-      NODES.forEach(node -> server.apply(LEASES + node, lease.formatted(node, now)));
+      NODES.forEach(node ->
+          server.apply(
+              LEASES + node,
+              "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: %s}, spec: {renewTime: '%s'}}"
+                  .formatted(node, now)));
     } catch (RuntimeException e) {
       LoggerFactory.getLogger(RecordedCluster.class).warn("A heartbeat failed: {}", e.toString());
     }

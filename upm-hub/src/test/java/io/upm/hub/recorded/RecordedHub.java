@@ -63,6 +63,8 @@ public final class RecordedHub implements AutoCloseable {
   }
 
   /**
+   * Starts a hub that is connected to the cluster directly.
+   *
    * @param folder an empty one, for the store
    */
   public static RecordedHub start(RecordedCluster cluster, Path folder) {
@@ -70,6 +72,8 @@ public final class RecordedHub implements AutoCloseable {
   }
 
   /**
+   * Starts a hub, and creates its accounts.
+   *
    * @param apiServer the URL of the cluster, or of a proxy to it
    * @param settings further environment variables of the hub
    */

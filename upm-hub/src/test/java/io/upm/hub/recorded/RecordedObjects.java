@@ -53,7 +53,7 @@ final class RecordedObjects {
           .filter(path -> !recorded.containsKey(path))
           .forEach(
               path -> loads.put(path, CompletableFuture.supplyAsync(() -> remove(path), threads)));
-      recorded.keySet().forEach(path -> schedule(path, live, loads, threads));
+      recorded.keySet().forEach(path -> loads.put(path, schedule(path, live, loads, threads)));
       CompletableFuture.allOf(loads.values().toArray(CompletableFuture<?>[]::new)).join();
     }
   }
