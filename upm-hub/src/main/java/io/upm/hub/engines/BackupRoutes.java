@@ -300,10 +300,9 @@ record BackupRoutes(RequestedSet.Finder sets) {
     UserCluster cluster = sets.fleet().of(call);
     String project = call.path("project");
     String name = call.path("id");
-    cluster
-        .find(Backup.class, project, name)
-        .filter(backup -> SetBackups.setOf(backup).equals(call.path("name")))
-        .orElseThrow(() -> ApiProblem.notFound("Backup", name));
+    if (!SetBackups.setOf(cluster.require(Backup.class, project, name)).equals(call.path("name"))) {
+      throw ApiProblem.notFound("Backup", name);
+    }
     ObjectNode patch = Patches.specField("discard", BooleanNode.TRUE);
     return new PlannedChange(cluster, "backup.discard", project, call.path("name"))
         .write(ClusterWrite.merge(Backup.class, project, name, patch))

@@ -52,6 +52,8 @@ public final class AccessReviews {
   }
 
   /**
+   * Returns whether the caller has a permission.
+   *
    * @param project empty for all projects; ignored unless the permission's scope is a project
    */
   public boolean allows(Caller caller, HubPermission permission, String project) {

@@ -30,6 +30,8 @@ public final class ChangeExecutor {
   }
 
   /**
+   * Checks, audits and makes a change.
+   *
    * @param confirmed the text that the user typed
    */
   public ApiReply execute(PlannedChange change, Optional<String> confirmed) {

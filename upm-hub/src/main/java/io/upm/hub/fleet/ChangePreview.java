@@ -52,6 +52,8 @@ public final class ChangePreview {
   }
 
   /**
+   * Sends all writes as dry runs.
+   *
    * @throws ApiProblem if the API server would refuse one of the writes
    */
   public static ChangePreview of(PlannedChange change) {

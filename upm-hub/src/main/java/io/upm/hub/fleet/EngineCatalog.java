@@ -17,6 +17,8 @@ public final class EngineCatalog {
       new LinkedHashMap<>(CACHED_ENGINES, 0.75f, /* accessOrder= */ true);
 
   /**
+   * Returns the engine of this type.
+   *
    * @param pluginVersion empty for the active one
    */
   public Optional<EngineSpec> find(UserCluster cluster, String type, String pluginVersion) {

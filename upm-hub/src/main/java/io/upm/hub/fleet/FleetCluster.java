@@ -33,6 +33,8 @@ public final class FleetCluster implements AutoCloseable {
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);
 
   /**
+   * Whether the cluster is reachable, and since when.
+   *
    * @param outage why the cluster is unreachable; null if it is reachable
    */
   public record Reachability(@Nullable String outage, Instant since) {}

@@ -39,6 +39,8 @@ public final class PlannedChange {
   }
 
   /**
+   * Sets the summary.
+   *
    * @param equivalent the command that does the same
    */
   public PlannedChange describe(String text, ShellCommand equivalent) {

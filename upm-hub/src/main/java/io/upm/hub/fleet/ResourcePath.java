@@ -22,6 +22,8 @@ public record ResourcePath(String apiVersion, String kind, String plural) {
   }
 
   /**
+   * Returns the path of the kind's objects.
+   *
    * @param namespace empty for a cluster-scoped kind, or for all namespaces
    */
   public String collection(String namespace) {
@@ -54,6 +56,8 @@ public record ResourcePath(String apiVersion, String kind, String plural) {
   }
 
   /**
+   * Returns a name that is safe in a path.
+   *
    * @throws ApiProblem if no object can have this name
    */
   public static String requireName(String what, String name) {

@@ -48,6 +48,8 @@ public record RoleBindingRoutes(ClusterFleet fleet, ChangeExecutor executor) {
   }
 
   /**
+   * Revokes the roles that the hub granted to a user.
+   *
    * @throws ApiProblem if a cluster is unreachable, because roles could remain there
    */
   public void revokeAllOf(Caller by, String user) {
