@@ -21,7 +21,7 @@ import javax.net.ssl.SSLContext;
 
 /** Sends HTTP requests to the API server with the process's own credentials. */
 public final class ApiServerClient implements AutoCloseable {
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   private static final Path TOKEN_FILE = Path.of(Config.KUBERNETES_SERVICE_ACCOUNT_TOKEN_PATH);
 
   private final Config config;
