@@ -28,6 +28,15 @@ export default defineConfig({
           expect: { poll: { timeout: 15_000 } },
         },
       },
+      {
+        test: {
+          name: 'journeys',
+          include: ['journeys/*.test.ts'],
+          globalSetup: 'tests/globalSetup.ts',
+          testTimeout: 600_000,
+          hookTimeout: 60_000,
+        },
+      },
     ],
   },
 });

@@ -47,12 +47,18 @@ final class EtcdExample implements AutoCloseable {
   void install() {
     String verified = upm.runOffline("plugin", "verify", ZIP.toString()).expect(0).out();
     assertThat(verified).contains("TCK       config, life cycle, actions, topology proven by ");
+    String source = push(ZIP);
+    String image = "%s=upm.local/etcd:%1$s".formatted(VERSION);
+    upm.run("plugin", "install", PLUGIN, "1.0.0", "--source", source, "--image", image).expect(0);
+  }
+
+  /** Pushes a build of the plugin to the registry, and returns its source. */
+  String push(Path zip) {
     // Right before it is needed: whoever ends a trial beside this stops a registry that nobody
     // uses.
     String source = "oci://%s/upm/%s".formatted(HostRegistry.start(host), PLUGIN);
-    upm.runOffline("plugin", "push", ZIP.toString(), source, "--plain-http").expect(0);
-    String image = "%s=upm.local/etcd:%1$s".formatted(VERSION);
-    upm.run("plugin", "install", PLUGIN, "1.0.0", "--source", source, "--image", image).expect(0);
+    upm.runOffline("plugin", "push", zip.toString(), source, "--plain-http").expect(0);
+    return source;
   }
 
   static String read(String file) {

@@ -39,6 +39,10 @@ final class PluginZip {
         target.resolve("upm-plugin-%s-%s-plugin.zip".formatted(id, LocalRepository.upmVersion())));
   }
 
+  static PluginZip of(Path zip) throws IOException {
+    return new PluginZip(zip);
+  }
+
   PluginZip version(String version) {
     String text =
         text(PROPERTIES).replaceFirst("plugin\\.version=\\S+", "plugin.version=" + version);
@@ -53,6 +57,17 @@ final class PluginZip {
         .toList()
         .forEach(name ->
             entries.put(name, text(name).replace(before, after).getBytes(StandardCharsets.UTF_8)));
+    return this;
+  }
+
+  /** Replaces a string constant of a class by another of the same length. */
+  PluginZip replaceConstant(String className, String before, String after) {
+    entries.replaceAll((name, content) ->
+        name.endsWith("/" + className + ".class")
+            ? new String(content, StandardCharsets.ISO_8859_1)
+                .replace(before, after)
+                .getBytes(StandardCharsets.ISO_8859_1)
+            : content);
     return this;
   }
 
