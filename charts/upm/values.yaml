@@ -161,7 +161,8 @@ hub:
     groupsClaim: ""
   resources:
     requests:
-      cpu: 50m
+      # Enough to answer on a busy node, which is when the console is needed.
+      cpu: 200m
       memory: 256Mi
     limits:
       memory: 384Mi

@@ -131,7 +131,9 @@ spec:
               path: /readyz
               port: admin
             periodSeconds: 2
-            timeoutSeconds: 2
+            # There is no other replica, so a slow hub is better than none.
+            timeoutSeconds: 10
+            failureThreshold: 6
           resources: {{- toYaml $hub.resources | nindent 12 }}
           volumeMounts:
             - name: data

@@ -115,3 +115,10 @@ test('a lost stream is announced, the last data stays, and both recover', async 
   await setHidden(true);
   await closed;
 });
+
+test('a page that gets no answer says so', async () => {
+  const page = await openAs('vera', '/databases', {
+    before: (opened) => opened.route('**/api/v1/unitsets*', () => undefined),
+  });
+  await see(page.getByText('slow to answer'));
+});

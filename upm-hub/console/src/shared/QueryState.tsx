@@ -12,16 +12,24 @@ import ExclamationCircleIcon from '@patternfly/react-icons/dist/esm/icons/exclam
 import LockIcon from '@patternfly/react-icons/dist/esm/icons/lock-icon';
 import SearchIcon from '@patternfly/react-icons/dist/esm/icons/search-icon';
 import type { UseQueryResult } from '@tanstack/react-query';
-import type { ComponentType, ReactNode } from 'react';
+import { useEffect, useState, type ComponentType, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Alert } from './Alert';
 import type { ApiError } from './problem';
 
+const SLOW_AFTER_MS = 8000;
+
 export function Loading() {
   const { t } = useTranslation();
+  const [slow, setSlow] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setSlow(true), SLOW_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, []);
   return (
     <div className="upm-loading">
       <Spinner size="lg" aria-label={t('common.loading')} aria-valuetext={t('common.loading')} />
+      {slow && <p role="status">{t('common.slow')}</p>}
     </div>
   );
 }

@@ -156,6 +156,35 @@ abstract class DataApiCases extends OnRecordedHub {
   }
 
   @Test
+  void databasesWhoseNamesDifferOnlyInPunctuationGetObjectsOfTheirOwn() {
+    String databases = ORDERS + "/databases";
+    developer.post(databases, Map.of("name", "Sales_EU")).ok();
+    developer.post(databases, Map.of("name", "sales-eu")).ok();
+
+    assertThat(each(viewer.get(databases).ok().path("items"), "inEngine"))
+        .contains("Sales_EU", "sales-eu");
+    developer.post(databases, Map.of("name", "Sales_EU")).problem(Reason.CONFLICT);
+    developer.post(databases, Map.of("name", "sales-eu")).problem(Reason.CONFLICT);
+  }
+
+  @Test
+  void refusesToBackUpAStoppedSet() {
+    patch("shop/unitsets/orders/status", "{'status':{'state':'Stopped'}}");
+
+    assertProblem(owner.post(ORDERS + "/backups", Map.of()), Reason.CONFLICT, "Start it first");
+  }
+
+  @Test
+  void aRefusedRestoreNamesFieldsAndNotOptions() {
+    Answer answer =
+        owner.post(
+            SHOP + "/restores",
+            Map.of("name", "later", "from", "orders", "until", "2999-01-01T00:00:00Z"));
+
+    assertProblem(answer, Reason.INVALID, "Omit the field until");
+  }
+
+  @Test
   void restoresADeletedSet() {
     admin.delete(WAREHOUSE + "?confirm=warehouse").ok();
     JsonNode backups = admin.get(WAREHOUSE + "/backups").ok();

@@ -10,6 +10,7 @@ import io.upm.hub.HubTestClient.Answer;
 import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.recorded.RecordedHub;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -202,6 +203,25 @@ abstract class UnitSetApiCases extends OnRecordedHub {
     assertThat(stored("shop/unitsets/orders").at("/spec/parameters"))
         .isEqualTo(tree("{'work_mem':'8MB'}"));
     assertThat(change.at("/warnings/0").asText()).contains("after a restart: max_connections");
+  }
+
+  @Test
+  void aSwitchoverIsAChangeUntilItTakesTooLong() {
+    String intent =
+        "{'status':{'ready':false,'intent':{'kind':'switchover','target':'orders-0','epoch':9,'began':'%s','deadline':'%s'},'topology':{'orders-0':{'problem':'there is no primary'}}}}";
+    Instant later = Instant.now().plusSeconds(3600).truncatedTo(ChronoUnit.SECONDS);
+
+    patch("shop/postgresreplications/orders/status", intent.formatted(later, later));
+    JsonNode during = viewer.get(ORDERS).ok();
+    assertHas(during.path("row"), "{'health':'changing'}");
+    assertThat(each(during.at("/status/concerns"), "reason"))
+        .containsExactly("orders-0 is the primary");
+
+    patch(
+        "shop/postgresreplications/orders/status",
+        intent.formatted(later.minusSeconds(3660), later));
+    assertThat(each(viewer.get(ORDERS).ok().at("/status/concerns"), "message"))
+        .contains("there is no primary");
   }
 
   @Test

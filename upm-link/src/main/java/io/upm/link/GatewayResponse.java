@@ -4,7 +4,10 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A cluster's answer. Closing it ends a stream, also while another thread reads it.
@@ -14,6 +17,7 @@ import java.util.List;
 public record GatewayResponse(int status, InputStream body, List<String> warnings)
     implements AutoCloseable {
   private static final int MAX_BYTES = 32 << 20;
+  private static final Duration BODY_TIMEOUT = Duration.ofSeconds(30);
 
   public GatewayResponse {
     warnings = List.copyOf(warnings);
@@ -32,8 +36,26 @@ public record GatewayResponse(int status, InputStream body, List<String> warning
     return status / 100 == 2;
   }
 
+  /** Reads the whole body. A connection that falls silent in the middle of it is closed. */
   public byte[] bytes() throws IOException {
-    byte[] bytes = body.readNBytes(MAX_BYTES + 1);
+    var finished = new CompletableFuture<Boolean>();
+    var _ =
+        finished
+            .completeOnTimeout(false, BODY_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+            .thenAccept(inTime -> {
+              if (!inTime) {
+                close();
+              }
+            });
+    byte[] bytes;
+    try {
+      bytes = body.readNBytes(MAX_BYTES + 1);
+    } finally {
+      finished.complete(true);
+    }
+    if (!finished.join()) {
+      throw new IOException("the answer took more than %d s".formatted(BODY_TIMEOUT.toSeconds()));
+    }
     if (bytes.length > MAX_BYTES) {
       throw new IOException("the answer is larger than %d MiB".formatted(MAX_BYTES >> 20));
     }

@@ -17,6 +17,7 @@ import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.TrialStatus;
+import io.upm.api.UnitSetStatus;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
@@ -200,9 +201,12 @@ record BackupRoutes(RequestedSet.Finder sets) {
   private PlannedChange create(ApiCall call) {
     RequestFields fields = call.fields("store", "action", "parameters", "verify", "keep");
     RequestedSet set = sets.of(call);
-    if (set.spec().hibernate()) {
+    if (set.spec().hibernate()
+        || "Stopped"
+            .equals(
+                Optional.ofNullable(set.set().getStatus()).map(UnitSetStatus::state).orElse(""))) {
       throw ApiProblem.conflict(
-          "%s is hibernated, and a backup needs a running unit. Start it first."
+          "%s is stopped or hibernated, and a backup needs a running unit. Start it first."
               .formatted(set.name()));
     }
     List<String> actions =

@@ -183,6 +183,17 @@ record ProvisionRoutes(RequestedSet.Finder sets) {
       Consumer<ObjectNode> ownFields) {
     String name = fields.requiredText("name");
     ObjectNode manifest = manifest(type, set.project(), set.name(), name);
+    String objectName = manifest.at("/metadata/name").asText();
+    // Names that differ only in case or punctuation would get the same object.
+    set.cluster()
+        .findJson(ResourcePath.of(type).object(set.project(), objectName))
+        .filter(other ->
+            !other.at("/spec/name").asText(objectName).equals(name)
+                || !other.at("/spec/unitSet").asText().equals(set.name()))
+        .ifPresent(_ ->
+            manifest
+                .withObjectProperty("metadata")
+                .put("name", DeclaredName.distinct(set.name(), name)));
     ObjectNode spec = manifest.withObjectProperty("spec");
     ownFields.accept(spec);
     fields

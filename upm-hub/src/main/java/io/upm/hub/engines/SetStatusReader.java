@@ -15,6 +15,9 @@ import io.upm.view.status.CrashLog;
 import io.upm.view.status.StatusAssembly;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,6 +30,8 @@ final class SetStatusReader {
    * memory.
    */
   private static final int CONCURRENT_READS_PER_CLUSTER = 4;
+
+  private static final Duration USUAL_SWITCHOVER = Duration.ofSeconds(15);
 
   private final Map<String, Semaphore> reads = new ConcurrentHashMap<>();
 
@@ -44,9 +49,41 @@ final class SetStatusReader {
     }
   }
 
+  /**
+   * During a switchover, the servers are expected not to match the spec, and advice to repair them
+   * would mislead.
+   */
   StatusView status(UserCluster cluster, Snapshot snapshot) {
+    Optional<StatusView.Concern> switchover = switchover(snapshot, Instant.now());
+    if (switchover.isPresent()) {
+      return StatusAssembly.assemble(snapshot).withConcerns(List.of(switchover.get()));
+    }
     return new CrashLog((unit, container, lines) -> tail(cluster, unit, container, lines))
         .addTo(StatusAssembly.assemble(snapshot), snapshot.units());
+  }
+
+  /**
+   * Returns what a switchover waits for, unless it takes so long that the user should see the
+   * details.
+   */
+  static Optional<StatusView.Concern> switchover(Snapshot snapshot, Instant now) {
+    for (GenericKubernetesResource topology : snapshot.topologies()) {
+      Instant began = Fields.time(Fields.at(topology, "status", "intent", "began"));
+      if ("switchover".equals(Fields.at(topology, "status", "intent", "kind"))
+          && began != null
+          && began.plus(USUAL_SWITCHOVER).isAfter(now)) {
+        return Optional.of(
+            new StatusView.Concern(
+                topology.getKind() + " " + topology.getMetadata().getName(),
+                StatusView.Concern.WAITING,
+                "%s is the primary".formatted(Fields.at(topology, "status", "intent", "target")),
+                "A switchover is in progress.",
+                began,
+                Fields.time(Fields.at(topology, "status", "intent", "deadline")),
+                "No action is needed. If it doesn't finish in time, the previous primary accepts writes again."));
+      }
+    }
+    return Optional.empty();
   }
 
   private static Optional<String> tail(

@@ -92,10 +92,13 @@ record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
             .map(FeedItem.SetSummary::related)
             .orElse(FeedItem.Related.NONE);
     String pinned = set.getSpec().pluginVersion();
+    UnitSetRow row =
+        UnitSetRow.of(cluster.cluster(), key, ObjectFacts.set(json).with(related), Instant.now());
     return ApiReply.ok(
         new Detail(
-            UnitSetRow.of(
-                cluster.cluster(), key, ObjectFacts.set(json).with(related), Instant.now()),
+            SetStatusReader.switchover(snapshot, Instant.now())
+                .map(wait -> row.changing(wait.message()))
+                .orElse(row),
             SetStatusReader.writable(snapshot, status),
             status,
             UserCluster.toJson(set.effectiveSpec()),

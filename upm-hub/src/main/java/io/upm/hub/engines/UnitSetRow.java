@@ -120,6 +120,30 @@ record UnitSetRow(
         .toList();
   }
 
+  /** Returns a copy for a planned change that its own status can't tell from a fault. */
+  UnitSetRow changing(String what) {
+    return new UnitSetRow(
+        cluster,
+        project,
+        name,
+        engine,
+        version,
+        mode,
+        SetHealth.CHANGING,
+        state,
+        what,
+        since,
+        units,
+        readyUnits,
+        primary,
+        storageSize,
+        memory,
+        lastBackup,
+        backupScheduled,
+        created,
+        stale);
+  }
+
   boolean matches(ListFilter filter) {
     return filter.allows("cluster", cluster)
         && filter.allows("project", project)

@@ -61,7 +61,10 @@ public final class KubernetesErrors {
       return task.get();
     } catch (ViewException e) {
       throw ApiProblem.invalid(
-          field, String.valueOf(e.getMessage()).replaceFirst("^--[a-z-]+: ", ""));
+          field,
+          String.valueOf(e.getMessage())
+              .replaceFirst("^--[a-z-]+: ", "")
+              .replaceAll("--(until|backup)\\b", "the field $1"));
     }
   }
 

@@ -63,13 +63,8 @@ public record ImageOverrides(Map<String, Map<String, String>> images) {
   /** Returns the override for the exact version, or else for its release series. */
   public Optional<String> find(EngineDescriptor engine, EngineVersion version) {
     Map<String, String> ofEngine = images.getOrDefault(engine.engine(), Map.of());
-    String exact = ofEngine.get(version.toString());
-    if (exact != null) {
-      return Optional.of(exact);
-    }
-    return engine
-        .seriesOf(version)
-        .flatMap(series -> Optional.ofNullable(ofEngine.get(series.name())))
+    return Optional.ofNullable(ofEngine.get(version.toString()))
+        .or(() -> engine.seriesOf(version).map(series -> ofEngine.get(series.name())))
         .map(image -> image.replace("{version}", version.toString()));
   }
 }

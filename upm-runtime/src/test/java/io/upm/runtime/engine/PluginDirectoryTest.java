@@ -160,11 +160,11 @@ final class PluginDirectoryTest {
     Files.writeString(
         overrides,
         """
-        {"toy": {"1.2.3": "mirror/exact", "1.x": "mirror/toy:{version}"}}
+        {"toy": {"1.2.3": "mirror/exact:{version}", "1.x": "mirror/toy:{version}"}}
         """);
     try (var plugins = open(ImageOverrides.read(overrides))) {
       Engine toy = plugins.find("toy").orElseThrow();
-      assertThat(toy.image(EngineVersion.parse("1.2.3"))).isEqualTo("mirror/exact");
+      assertThat(toy.image(EngineVersion.parse("1.2.3"))).isEqualTo("mirror/exact:1.2.3");
       assertThat(toy.image(EngineVersion.parse("1.4.0"))).isEqualTo("mirror/toy:1.4.0");
       assertThat(toy.image(EngineVersion.parse("2.0.0"))).isEqualTo("docker.io/library/toy:2.0.0");
       assertThat(toy.legacyImage(EngineVersion.parse("2.0.0"))).isEqualTo("toy:2.0.0");

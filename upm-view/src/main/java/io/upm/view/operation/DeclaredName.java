@@ -14,4 +14,11 @@ public final class DeclaredName {
     String name = (set + "-" + nameInEngine).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
     return name.substring(0, Math.min(name.length(), MAX_LENGTH)).replaceFirst("-$", "");
   }
+
+  /** Returns a name with a hash, for when {@link #of} gives that of another object. */
+  public static String distinct(String set, String nameInEngine) {
+    String name = of(set, nameInEngine);
+    String suffix = "-%08x".formatted((set + "/" + nameInEngine).hashCode());
+    return name.substring(0, Math.min(name.length(), MAX_LENGTH - suffix.length())) + suffix;
+  }
 }
