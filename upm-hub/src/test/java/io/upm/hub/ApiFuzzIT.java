@@ -70,10 +70,10 @@ class ApiFuzzIT {
       var run = TestProgram.run(command, Duration.ofMinutes(15));
 
       assertThat(run.exitCode()).as(run.output()).isZero();
-      // Otherwise the run would have tested nothing but the login.
-      hub.anonymous().withToken(token).get("/audit/verify").ok();
-      assertThat(hub.as("admin").get("/audit?filter=project:shop").each("via"))
-          .contains("token:fuzz");
+      // Otherwise the run would have tested nothing but the login. It may have ended the session.
+      HubTestClient fuzzer = hub.anonymous().withToken(token);
+      assertThat(fuzzer.get("/audit/verify").ok().path("intact").asBoolean()).isTrue();
+      assertThat(fuzzer.get("/audit?filter=project:shop").each("via")).contains("token:fuzz");
     }
   }
 }
