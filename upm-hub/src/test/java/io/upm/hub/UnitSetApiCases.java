@@ -225,6 +225,15 @@ abstract class UnitSetApiCases extends OnRecordedHub {
   }
 
   @Test
+  void anUnreachablePrimaryIsNotCalledWritableWhileOtherStatusesLag() {
+    patch(
+        "shop/postgresreplications/orders/status",
+        "{'status':{'ready':false,'topology':{'orders-1':{'ready':false,'status':'Unknown'}}}}");
+
+    assertHas(viewer.get(ORDERS).ok(), "{'writable':'unknown'}");
+  }
+
+  @Test
   void showsWhichUnitsWaitForARestart() {
     patch(
         "shop/units/orders-2/status",

@@ -110,7 +110,8 @@ final class SetStatusReader {
     if (set.wasStopped() || status.units().stream().noneMatch(StatusView.UnitRow::ready)) {
       return "no";
     }
-    if (set.ready()) {
+    // The set's condition follows that of its topology with a delay.
+    if (set.ready() && status.topologies().stream().allMatch(StatusView.TopologyRow::ready)) {
       return "yes";
     }
     Optional<StatusView.ServiceRow> readWrite =
@@ -135,6 +136,7 @@ final class SetStatusReader {
     String primary = Fields.text(Fields.at(topology, "status", "source"));
     return status.units().stream().anyMatch(unit -> unit.name().equals(primary) && unit.ready())
         && Fields.at(topology, "status", "intent") == null
+        && !"Unknown".equals(Fields.at(topology, "status", "topology", primary, "status"))
         && (hasMajority
             || Boolean.TRUE.equals(Fields.at(topology, "status", "topology", primary, "ready")));
   }
