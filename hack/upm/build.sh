@@ -12,7 +12,7 @@ PLUGIN_ZIPS=$REPO/target/plugins
 BUILD_PACKAGES=(unzip zip binutils)
 TEST_PACKAGES=(podman conmon)
 # A test for find: the folders that hold no sources.
-NOT_SOURCES=(\( -type d \( -name target -o -name node_modules -o -name dist \) -o -name .git \))
+NOT_SOURCES=(\( -type d \( -name target -o -name node_modules -o -name dist -o -path '*/console/src/api' \) -o -name .git \))
 
 maven() { (cd "$REPO" && mvn --batch-mode --no-transfer-progress "$@"); }
 

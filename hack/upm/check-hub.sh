@@ -3,13 +3,16 @@
 # shellcheck disable=SC2016 # single quotes are for the shell that "suites" starts
 
 # A checkout with a console of one file, and an npm that reports its calls.
-mkdir -p "$WORK"/console/{hack,bin,upm-hub/console}
+mkdir -p "$WORK"/console/{hack,bin,upm-hub/console,upm-hub/src/main/resources}
 cp "$HERE"/../{console,nodejs.sh} "$WORK/console/hack/"
-touch "$WORK"/console/upm-hub/console/{package.json,package-lock.json,page.ts}
+touch "$WORK"/console/upm-hub/console/{package.json,package-lock.json,openapi-ts.config.ts,page.ts,../src/main/resources/openapi.yaml}
 install /dev/stdin "$WORK/console/bin/npm" <<'SCRIPT'
 #!/bin/sh
-echo "npm $1"
-if [ "$1" = ci ]; then mkdir -p node_modules; else rm -rf dist && mkdir dist && cp page.ts dist/; fi
+case "$1 $3" in
+  ci*) echo "npm ci"; rm -rf node_modules; mkdir node_modules ;;
+  *generate) echo "npm generate"; mkdir -p src/api; touch src/api/index.ts ;;
+  *) echo "npm build"; rm -rf dist && mkdir dist && cp page.ts dist/ ;;
+esac
 SCRIPT
 printf '#!/bin/sh\necho "v${NODEJS:-20.19.0}"\n' | install /dev/stdin "$WORK/console/bin/node"
 printf '#!/bin/sh\nmkdir -p "$5/bin"\n' | install /dev/stdin "$WORK/console/bin/micromamba"
@@ -27,10 +30,11 @@ copies_only_the_build() {
   npm_calls "" && [[ $(ls -A "$WORK/console/copy") == page.ts ]]
 }
 
-check "the console's first build installs its dependencies" npm_calls "ci run"
+check "the console's first build installs its dependencies" npm_calls "ci generate build"
 check "… an unchanged console isn't built again, but replaces its copy" copies_only_the_build
-check "… a changed source builds it" npm_calls run page.ts
-check "… and a changed lock file installs again" npm_calls "ci run" package-lock.json
+check "… a changed source builds it" npm_calls build page.ts
+check "… a changed contract generates its client again" npm_calls "generate build" ../src/main/resources/openapi.yaml
+check "… and a changed lock file installs again" npm_calls "ci generate build" package-lock.json
 check "the Node.js on the PATH builds it" says "$WORK/console/bin" console path
 NODEJS=20.18.3 check "… or conda-forge's if that is too old" says "$WORK/console/cache/bin/nodejs-" console path
 NODEJS=21.7.0 check "… or not supported" says "$WORK/console/cache/bin/nodejs-" console path
@@ -62,6 +66,7 @@ dependencies_are_no_sources() {
   suites '
     before=$(sources_fingerprint; fingerprint_of upm-hub)
     install -D /dev/null "$REPO/upm-hub/console/node_modules/a/src/a.js"; install -D /dev/null "$REPO/upm-hub/console/dist/a.js"
+    install -D /dev/null "$REPO/upm-hub/console/src/api/a.ts"
     [[ $(sources_fingerprint; fingerprint_of upm-hub) == "$before" ]]'
 }
 
