@@ -74,6 +74,15 @@ public final class RequestFields {
     return text(name).orElseThrow(() -> missing(name));
   }
 
+  /** Returns a version without the "v" that people put before it. */
+  public Optional<String> version(String name) {
+    return text(name).map(text -> text.replaceFirst("^[vV](?=\\d)", ""));
+  }
+
+  public String requiredVersion(String name) {
+    return version(name).orElseThrow(() -> missing(name));
+  }
+
   /** Returns a value with its blanks, such as a password. */
   public Optional<String> verbatim(String name) {
     return has(name)

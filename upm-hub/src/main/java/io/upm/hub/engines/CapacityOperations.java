@@ -116,7 +116,7 @@ record CapacityOperations(RequestedSet set, Snapshot snapshot) {
         "Changes the engine's version in a rolling update, with the primary last.",
         form,
         fields -> {
-          String version = fields.requiredText("version").replaceFirst("^[vV](?=\\d)", "");
+          String version = fields.requiredVersion("version");
           return change(
                   "upgrade",
                   edit -> {

@@ -146,8 +146,7 @@ final class NewSetRequest {
 
   private void addSize() {
     spec.put("type", engine.type());
-    Optional<String> version =
-        fields.text("version").map(text -> text.replaceFirst("^[vV](?=\\d)", ""));
+    Optional<String> version = fields.version("version");
     if (version.isEmpty() && engine.defaults() == null) {
       throw fields.missing("version");
     }

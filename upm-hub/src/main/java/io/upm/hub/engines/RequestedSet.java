@@ -85,10 +85,6 @@ record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engines) {
   }
 
   boolean hasUnit(@Nullable String unit) {
-    return isUnitOf(name(), unit);
-  }
-
-  static boolean isUnitOf(String set, @Nullable String unit) {
-    return unit != null && unit.matches(Pattern.quote(set) + "-\\d{1,3}");
+    return unit != null && unit.matches(Pattern.quote(name()) + "-\\d{1,3}");
   }
 }

@@ -71,7 +71,7 @@ public final class ChangeExecutor {
     }
   }
 
-  public static void requireAllowed(
+  private static void requireAllowed(
       PlannedChange change, ChangePreview preview, Optional<String> confirmed) {
     preview
         .managedBy()

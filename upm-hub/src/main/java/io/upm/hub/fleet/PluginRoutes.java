@@ -124,7 +124,7 @@ public record PluginRoutes(ClusterFleet fleet, EngineCatalog engines) {
     RequestFields fields =
         call.fields("id", "version", "source", "digest", "signaturePolicy", "pullSecret", "images");
     String id = ResourcePath.newName(fields, "id", Names.MAX_NAME_LENGTH);
-    String version = version(fields);
+    String version = fields.requiredVersion("version");
     ObjectNode manifest = ResourcePath.of(Plugin.class).manifest("", id);
     ObjectNode spec =
         manifest
@@ -161,7 +161,7 @@ public record PluginRoutes(ClusterFleet fleet, EngineCatalog engines) {
     UserCluster cluster = fleet.of(call);
     Plugin plugin = cluster.require(Plugin.class, "", call.path("id"));
     String id = plugin.getMetadata().getName();
-    String version = version(fields);
+    String version = fields.requiredVersion("version");
     if (RollbackTarget.failedRollout(plugin).isPresent()
         && version.equals(plugin.getSpec().version())
         && digest(fields).equals(Optional.ofNullable(plugin.getSpec().digest()))
@@ -226,10 +226,6 @@ public record PluginRoutes(ClusterFleet fleet, EngineCatalog engines) {
             .warn(
                 "%d UnitSets use this plugin. They keep running, but without failover and backups, unless the runtime has a bundled plugin for them."
                     .formatted(sets));
-  }
-
-  private static String version(RequestFields fields) {
-    return fields.requiredText("version").replaceFirst("^[vV](?=\\d)", "");
   }
 
   private static Optional<String> digest(RequestFields fields) {
