@@ -108,6 +108,28 @@ tolerations: []
 affinity: {}
 podAnnotations: {}
 
+# Connects this cluster to a hub in another cluster. After enabling it, run "upm cluster join".
+link:
+  # Its service account may impersonate any user, like the hub's. It uses the image in hub.image.
+  enabled: false
+  resources:
+    requests:
+      cpu: 50m
+      memory: 96Mi
+    limits:
+      memory: 192Mi
+  # Further environment variables, such as HTTPS_PROXY.
+  env: []
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}
+  podAnnotations: {}
+
+# In a protected project, the API server refuses changes that don't come from an approved ticket of the hub. Service accounts are exempt.
+protectedProjects:
+  # Members of these Kubernetes groups are exempt too, so that they can work while the hub is down.
+  exemptGroups: [system:masters, kubeadm:cluster-admins]
+
 # The REST API and web console.
 hub:
   # The hub needs a volume, and its service account may impersonate any user, so it is installed only on request.

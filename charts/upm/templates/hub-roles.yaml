@@ -184,6 +184,10 @@ rules:
   - apiGroups: [""]
     resources: [users, groups]
     verbs: [impersonate]
+  # The number of the approved ticket that a request belongs to.
+  - apiGroups: [authentication.k8s.io]
+    resources: [userextras/upm.syntropycloud.io/ticket]
+    verbs: [impersonate]
   - apiGroups: [authorization.k8s.io]
     resources: [subjectaccessreviews]
     verbs: [create]

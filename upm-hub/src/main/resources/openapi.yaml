@@ -343,6 +343,8 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
         required: true
@@ -362,6 +364,8 @@ paths:
         - {$ref: '#/components/parameters/id'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       responses:
         '200': {$ref: '#/components/responses/Changed'}
@@ -378,6 +382,67 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ClusterList'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: addCluster
+      tags: [Fleet]
+      summary: Registers a cluster, and returns the token with which its link joins.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewCluster'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JoinToken'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}:
+    patch:
+      operationId: changeCluster
+      tags: [Fleet]
+      summary: Replaces a cluster's labels.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ClusterChange'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Cluster'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: removeCluster
+      tags: [Fleet]
+      summary: Disconnects a cluster and refuses its link from then on. Its databases keep running. Confirm with its name.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '204': {description: The request succeeded.}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/join-token:
+    post:
+      operationId: renewJoinToken
+      tags: [Fleet]
+      summary: Returns a new join token. The link that uses it replaces the previous one.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JoinToken'}
         default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/nodes:
     get:
@@ -462,6 +527,8 @@ paths:
         - {$ref: '#/components/parameters/cluster'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
         required: true
@@ -482,6 +549,8 @@ paths:
         - {$ref: '#/components/parameters/id'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
         required: true
@@ -501,6 +570,8 @@ paths:
         - {$ref: '#/components/parameters/id'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       responses:
         '200': {$ref: '#/components/responses/Changed'}
@@ -516,6 +587,8 @@ paths:
         - {$ref: '#/components/parameters/id'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
         required: true
@@ -552,6 +625,8 @@ paths:
         - {$ref: '#/components/parameters/cluster'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
         required: true
@@ -563,6 +638,27 @@ paths:
         '202': {$ref: '#/components/responses/Started'}
         default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/projects/{project}:
+    patch:
+      operationId: changeProject
+      tags: [Fleet]
+      summary: Protects a project or changes its labels.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ProjectChange'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
     delete:
       operationId: deleteProject
       tags: [Fleet]
@@ -572,6 +668,8 @@ paths:
         - {$ref: '#/components/parameters/project'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       responses:
         '200': {$ref: '#/components/responses/Changed'}
@@ -624,6 +722,8 @@ paths:
         - {$ref: '#/components/parameters/project'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
         required: true
@@ -662,6 +762,8 @@ paths:
         - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
         required: true
@@ -686,6 +788,8 @@ paths:
           schema: {type: boolean}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       responses:
         '200': {$ref: '#/components/responses/Changed'}
@@ -734,6 +838,8 @@ paths:
         - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
         required: true
@@ -756,6 +862,8 @@ paths:
         - {$ref: '#/components/parameters/id'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       responses:
         '200': {$ref: '#/components/responses/Changed'}
@@ -803,6 +911,8 @@ paths:
         - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
         required: true
@@ -936,6 +1046,8 @@ paths:
         - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
         required: true
@@ -962,6 +1074,8 @@ paths:
           schema: {type: boolean}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       responses:
         '200': {$ref: '#/components/responses/Changed'}
@@ -993,6 +1107,8 @@ paths:
         - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
         required: true
@@ -1015,6 +1131,8 @@ paths:
         - {$ref: '#/components/parameters/id'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
         required: true
@@ -1040,6 +1158,8 @@ paths:
           schema: {type: boolean}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       responses:
         '200': {$ref: '#/components/responses/Changed'}
@@ -1073,6 +1193,8 @@ paths:
         - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
         required: true
@@ -1095,6 +1217,8 @@ paths:
         - {$ref: '#/components/parameters/id'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       responses:
         '200': {$ref: '#/components/responses/Changed'}
@@ -1126,6 +1250,8 @@ paths:
         - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
         required: true
@@ -1146,6 +1272,8 @@ paths:
         - {$ref: '#/components/parameters/name'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       responses:
         '200': {$ref: '#/components/responses/Changed'}
@@ -1178,6 +1306,8 @@ paths:
         - {$ref: '#/components/parameters/project'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
         required: true
@@ -1212,6 +1342,8 @@ paths:
         - {$ref: '#/components/parameters/project'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
         required: true
@@ -1233,10 +1365,307 @@ paths:
         - {$ref: '#/components/parameters/id'}
         - {$ref: '#/components/parameters/dryRun'}
         - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       responses:
         '200': {$ref: '#/components/responses/Changed'}
         '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /workflows:
+    get:
+      operationId: listWorkflows
+      tags: [Tickets]
+      summary: Lists the workflows.
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WorkflowList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /workflows/{id}:
+    put:
+      operationId: saveWorkflow
+      tags: [Tickets]
+      summary: Adds or replaces a workflow. Existing tickets keep the version that they were requested with.
+      parameters:
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/WorkflowSource'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Workflow'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteWorkflow
+      tags: [Tickets]
+      summary: Deletes a workflow that is not built in.
+      parameters:
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '204': {description: The request succeeded.}
+        default: {$ref: '#/components/responses/Problem'}
+  /tickets:
+    get:
+      operationId: listTickets
+      tags: [Tickets]
+      summary: Lists the tickets that the caller may see, newest first.
+      parameters:
+        - name: view
+          in: query
+          description: Which tickets. awaiting are those that the caller can approve or review now. Defaults to all.
+          schema: {type: string, enum: [awaiting, mine, open, all]}
+        - name: cluster
+          in: query
+          description: Only tickets that change this cluster.
+          schema: {type: string}
+        - name: project
+          in: query
+          description: Only tickets that change this project.
+          schema: {type: string}
+        - name: name
+          in: query
+          description: Only tickets that change this database.
+          schema: {type: string}
+        - {$ref: '#/components/parameters/filter'}
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TicketPage'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: createTicket
+      tags: [Tickets]
+      summary: Requests a run of a workflow. It starts at once if no rule asks for an approval or a window. A dry run returns the preview.
+      parameters:
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewTicket'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TicketPreview'}
+        '202':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Ticket'}
+        default: {$ref: '#/components/responses/Problem'}
+  /tickets/{ticket}:
+    get:
+      operationId: getTicket
+      tags: [Tickets]
+      summary: Returns a ticket with its plan, history and run.
+      parameters:
+        - {$ref: '#/components/parameters/ticket'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Ticket'}
+        default: {$ref: '#/components/responses/Problem'}
+  /tickets/{ticket}/decisions:
+    post:
+      operationId: decideTicket
+      tags: [Tickets]
+      summary: Approves or rejects a ticket, or reviews an emergency change. The requester can do neither.
+      parameters:
+        - {$ref: '#/components/parameters/ticket'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewDecision'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Ticket'}
+        default: {$ref: '#/components/responses/Problem'}
+  /tickets/{ticket}/comments:
+    post:
+      operationId: commentOnTicket
+      tags: [Tickets]
+      summary: Adds a comment.
+      parameters:
+        - {$ref: '#/components/parameters/ticket'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewComment'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Ticket'}
+        default: {$ref: '#/components/responses/Problem'}
+  /runs/{ticket}:
+    get:
+      operationId: getRun
+      tags: [Tickets]
+      summary: Returns the steps of a ticket's run.
+      parameters:
+        - {$ref: '#/components/parameters/ticket'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Run'}
+        default: {$ref: '#/components/responses/Problem'}
+  /runs/{ticket}/cancel:
+    post:
+      operationId: cancelRun
+      tags: [Tickets]
+      summary: Withdraws a ticket, or stops its run. Completed steps are not undone.
+      parameters:
+        - {$ref: '#/components/parameters/ticket'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '202':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Run'}
+        default: {$ref: '#/components/responses/Problem'}
+  /runs/{ticket}/retry:
+    post:
+      operationId: retryRun
+      tags: [Tickets]
+      summary: Continues a failed run at the step that failed.
+      parameters:
+        - {$ref: '#/components/parameters/ticket'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '202':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Run'}
+        default: {$ref: '#/components/responses/Problem'}
+  /approval-rules:
+    get:
+      operationId: listApprovalRules
+      tags: [Tickets]
+      summary: Lists the approval rules.
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ApprovalRuleList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /approval-rules/{id}:
+    put:
+      operationId: saveApprovalRule
+      tags: [Tickets]
+      summary: Adds or replaces an approval rule.
+      parameters:
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ApprovalRuleSpec'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ApprovalRule'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteApprovalRule
+      tags: [Tickets]
+      summary: Deletes an approval rule. Existing tickets still need its approvals.
+      parameters:
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '204': {description: The request succeeded.}
+        default: {$ref: '#/components/responses/Problem'}
+  /webhooks:
+    get:
+      operationId: listWebhooks
+      tags: [Tickets]
+      summary: Lists the webhooks.
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WebhookList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /webhooks/{id}:
+    put:
+      operationId: saveWebhook
+      tags: [Tickets]
+      summary: Adds or replaces a webhook.
+      parameters:
+        - {$ref: '#/components/parameters/id'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/WebhookSpec'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Webhook'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteWebhook
+      tags: [Tickets]
+      summary: Deletes a webhook.
+      parameters:
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '204': {description: The request succeeded.}
+        default: {$ref: '#/components/responses/Problem'}
+  /webhooks/{id}/test:
+    post:
+      operationId: testWebhook
+      tags: [Tickets]
+      summary: Sends a test event, and returns how the receiver answered.
+      parameters:
+        - {$ref: '#/components/parameters/id'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WebhookDelivery'}
         default: {$ref: '#/components/responses/Problem'}
   /audit:
     get:
@@ -1407,6 +1836,22 @@ components:
       in: query
       description: The confirmation that the preview asks for.
       schema: {type: string}
+    reason:
+      name: reason
+      in: query
+      description: Why the change is needed. It is shown on the ticket, if the change needs approval.
+      schema: {type: string}
+    emergency:
+      name: emergency
+      in: query
+      description: Runs the change without waiting for approval or a window. It needs a reason, and a second user reviews it afterwards.
+      schema: {type: boolean}
+    ticket:
+      name: ticket
+      in: path
+      required: true
+      description: Number of the ticket, which is also that of its run.
+      schema: {type: integer}
     idempotencyKey:
       name: Idempotency-Key
       in: header
@@ -1455,8 +1900,8 @@ components:
       properties:
         state:
           type: string
-          enum: [planned, applied, started]
-          description: started means that the operator is still working on it.
+          enum: [planned, applied, started, requested]
+          description: started means that the operator is still working on it. requested means that a ticket will make the change.
         summary: {type: string}
         command: {type: string, description: The upm or kubectl command that does the same.}
         manifest: {type: string, description: 'The changed objects as YAML, without passwords.'}
@@ -1470,6 +1915,8 @@ components:
           type: array
           items: {$ref: '#/components/schemas/ObjectPlan'}
         created: {$ref: '#/components/schemas/ObjectReference'}
+        approval: {$ref: '#/components/schemas/ApprovalNeeds'}
+        ticket: {type: integer, description: The number of the ticket that was created for it.}
     ObjectReference:
       type: object
       description: A Kubernetes object.
@@ -1629,7 +2076,8 @@ components:
     Permission:
       type: string
       description: What a user may do. Kubernetes RBAC decides each of them.
-      enum: [view, operate, develop, own, grantRoles, readNodes, readPlugins, managePlugins, manageProjects, manageUsers, readAudit]
+      enum: [view, operate, develop, own, grantRoles, readNodes, readPlugins, managePlugins, manageProjects, manageUsers, readAudit, manageClusters,
+        manageApprovals]
     Permissions:
       type: object
       description: The permissions in a project, in its cluster, and in the hub.
@@ -1764,6 +2212,10 @@ components:
         since: {type: string, format: date-time, description: When it became reachable or unreachable.}
         message: {type: string, description: Why it is unreachable.}
         unitSets: {type: integer, description: Number of UnitSets that the caller may see.}
+        labels: {$ref: '#/components/schemas/Labels'}
+        joined: {type: boolean, description: False until its link has used a join token.}
+        tokenExpires: {type: string, format: date-time, description: When its unused join token expires.}
+        linkVersion: {type: string}
     ClusterList:
       type: object
       description: A list.
@@ -1827,6 +2279,8 @@ components:
         cluster: {type: string}
         name: {type: string}
         declared: {type: boolean, description: Whether it has a Project object.}
+        protected: {type: boolean, description: Whether the cluster refuses changes that don't come from an approved ticket.}
+        labels: {$ref: '#/components/schemas/Labels'}
         ready: {type: boolean}
         message: {type: string}
         unitSets: {type: integer}
@@ -2852,5 +3306,349 @@ components:
       required: [key, revision]
       properties:
         key: {type: string, description: 'unitsets/CLUSTER/PROJECT/NAME, projects/CLUSTER, engines/CLUSTER, plugins/CLUSTER, clusters, users,
-            audit, or all after a connect or a gap.'}
+            audit, tickets, approvals (for workflows, rules and webhooks), or all after a connect or a gap.'}
         revision: {type: integer}
+    Labels: {type: object, additionalProperties: {type: string}, description: 'Keys and values, as in Kubernetes.'}
+    NewCluster:
+      type: object
+      description: A cluster to register.
+      required: [name]
+      properties:
+        name: {type: string}
+        labels: {$ref: '#/components/schemas/Labels'}
+      additionalProperties: false
+    ClusterChange:
+      type: object
+      description: The new labels of a cluster.
+      required: [labels]
+      properties:
+        labels: {$ref: '#/components/schemas/Labels'}
+      additionalProperties: false
+    JoinToken:
+      type: object
+      description: A token that works once, within an hour. It is not shown again.
+      required: [cluster, token, expires, command]
+      properties:
+        cluster: {type: string}
+        token: {type: string}
+        expires: {type: string, format: date-time}
+        command: {type: string, description: The command to run against the cluster. It asks for the token.}
+    ProjectChange:
+      type: object
+      description: The fields to change. labels replaces the labels that users have set.
+      properties:
+        protected: {type: boolean}
+        labels: {$ref: '#/components/schemas/Labels'}
+      additionalProperties: false
+    Workflow:
+      type: object
+      description: A sequence of steps that a ticket can request.
+      required: [name, title, description, builtIn, requestable, schema, steps, source]
+      properties:
+        name: {type: string}
+        title: {type: string}
+        description: {type: string}
+        builtIn: {type: boolean}
+        requestable: {type: boolean, description: 'False if only the hub requests it, for a change that needs approval.'}
+        schema: {$ref: '#/components/schemas/FormSchema'}
+        steps: {type: array, items: {$ref: '#/components/schemas/WorkflowStep'}}
+        source: {type: string, description: The file.}
+    StepKind: {type: string, enum: [check, plan, approve, waitUntil, apply, await, notify], description: What a step does.}
+    WorkflowStep:
+      type: object
+      description: A step of a workflow.
+      required: [name, kind, title]
+      properties:
+        name: {type: string}
+        kind: {$ref: '#/components/schemas/StepKind'}
+        title: {type: string}
+    WorkflowList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Workflow'}}
+    WorkflowSource:
+      type: object
+      description: A workflow file.
+      required: [source]
+      properties:
+        source: {type: string, description: YAML.}
+      additionalProperties: false
+    RunState:
+      type: string
+      description: The state of a ticket and its run.
+      enum: [requested, awaitingApproval, awaitingWindow, running, done, failed, rejected, cancelled, expired]
+    RunPlan:
+      type: object
+      description: What a run will do. An approval covers its digest.
+      required: [digest, text, summary, changes]
+      properties:
+        digest: {type: string}
+        text: {type: string, description: The lines that the digest covers.}
+        summary: {type: string}
+        confirmation: {type: string, description: 'If present, the ticket is created only with this text in the parameter confirm.'}
+        changes: {type: array, items: {$ref: '#/components/schemas/RunChange'}}
+    RunChange:
+      type: object
+      description: A step that changes a cluster.
+      required: [step, action, cluster, project, object, summary, command, warnings, mayLoseData, replacesPods, previewed, plan]
+      properties:
+        step: {type: string}
+        action: {type: string}
+        cluster: {type: string}
+        project: {type: string}
+        object: {type: string}
+        summary: {type: string}
+        command: {type: string}
+        manifest: {type: string}
+        warnings: {type: array, items: {type: string}}
+        mayLoseData: {type: boolean}
+        replacesPods: {type: boolean}
+        previewed: {type: boolean, description: 'False if it depends on an earlier step, so that only its request is known.'}
+        plan: {type: array, items: {$ref: '#/components/schemas/ObjectPlan'}}
+    Run:
+      type: object
+      description: The progress of a ticket.
+      required: [id, workflow, parameters, state, message, attempt, cancelling, remains, steps]
+      properties:
+        id: {type: integer, description: The number of its ticket.}
+        workflow: {type: string}
+        parameters: {type: object, additionalProperties: true, description: Without secrets.}
+        state: {$ref: '#/components/schemas/RunState'}
+        message: {type: string}
+        attempt: {type: integer, description: 'Starts at 1, and grows with each retry.'}
+        cancelling: {type: boolean}
+        remains: {type: array, items: {type: string}, description: 'After a failure or cancellation, what the run has left behind and what to do.'}
+        steps: {type: array, items: {$ref: '#/components/schemas/RunStep'}}
+    RunStep:
+      type: object
+      description: A step of a run.
+      required: [name, kind, title, state, message]
+      properties:
+        name: {type: string}
+        kind: {$ref: '#/components/schemas/StepKind'}
+        title: {type: string}
+        state: {type: string, enum: [pending, running, done, skipped, failed, cancelled]}
+        message: {type: string, description: 'What it is waiting for, or its result.'}
+        started: {type: string, format: date-time}
+        ended: {type: string, format: date-time}
+        deadline: {type: string, format: date-time, description: When it fails if it is still waiting.}
+    TimeWindow:
+      type: object
+      description: A time of the week. If to is not after from, it ends on the next day.
+      required: [from, to]
+      properties:
+        days: {type: array, items: {type: string}, description: 'The days on which it starts: mon to sun. Defaults to all.'}
+        from: {type: string, description: 'Such as 22:00.'}
+        to: {type: string}
+        timeZone: {type: string, description: Such as Europe/Berlin. Defaults to UTC.}
+      additionalProperties: false
+    ApprovalRuleSpec:
+      type: object
+      description: Which changes need which approvals. A change matches if all given conditions hold; during compares the time of the request. window is the maintenance window in which it may start.
+      required: [approvals]
+      properties:
+        description: {type: string}
+        clusterLabels: {$ref: '#/components/schemas/Labels'}
+        projectLabels: {$ref: '#/components/schemas/Labels'}
+        clusters: {type: array, items: {type: string}, description: Names of clusters.}
+        projects: {type: array, items: {type: string}, description: Names of projects.}
+        actions: {type: array, items: {type: string}, description: 'Actions as in the audit log, such as unitset.delete or operation.*.'}
+        mayLoseData: {type: boolean, description: 'If true, only changes that may lose data match.'}
+        replacesPods: {type: boolean, description: 'If true, only changes that replace Pods match.'}
+        during: {$ref: '#/components/schemas/TimeWindow'}
+        approvals: {type: integer, description: 'How many users must approve, from 0 to 10.'}
+        group: {type: string, description: 'The group of the approvers. Without one, the owners of the project approve.'}
+        window: {$ref: '#/components/schemas/TimeWindow'}
+        allowEmergency: {type: boolean, description: Defaults to true.}
+      additionalProperties: false
+    ApprovalRule:
+      type: object
+      description: A rule with its name.
+      required: [name, approvals]
+      properties:
+        name: {type: string}
+        description: {type: string}
+        clusterLabels: {$ref: '#/components/schemas/Labels'}
+        projectLabels: {$ref: '#/components/schemas/Labels'}
+        clusters: {type: array, items: {type: string}, description: Names of clusters.}
+        projects: {type: array, items: {type: string}, description: Names of projects.}
+        actions: {type: array, items: {type: string}, description: 'Actions as in the audit log, such as unitset.delete or operation.*.'}
+        mayLoseData: {type: boolean, description: 'If true, only changes that may lose data match.'}
+        replacesPods: {type: boolean, description: 'If true, only changes that replace Pods match.'}
+        during: {$ref: '#/components/schemas/TimeWindow'}
+        approvals: {type: integer, description: 'How many users must approve, from 0 to 10.'}
+        group: {type: string, description: 'The group of the approvers. Without one, the owners of the project approve.'}
+        window: {$ref: '#/components/schemas/TimeWindow'}
+        allowEmergency: {type: boolean, description: Defaults to true.}
+    ApprovalRuleList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/ApprovalRule'}}
+    ApprovalRequirement:
+      type: object
+      description: What one rule asks of a ticket.
+      required: [rule, approvals, approvedBy]
+      properties:
+        rule: {type: string, description: 'Its name, or protected-project.'}
+        approvals: {type: integer}
+        group: {type: string, description: 'Without one, the owners of the project approve.'}
+        approvedBy: {type: array, items: {type: string}, description: The users whose approvals count for the current plan.}
+        window: {$ref: '#/components/schemas/TimeWindow'}
+    ApprovalNeeds:
+      type: object
+      description: What a change needs before it runs. It is absent if the change needs nothing.
+      required: [requirements, emergencyAllowed, warnings]
+      properties:
+        requirements: {type: array, items: {$ref: '#/components/schemas/ApprovalRequirement'}}
+        emergencyAllowed: {type: boolean}
+        nextWindow: {type: string, format: date-time, description: When all windows are open next. Absent while they are open.}
+        warnings: {type: array, items: {type: string}, description: Such as that the group has too few members.}
+    NewTicket:
+      type: object
+      description: A request to run a workflow.
+      required: [workflow, parameters]
+      properties:
+        workflow: {type: string}
+        parameters: {type: object, additionalProperties: true, description: The values of the workflow's form.}
+        title: {type: string, description: Defaults to the summary of the plan.}
+        reason: {type: string, description: Required for an emergency change.}
+        emergency: {type: boolean}
+        notBefore: {type: string, format: date-time, description: The run starts no earlier.}
+      additionalProperties: false
+    TicketPreview:
+      type: object
+      description: What a ticket would do and need.
+      required: [plan]
+      properties:
+        plan: {$ref: '#/components/schemas/RunPlan'}
+        approval: {$ref: '#/components/schemas/ApprovalNeeds'}
+    TicketTarget:
+      type: object
+      description: What a ticket changes. project is empty for a change of the whole cluster.
+      required: [cluster, project, object]
+      properties:
+        cluster: {type: string}
+        project: {type: string}
+        object: {type: string}
+    TicketSummary:
+      type: object
+      description: A row of the list of tickets.
+      required: [number, title, workflow, state, message, requester, created, updated, emergency, awaitsReview, targets, mayLoseData, canDecide]
+      properties:
+        number: {type: integer}
+        title: {type: string}
+        workflow: {type: string}
+        state: {$ref: '#/components/schemas/RunState'}
+        message: {type: string, description: 'What it is waiting for, or why it has ended.'}
+        requester: {type: string}
+        created: {type: string, format: date-time}
+        updated: {type: string, format: date-time}
+        emergency: {type: boolean}
+        awaitsReview: {type: boolean, description: An emergency change that no second user has reviewed yet.}
+        targets: {type: array, items: {$ref: '#/components/schemas/TicketTarget'}}
+        mayLoseData: {type: boolean}
+        canDecide: {type: boolean, description: 'Whether the caller can approve, reject or review it now.'}
+    TicketPage:
+      type: object
+      description: A page of tickets.
+      required: [items, awaiting]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/TicketSummary'}}
+        awaiting: {type: integer, description: How many tickets the caller can approve or review now.}
+        nextCursor: {type: string}
+    Ticket:
+      type: object
+      description: A requested change with its approvals and its run.
+      required: [number, title, workflow, state, message, requester, created, updated, emergency, awaitsReview, targets, mayLoseData, canDecide, reason, plan, canCancel, canRetry, history, run]
+      properties:
+        number: {type: integer}
+        title: {type: string}
+        workflow: {type: string}
+        state: {$ref: '#/components/schemas/RunState'}
+        message: {type: string, description: 'What it is waiting for, or why it has ended.'}
+        requester: {type: string}
+        created: {type: string, format: date-time}
+        updated: {type: string, format: date-time}
+        emergency: {type: boolean}
+        awaitsReview: {type: boolean, description: An emergency change that no second user has reviewed yet.}
+        targets: {type: array, items: {$ref: '#/components/schemas/TicketTarget'}}
+        mayLoseData: {type: boolean}
+        canDecide: {type: boolean, description: 'Whether the caller can approve, reject or review it now.'}
+        reason: {type: string}
+        notBefore: {type: string, format: date-time}
+        expires: {type: string, format: date-time, description: When it expires if it has not started.}
+        plan: {$ref: '#/components/schemas/RunPlan'}
+        planDiff: {type: string, description: 'If the plan has changed, the removed and added lines of its text, marked with - and +.'}
+        approval: {$ref: '#/components/schemas/ApprovalNeeds'}
+        whyNotDecide: {type: string, description: 'Why the caller can''t decide, while the ticket awaits a decision.'}
+        canCancel: {type: boolean}
+        canRetry: {type: boolean}
+        history: {type: array, items: {$ref: '#/components/schemas/TicketEvent'}, description: Oldest first.}
+        run: {$ref: '#/components/schemas/Run'}
+    TicketEventType:
+      type: string
+      description: What happened to a ticket.
+      enum: [requested, planChanged, approved, rejected, commented, emergency, reviewed, running, notified, done, failed, cancelled, expired, retried]
+    TicketEvent:
+      type: object
+      description: A decision, a comment or a change of state.
+      required: [type, time, text]
+      properties:
+        type: {$ref: '#/components/schemas/TicketEventType'}
+        time: {type: string, format: date-time}
+        user: {type: string, description: Absent for what the hub did.}
+        via: {type: string, description: 'session, or token: and its name.'}
+        text: {type: string}
+    NewDecision:
+      type: object
+      description: A decision on the plan that the user has read.
+      required: [decision]
+      properties:
+        decision: {type: string, enum: [approve, reject, review]}
+        digest: {type: string, description: 'The plan''s digest. An approval needs it, and is refused if the plan has changed.'}
+        comment: {type: string, description: Required for a rejection.}
+      additionalProperties: false
+    NewComment:
+      type: object
+      description: A comment.
+      required: [text]
+      properties:
+        text: {type: string}
+      additionalProperties: false
+    WebhookSpec:
+      type: object
+      description: Where the hub posts the events of tickets.
+      properties:
+        url: {type: string, description: 'Required for a new webhook. If it is omitted later, the URL is kept.'}
+        secret: {type: string, description: 'The key of the HMAC signature. If it is omitted, the key is kept.'}
+        events: {type: array, items: {$ref: '#/components/schemas/TicketEventType'}, description: Defaults to all.}
+      additionalProperties: false
+    Webhook:
+      type: object
+      description: A receiver of events.
+      required: [name, origin, signed, events, pending]
+      properties:
+        name: {type: string}
+        origin: {type: string, description: 'The URL''s scheme, host and port. Its path may be a secret.'}
+        signed: {type: boolean}
+        events: {type: array, items: {$ref: '#/components/schemas/TicketEventType'}}
+        pending: {type: integer, description: Events that have not been delivered yet.}
+        lastDelivery: {$ref: '#/components/schemas/WebhookDelivery'}
+    WebhookList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Webhook'}}
+    WebhookDelivery:
+      type: object
+      description: The result of an attempt.
+      required: [time, succeeded, message]
+      properties:
+        time: {type: string, format: date-time}
+        succeeded: {type: boolean}
+        message: {type: string}

@@ -15,10 +15,13 @@ import io.upm.hub.fleet.ClusterInfoRoutes;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.EngineCatalog;
 import io.upm.hub.fleet.FleetCluster;
+import io.upm.hub.fleet.FleetServices;
 import io.upm.hub.fleet.PluginRoutes;
 import io.upm.hub.fleet.ProjectRoutes;
 import io.upm.hub.fleet.RoleBindingRoutes;
+import io.upm.hub.identity.StoredAccounts;
 import io.upm.hub.store.HubDatabase;
+import io.upm.hub.tickets.TicketFeatures;
 import io.upm.link.ClusterGateway;
 import io.upm.link.GatewayResponse;
 import io.upm.link.gateway.ApiServerClient;
@@ -27,6 +30,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -44,11 +48,13 @@ public final class ClusterFeatures implements HubFeatures {
   private final EngineCatalog engines = new EngineCatalog();
   private final ChangeExecutor executor;
   private final DatabaseFeatures databases;
+  private final TicketFeatures tickets;
 
   private ClusterFeatures(
       HubSettings settings,
       AuditTrail audit,
       ChangeFeed feed,
+      HubDatabase database,
       Config config,
       UnaryOperator<ClusterGateway> decorator) {
     this.namespace = settings.namespace();
@@ -67,6 +73,16 @@ public final class ClusterFeatures implements HubFeatures {
             new FleetCluster(settings.clusterName(), decorator.apply(gateway), feed).start());
     this.executor = new ChangeExecutor(audit, feed);
     this.databases = new DatabaseFeatures(fleet, engines, audit, settings.prometheusUrl());
+    var services =
+        new FleetServices(
+            fleet,
+            database,
+            audit,
+            feed,
+            new StoredAccounts(database),
+            settings.publicUrl(),
+            InstantSource.system());
+    this.tickets = new TicketFeatures(services, executor);
   }
 
   public static HubFeatures start(
@@ -90,7 +106,7 @@ public final class ClusterFeatures implements HubFeatures {
       HubDatabase database,
       Config config,
       UnaryOperator<ClusterGateway> decorator) {
-    return new ClusterFeatures(settings, audit, feed, config, decorator);
+    return new ClusterFeatures(settings, audit, feed, database, config, decorator);
   }
 
   @Override
@@ -106,6 +122,12 @@ public final class ClusterFeatures implements HubFeatures {
     new RoleBindingRoutes(fleet, executor).addTo(routes);
     new PluginRoutes(fleet, engines).addTo(routes);
     databases.addTo(routes);
+    tickets.addTo(api, routes);
+  }
+
+  @Override
+  public void startWork() {
+    tickets.startWork();
   }
 
   @Override
@@ -156,6 +178,7 @@ public final class ClusterFeatures implements HubFeatures {
 
   @Override
   public void close() {
+    tickets.close();
     databases.close();
     fleet.close();
     gateway.close();

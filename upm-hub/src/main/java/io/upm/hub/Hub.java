@@ -84,6 +84,7 @@ public final class Hub implements AutoCloseable {
           routes,
           new HubServer.Health(() -> database.isMigrated() && features.ready(), features::gauges));
       database.awaitMigration();
+      features.startWork();
       return new Hub(stops, server, routes);
     } catch (RuntimeException e) {
       stops.forEach(Runnable::run);

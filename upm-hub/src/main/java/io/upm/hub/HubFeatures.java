@@ -22,6 +22,9 @@ public interface HubFeatures extends AutoCloseable {
 
   void addRoutes(ApiRoutes routes);
 
+  /** Starts the background work, such as runs. The store is migrated by then. */
+  default void startWork() {}
+
   /** Revokes a user's roles, so that a later account with the same name doesn't inherit them. */
   void removeRolesOf(Caller by, String user);
 

@@ -41,7 +41,13 @@ class HubArchitectureTest {
           "fleet",
           List.of("api", "store"),
           "engines",
-          List.of("api", "fleet"));
+          List.of("api", "fleet"),
+          "links",
+          List.of("api", "store", "fleet"),
+          "workflows",
+          List.of("api", "store", "fleet"),
+          "tickets",
+          List.of("api", "store", "fleet", "workflows"));
 
   @Test
   void packagesUseEachOtherOnlyAlongTheArrows() {

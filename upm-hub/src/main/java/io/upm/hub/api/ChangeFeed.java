@@ -24,6 +24,14 @@ public final class ChangeFeed {
     subscribers.forEach(subscriber -> subscriber.accept(notice));
   }
 
+  /**
+   * Announces a change in the store to all users, on every replica of the hub. So the key must not
+   * name anything that only some users may see.
+   */
+  public void publishStoreChange(String key) {
+    publish(key, _ -> true);
+  }
+
   /** The subscriber must not block. */
   public void subscribe(Consumer<Notice> subscriber) {
     subscribers.add(subscriber);

@@ -26,7 +26,12 @@ public enum HubPermission {
   @JsonProperty("manageUsers")
   MANAGE_USERS(Scope.HUB, "update", "hub." + Names.GROUP, "users"),
   @JsonProperty("readAudit")
-  READ_AUDIT(Scope.HUB, "list", "hub." + Names.GROUP, "audit");
+  READ_AUDIT(Scope.HUB, "list", "hub." + Names.GROUP, "audit"),
+  @JsonProperty("manageClusters")
+  MANAGE_CLUSTERS(Scope.HUB, "update", "hub." + Names.GROUP, "clusters"),
+  /** Covers workflows, approval rules and webhooks. */
+  @JsonProperty("manageApprovals")
+  MANAGE_APPROVALS(Scope.HUB, "update", "hub." + Names.GROUP, "approvals");
 
   /**
    * Where a permission is checked. The hub's own are checked in its own cluster, on resources that

@@ -1,6 +1,7 @@
 package io.upm.hub.fleet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.AuditTrail;
@@ -22,6 +23,11 @@ public final class ChangeExecutor {
   public ChangeExecutor(AuditTrail audit, ChangeFeed feed) {
     this.audit = audit;
     this.feed = feed;
+  }
+
+  /** Previews or makes the change that a request asks for. */
+  ApiReply handle(ApiCall call, ChangeRequest request, PlannedChange change) {
+    return call.dryRun() ? preview(change) : execute(change, call.query("confirm"));
   }
 
   public static ApiReply preview(PlannedChange change) {

@@ -36,26 +36,24 @@ public final class ClusterRoutes {
   }
 
   public void post(String path, Planner planner) {
-    routes.post(path, changing(planner));
+    routes.post(path, changing("POST", path, planner));
   }
 
   public void put(String path, Planner planner) {
-    routes.put(path, changing(planner));
+    routes.put(path, changing("PUT", path, planner));
   }
 
   public void patch(String path, Planner planner) {
-    routes.patch(path, changing(planner));
+    routes.patch(path, changing("PATCH", path, planner));
   }
 
   public void delete(String path, Planner planner) {
-    routes.delete(path, changing(planner));
+    routes.delete(path, changing("DELETE", path, planner));
   }
 
-  private ApiRoutes.Handler changing(Planner planner) {
-    return translating(call ->
-        call.dryRun()
-            ? ChangeExecutor.preview(planner.plan(call))
-            : executor.execute(planner.plan(call), call.query("confirm")));
+  private ApiRoutes.Handler changing(String method, String path, Planner planner) {
+    return translating(
+        call -> executor.handle(call, ChangeRequest.of(method, path, call), planner.plan(call)));
   }
 
   private static ApiRoutes.Handler translating(ApiRoutes.Handler handler) {

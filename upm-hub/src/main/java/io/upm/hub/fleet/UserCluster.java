@@ -32,6 +32,17 @@ public record UserCluster(FleetCluster cluster, Caller caller) {
     return new ImpersonatedUser(name, groups.stream().filter(ImpersonatedUser::isValid).toList());
   }
 
+  private ImpersonatedUser impersonated() {
+    ImpersonatedUser user = identity(caller.name(), caller.groups());
+    Caller.Approval approval = caller.approval();
+    return approval == null
+        ? user
+        : new ImpersonatedUser(
+            user.name(),
+            user.groups(),
+            new ImpersonatedUser.Approval(approval.ticket(), approval.projectsIn(name())));
+  }
+
   public String name() {
     return cluster.name();
   }
@@ -51,12 +62,7 @@ public record UserCluster(FleetCluster cluster, Caller caller) {
           .gateway()
           .send(
               new GatewayRequest(
-                  GatewayRequest.Kind.API,
-                  identity(caller.name(), caller.groups()),
-                  method,
-                  path,
-                  contentType,
-                  body));
+                  GatewayRequest.Kind.API, impersonated(), method, path, contentType, body));
     } catch (IOException e) {
       throw unavailable(e.getMessage());
     }

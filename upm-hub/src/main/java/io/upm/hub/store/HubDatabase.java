@@ -42,6 +42,7 @@ public final class HubDatabase implements AutoCloseable {
 
   private final StoreConnections connections;
   private final Jdbi jdbi;
+  private final HubReplicas replicas = new HubReplicas();
   private final CompletableFuture<Void> migrated;
 
   /** SQLite has one writer. Waiting here is fair, and doesn't block a carrier thread. */
@@ -88,6 +89,10 @@ public final class HubDatabase implements AutoCloseable {
 
   private static void migrate(DataSource source) {
     Flyway.configure().dataSource(source).locations("classpath:migrations").load().migrate();
+  }
+
+  public HubReplicas replicas() {
+    return replicas;
   }
 
   public boolean isMigrated() {

@@ -62,6 +62,11 @@ public final class KubernetesGateway implements ClusterGateway, AutoCloseable {
     HttpRequest.Builder builder =
         server.request(request.path(), TIMEOUT).header("Impersonate-User", user.clusterName());
     user.clusterGroups().forEach(group -> builder.header("Impersonate-Group", group));
+    if (user.approval() != null) {
+      builder.header(
+          "Impersonate-Extra-" + ImpersonatedUser.TICKET_EXTRA.replace("/", "%2F"),
+          String.valueOf(user.approval().ticket()));
+    }
     return server.send(withBody(builder, request.method(), request.contentType(), request.body()));
   }
 
