@@ -50,6 +50,7 @@ public final class FleetCluster implements AutoCloseable {
   private final Thread reader;
   private volatile Reachability reachability =
       new Reachability("it has not connected yet", Instant.now());
+  private volatile Map<String, String> labels = Map.of();
   private volatile boolean reported;
   private volatile boolean closed;
 
@@ -68,6 +69,11 @@ public final class FleetCluster implements AutoCloseable {
 
   public String name() {
     return name;
+  }
+
+  /** Returns the labels that an administrator has given the cluster. Approval rules match them. */
+  public Map<String, String> labels() {
+    return labels;
   }
 
   public ClusterGateway gateway() {
