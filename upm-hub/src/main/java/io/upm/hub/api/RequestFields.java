@@ -2,6 +2,9 @@ package io.upm.hub.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +19,10 @@ import java.util.stream.IntStream;
  */
 public final class RequestFields {
   private static final int MAX_TEXT_LENGTH = 16_384;
+  private static final int MAX_LABELS = 32;
+  private static final String LABEL_PART = "[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?";
+  private static final String LABEL_RULE =
+      "up to 63 letters, digits, dots, dashes and underscores, with a letter or digit at both ends";
 
   private final ObjectNode values;
   private final String prefix;
@@ -94,6 +101,15 @@ public final class RequestFields {
     return text(name).map(text -> parseInteger(path(name), text, minimum, maximum));
   }
 
+  public Optional<Instant> time(String name) {
+    return text(name)
+        .map(text ->
+            parseTime(text)
+                .orElseThrow(() ->
+                    ApiProblem.notAllowed(
+                        path(name), text, "a time such as 2027-03-01T22:00:00Z")));
+  }
+
   public Optional<Boolean> flag(String name) {
     return text(name).map(text -> parseFlag(path(name), text));
   }
@@ -135,6 +151,34 @@ public final class RequestFields {
     return map;
   }
 
+  /** Returns labels whose keys and values Kubernetes would accept. */
+  public Map<String, String> labels(String name) {
+    Map<String, String> labels = textMap(name);
+    if (labels.size() > MAX_LABELS) {
+      throw ApiProblem.invalid(
+          path(name), "It has %d labels. Use at most %d.".formatted(labels.size(), MAX_LABELS));
+    }
+    labels.forEach((key, value) -> {
+      if (!key.matches("([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?" + LABEL_PART)) {
+        throw ApiProblem.notAllowed(path(name), key, "a key of " + LABEL_RULE);
+      }
+      if (!value.isEmpty() && !value.matches(LABEL_PART)) {
+        throw ApiProblem.notAllowed(path(name) + "." + key, value, LABEL_RULE);
+      }
+    });
+    return labels;
+  }
+
+  /** Returns a text that has at most this many characters. */
+  public Optional<String> text(String name, int maxLength) {
+    Optional<String> text = text(name);
+    if (text.filter(value -> value.length() > maxLength).isPresent()) {
+      throw ApiProblem.notAllowed(
+          path(name), text.orElseThrow(), "at most %d characters".formatted(maxLength));
+    }
+    return text;
+  }
+
   public ApiProblem missing(String name) {
     return ApiProblem.invalid(path(name), "This field is required.");
   }
@@ -157,6 +201,27 @@ public final class RequestFields {
           "Use at most %d characters, without the character NUL.".formatted(MAX_TEXT_LENGTH));
     }
     return text;
+  }
+
+  /** A time without a zone is in UTC. A plus sign that wasn't encoded arrives as a blank. */
+  public static Optional<Instant> parseTime(String text) {
+    String time =
+        text.toUpperCase(Locale.ROOT)
+            .replaceFirst("^(.{10}) ", "$1T")
+            .replaceFirst(" +\\+?(?=\\d)", "+")
+            .replaceFirst(" *UTC$", "Z")
+            .replace(" ", "");
+    if (!time.matches("\\d{4}-.*")) {
+      return Optional.empty();
+    }
+    String withClock = time.contains("T") ? time : time + "T00:00";
+    try {
+      return Optional.of(
+          OffsetDateTime.parse(withClock.matches(".*T.*[-+Z].*") ? withClock : withClock + "Z")
+              .toInstant());
+    } catch (DateTimeParseException e) {
+      return Optional.empty();
+    }
   }
 
   static int parseInteger(String field, String text, int minimum, int maximum) {

@@ -14,20 +14,67 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes every change to a cluster in the same way: a dry run of all its writes, the confirmation,
- * an audit entry, and then the writes.
+ * an audit entry, and then the writes. A change that needs an approval or a window becomes a ticket
+ * instead.
  */
 public final class ChangeExecutor {
   private final AuditTrail audit;
   private final ChangeFeed feed;
+  private volatile ChangeApprovals approvals = (_, _) -> Optional.empty();
 
   public ChangeExecutor(AuditTrail audit, ChangeFeed feed) {
     this.audit = audit;
     this.feed = feed;
   }
 
-  /** Previews or makes the change that a request asks for. */
+  /** Sets who decides on tickets. That depends on the routes, which depend on this executor. */
+  public void consult(ChangeApprovals decider) {
+    approvals = decider;
+  }
+
+  /** Previews, requests or makes the change that a request asks for. */
   ApiReply handle(ApiCall call, ChangeRequest request, PlannedChange change) {
-    return call.dryRun() ? preview(change) : execute(change, call.query("confirm"));
+    if (call.dryRun()) {
+      return preview(call, request, change);
+    }
+    ChangePreview preview = check(change);
+    requireAllowed(change, preview, call.query("confirm"));
+    return approvals
+        .divert(request, change)
+        .map(diversion -> {
+          ChangeReport report =
+              ChangeReport.of(
+                  "requested",
+                  change,
+                  preview,
+                  new ChangePreview.Forecast(preview.outline(), preview.warnings()),
+                  null);
+          return ApiReply.accepted(
+              report.withApproval(diversion.needs(), diversion.createTicket(call)));
+        })
+        .orElseGet(() -> apply(change, preview));
+  }
+
+  /** Returns what a change would do, and which approvals it would need. */
+  ApiReply preview(ApiCall call, ChangeRequest request, PlannedChange change) {
+    ChangePreview preview = ChangePreview.of(change);
+    ChangeReport report = ChangeReport.of("planned", change, preview, preview.forecast(), null);
+    if (preview.managedBy().isPresent()) {
+      return ApiReply.ok(report);
+    }
+    try {
+      return ApiReply.ok(
+          approvals
+              .divert(request, change)
+              .map(diversion -> report.withApproval(diversion.needs(), null))
+              .orElse(report));
+    } catch (ApiProblem problem) {
+      // A preview works without the store. The change itself is refused then.
+      if (problem.reason() != ApiProblem.Reason.STORE_UNAVAILABLE) {
+        throw problem;
+      }
+      return ApiReply.ok(report);
+    }
   }
 
   public static ApiReply preview(PlannedChange change) {
@@ -35,14 +82,22 @@ public final class ChangeExecutor {
     return ApiReply.ok(ChangeReport.of("planned", change, preview, preview.forecast(), null));
   }
 
+  boolean needsTicket(ChangeRequest request, PlannedChange change) {
+    return approvals.divert(request, change).isPresent();
+  }
+
   /**
-   * Checks, audits and makes a change.
+   * Checks, audits and makes a change that is approved or needs no ticket.
    *
    * @param confirmed the text that the user typed
    */
   public ApiReply execute(PlannedChange change, Optional<String> confirmed) {
     ChangePreview preview = check(change);
     requireAllowed(change, preview, confirmed);
+    return apply(change, preview);
+  }
+
+  private ApiReply apply(PlannedChange change, ChangePreview preview) {
     ChangeReport report =
         audit.record(
             change.cluster().caller(),
@@ -87,17 +142,18 @@ public final class ChangeExecutor {
               "%s manages %s, and would revert this change. Commit the manifest of the preview instead."
                   .formatted(tool, change.object()));
         });
-    change
-        .confirmation()
-        .filter(expected -> confirmed.filter(expected::equalsIgnoreCase).isEmpty())
-        .ifPresent(expected -> {
-          String detail =
-              "Nothing was changed. To go ahead, confirm with \"%s\".".formatted(expected);
-          throw new ApiProblem(
-              ApiProblem.Reason.CONFIRMATION_REQUIRED,
-              detail,
-              List.of(new ApiProblem.FieldError("confirm", detail)));
-        });
+    change.confirmation().ifPresent(expected -> requireConfirmation(expected, confirmed));
+  }
+
+  /** Refuses a change unless the user has typed the expected text. */
+  public static void requireConfirmation(String expected, Optional<String> confirmed) {
+    if (confirmed.filter(expected::equalsIgnoreCase).isEmpty()) {
+      String detail = "Nothing was changed. To go ahead, confirm with \"%s\".".formatted(expected);
+      throw new ApiProblem(
+          ApiProblem.Reason.CONFIRMATION_REQUIRED,
+          detail,
+          List.of(new ApiProblem.FieldError("confirm", detail)));
+    }
   }
 
   private static AuditTrail.Intent intent(PlannedChange change, String diff) {

@@ -1,5 +1,6 @@
 package io.upm.hub.fleet;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.view.plan.PlanView;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,7 +17,9 @@ public record ChangeReport(
     @Nullable String confirmation,
     @Nullable String managedBy,
     List<PlanView.ObjectPlan> plan,
-    @Nullable Created created) {
+    @Nullable Created created,
+    @Nullable JsonNode approval,
+    @Nullable Long ticket) {
   /** The first object that the change has created. */
   public record Created(String kind, String name) {}
 
@@ -37,6 +40,28 @@ public record ChangeReport(
         change.confirmation().orElse(null),
         preview.managedBy().orElse(null),
         forecast.objects(),
-        created);
+        created,
+        null,
+        null);
+  }
+
+  /**
+   * @param needs the schema {@code ApprovalNeeds}
+   * @param number null in a preview
+   */
+  ChangeReport withApproval(JsonNode needs, @Nullable Long number) {
+    return new ChangeReport(
+        state,
+        summary,
+        command,
+        manifest,
+        warnings,
+        mayLoseData,
+        confirmation,
+        managedBy,
+        plan,
+        created,
+        needs,
+        number);
   }
 }

@@ -21,6 +21,8 @@ import java.util.regex.Pattern;
 public final class KubernetesErrors {
   private static final Pattern DENIAL =
       Pattern.compile("admission webhook .*? denied the request: ");
+  private static final Pattern PROTECTION =
+      Pattern.compile("ValidatingAdmissionPolicy 'upm-protected-project-.*? denied request: ");
   private static final Pattern UNKNOWN_FIELD = Pattern.compile("unknown field \\\\?\"([^\"\\\\]+)");
   private static final Pattern LEADING_FIELD = Pattern.compile("^((?:spec|metadata)\\.[^\\s:]+)");
   private static final int UNPROCESSABLE = 422;
@@ -77,6 +79,13 @@ public final class KubernetesErrors {
     Matcher denial = DENIAL.matcher(message);
     if (denial.find()) {
       return invalid(status, message.substring(denial.end()), requestFields);
+    }
+    Matcher protection = PROTECTION.matcher(message);
+    if (protection.find()) {
+      return new ApiProblem(
+          ApiProblem.Reason.FORBIDDEN,
+          "%s If the hub doesn't show the project as protected, only its namespace has the label %s. Protect the project in the hub too."
+              .formatted(message.substring(protection.end()), ProjectLabels.PROTECTED));
     }
     return switch (code) {
       case HttpURLConnection.HTTP_BAD_REQUEST, UNPROCESSABLE ->

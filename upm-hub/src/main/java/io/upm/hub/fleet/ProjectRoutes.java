@@ -1,15 +1,22 @@
 package io.upm.hub.fleet;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Names;
 import io.upm.api.Project;
 import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.Caller;
+import io.upm.hub.api.HubJson;
 import io.upm.hub.api.HubPermission;
+import io.upm.hub.api.RequestFields;
 import io.upm.link.FeedItem;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +26,8 @@ public record ProjectRoutes(ClusterFleet fleet) {
       String cluster,
       String name,
       boolean declared,
+      @JsonProperty("protected") boolean isProtected,
+      Map<String, String> labels,
       boolean ready,
       @Nullable String message,
       long unitSets,
@@ -35,6 +44,7 @@ public record ProjectRoutes(ClusterFleet fleet) {
                     .flatMap(List::stream)
                     .toList()));
     routes.post(ClusterRoutes.CLUSTER + "/projects", this::create);
+    routes.patch(ClusterRoutes.PROJECT, this::change);
     routes.delete(ClusterRoutes.PROJECT, this::delete);
   }
 
@@ -46,10 +56,13 @@ public record ProjectRoutes(ClusterFleet fleet) {
         cluster.reviews().projectsWith(caller, HubPermission.VIEW, cluster.projectNames()),
         name -> {
           FeedItem.ProjectSummary project = cluster.projects().get(name);
+          Map<String, String> labels = project == null ? Map.of() : project.labels();
           return new ProjectItem(
               cluster.name(),
               name,
               project != null,
+              ProjectLabels.isProtected(labels),
+              ProjectLabels.ofUsers(labels),
               project == null || project.ready(),
               project == null || project.message().isEmpty() ? null : project.message(),
               sets.getOrDefault(name, 0L),
@@ -69,14 +82,87 @@ public record ProjectRoutes(ClusterFleet fleet) {
         .takingTime();
   }
 
+  private PlannedChange change(ApiCall call) {
+    RequestFields fields = call.fields("protected", "labels");
+    UserCluster cluster = fleet.of(call);
+    String name = call.path("project");
+    Optional<Project> project = cluster.find(Project.class, "", name);
+    if (project.isEmpty() && !cluster.cluster().projectNames().contains(name)) {
+      throw ApiProblem.notFound("Project", name);
+    }
+    Map<String, String> before = project.map(one -> one.getMetadata().getLabels()).orElse(Map.of());
+    Map<String, String> after = changedLabels(before, fields);
+
+    ObjectNode patch = HubJson.object();
+    ObjectNode labels = patch.withObject("/metadata/labels");
+    before.keySet().stream().filter(key -> !after.containsKey(key)).forEach(labels::putNull);
+    after.forEach((key, value) -> {
+      if (!value.equals(before.get(key))) {
+        labels.put(key, value);
+      }
+    });
+    var change =
+        new PlannedChange(cluster, "project.change", name, name).blame("metadata.labels", "labels");
+    String summary = summaryOf(name, before, after);
+    if (project.isPresent()) {
+      return change
+          .describe(summary, ShellCommand.patch("project", name, patch))
+          .write(ClusterWrite.merge(Project.class, "", name, patch));
+    }
+    ObjectNode manifest = ResourcePath.of(Project.class).manifest("", name);
+    manifest.withObject("/metadata").set("labels", labels);
+    manifest.putObject("spec");
+    return change
+        .describe(summary, ShellCommand.applyManifest())
+        .warn("Namespace %s has no Project object yet, so one is created.".formatted(name))
+        .write(ClusterWrite.create(Project.class, manifest));
+  }
+
+  private static Map<String, String> changedLabels(
+      Map<String, String> before, RequestFields fields) {
+    Optional<Boolean> protect = fields.flag("protected");
+    if (protect.isEmpty() && !fields.has("labels")) {
+      throw ApiProblem.invalid("body", "It changes nothing. Set protected, labels or both.");
+    }
+    var after = new TreeMap<>(before);
+    if (fields.has("labels")) {
+      after.keySet().removeAll(ProjectLabels.ofUsers(before).keySet());
+      after.putAll(ProjectLabels.read(fields, "labels"));
+    }
+    protect.ifPresent(on -> after.compute(ProjectLabels.PROTECTED, (_, _) -> on ? "true" : null));
+    return after;
+  }
+
+  private static String summaryOf(
+      String name, Map<String, String> before, Map<String, String> after) {
+    var sentences = new ArrayList<String>();
+    if (ProjectLabels.isProtected(before) != ProjectLabels.isProtected(after)) {
+      sentences.add(
+          ProjectLabels.isProtected(after)
+              ? "Protect project %s.".formatted(name)
+              : "Remove the protection of project %s.".formatted(name));
+    }
+    if (sentences.isEmpty()
+        || !ProjectLabels.ofUsers(before).equals(ProjectLabels.ofUsers(after))) {
+      sentences.add("Change the labels of project %s.".formatted(name));
+    }
+    return String.join(" ", sentences);
+  }
+
   private PlannedChange delete(ApiCall call) {
     UserCluster cluster = fleet.of(call);
     String name = call.path("project");
-    return new PlannedChange(cluster, "project.delete", "", name)
+    Project project = cluster.require(Project.class, "", name);
+    if (ProjectLabels.isProtected(project.getMetadata().getLabels())) {
+      throw ApiProblem.conflict(
+          "Project %s is protected, and its namespace would stay so without it. First remove the protection, which needs an approved ticket."
+              .formatted(name));
+    }
+    return new PlannedChange(cluster, "project.delete", name, name)
         .describe(
             "Delete the Project object %s.".formatted(name),
             ShellCommand.kubectl("delete", "project", name))
         .warn("The namespace is kept, with its databases, backups and roles.")
-        .write(ClusterWrite.delete(cluster.require(Project.class, "", name)));
+        .write(ClusterWrite.delete(project));
   }
 }

@@ -1,6 +1,7 @@
 package io.upm.hub.fleet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBinding;
@@ -12,9 +13,12 @@ import io.upm.hub.api.Caller;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
 import io.upm.link.ImpersonatedUser;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -50,16 +54,31 @@ public record RoleBindingRoutes(ClusterFleet fleet, ChangeExecutor executor) {
   /**
    * Revokes the roles that the hub granted to a user.
    *
-   * @throws ApiProblem if a cluster is unreachable, because roles could remain there
+   * @throws ApiProblem without revoking any if a cluster is unreachable, because roles could remain
+   *     there, or if a revocation needs a ticket
    */
   public void revokeAllOf(Caller by, String user) {
+    var revocations = new ArrayList<PlannedChange>();
     for (FleetCluster cluster : fleet.all()) {
       var as = new UserCluster(cluster, by);
       Stream.concat(read(as, ClusterRoleBinding.class, ""), read(as, RoleBinding.class, ""))
           .filter(item ->
               item.removable() && item.subjectKind().equals("user") && item.subject().equals(user))
-          .forEach(item -> executor.execute(revoke(by, item.id()), Optional.empty()));
+          .forEach(item -> revocations.add(revokeWithoutTicket(by, item)));
     }
+    revocations.forEach(change -> executor.execute(change, Optional.empty()));
+  }
+
+  private PlannedChange revokeWithoutTicket(Caller by, BindingItem item) {
+    PlannedChange change = revoke(by, item.id());
+    String path = "/role-bindings/" + URLEncoder.encode(item.id(), StandardCharsets.UTF_8);
+    if (executor.needsTicket(
+        new ChangeRequest("DELETE", path, Map.of(), MissingNode.getInstance()), change)) {
+      throw ApiProblem.conflict(
+          "User %s was not deleted, because revoking the role %s in %s of cluster %s needs a ticket. Disable the account now, revoke that role, and then delete the account."
+              .formatted(item.subject(), item.role(), place(change.project()), item.cluster()));
+    }
+    return change;
   }
 
   private ApiReply list(ApiCall call) {

@@ -20,7 +20,7 @@ final class ApiGate {
   private static final int ANONYMOUS_RATE = 20;
   private static final int BURST_SECONDS = 10;
   private static final List<String> WRITE_PARAMETERS =
-      List.of("dryRun", "confirm", "deleteVolumes", "drop");
+      List.of("dryRun", "confirm", "deleteVolumes", "drop", "reason", "emergency");
 
   private final CallAuthenticator authenticator;
   private final BrowserProtection protection;

@@ -47,10 +47,10 @@ final class AccountTable {
         account.displayName(),
         account.subjectDigest(),
         account.created().toEpochMilli());
-    account.groups().forEach(group -> join(handle, account, group));
+    account.groups().forEach(group -> join(handle, account, group, account.created()));
   }
 
-  static void update(Handle handle, HubAccount before, HubAccount after) {
+  static void update(Handle handle, HubAccount before, HubAccount after, Instant now) {
     handle.execute(
         "UPDATE users SET display_name = ?, disabled = ? WHERE id = ?",
         after.displayName(),
@@ -61,11 +61,36 @@ final class AccountTable {
         .forEach(group -> leave(handle, before, group));
     after.groups().stream()
         .filter(group -> !before.groups().contains(group))
-        .forEach(group -> join(handle, before, group));
+        .forEach(group -> join(handle, before, group, now));
   }
 
   static void setPassword(Handle handle, HubAccount account, String hash) {
     handle.execute("UPDATE users SET password_hash = ? WHERE id = ?", hash, account.id());
+  }
+
+  /** Sets the password of another user. */
+  static void resetPassword(Handle handle, HubAccount account, String hash, Instant now) {
+    setPassword(handle, account, hash);
+    handle.execute(
+        "UPDATE users SET password_reset_at = ? WHERE id = ?", now.toEpochMilli(), account.id());
+  }
+
+  static Instant passwordResetAt(Handle handle, HubAccount account) {
+    return handle
+        .select("SELECT password_reset_at FROM users WHERE id = ?", account.id())
+        .mapTo(Long.class)
+        .findOne()
+        .map(Instant::ofEpochMilli)
+        .orElse(Instant.EPOCH);
+  }
+
+  /** Returns when the account was added to each of its local groups. */
+  static Map<String, Instant> joinedAt(Handle handle, HubAccount account) {
+    return handle
+        .select("SELECT group_name, joined_at FROM group_members WHERE user_id = ?", account.id())
+        .map((row, _) -> Map.entry(row.getString(1), Instant.ofEpochMilli(row.getLong(2))))
+        .filter(entry -> !AccountNames.isOidcGroup(entry.getKey()))
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   static void setLastLogin(Handle handle, HubAccount account, Instant now) {
@@ -73,9 +98,14 @@ final class AccountTable {
         "UPDATE users SET last_login_at = ? WHERE id = ?", now.toEpochMilli(), account.id());
   }
 
-  static void setMembers(Handle handle, String group, List<HubAccount> members) {
+  static void setMembers(Handle handle, String group, List<HubAccount> members, Instant now) {
+    Map<String, Instant> joined =
+        handle
+            .select("SELECT user_id, joined_at FROM group_members WHERE group_name = ?", group)
+            .map((row, _) -> Map.entry(row.getString(1), Instant.ofEpochMilli(row.getLong(2))))
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     handle.execute("DELETE FROM group_members WHERE group_name = ?", group);
-    members.forEach(member -> join(handle, member, group));
+    members.forEach(member -> join(handle, member, group, joined.getOrDefault(member.id(), now)));
   }
 
   /** Foreign keys delete its memberships, sessions and tokens. */
@@ -88,9 +118,12 @@ final class AccountTable {
     return row.wasNull() ? null : Instant.ofEpochMilli(millis);
   }
 
-  private static void join(Handle handle, HubAccount account, String group) {
+  private static void join(Handle handle, HubAccount account, String group, Instant time) {
     handle.execute(
-        "INSERT INTO group_members (user_id, group_name) VALUES (?, ?)", account.id(), group);
+        "INSERT INTO group_members (user_id, group_name, joined_at) VALUES (?, ?, ?)",
+        account.id(),
+        group,
+        time.toEpochMilli());
   }
 
   private static void leave(Handle handle, HubAccount account, String group) {

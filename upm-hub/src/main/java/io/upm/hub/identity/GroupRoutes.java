@@ -103,7 +103,8 @@ final class GroupRoutes {
               () ->
                   services
                       .database()
-                      .change(handle -> AccountTable.setMembers(handle, group, members)));
+                      .change(handle ->
+                          AccountTable.setMembers(handle, group, members, services.now())));
     }
     return ApiReply.ok(new Group(group, "local", after));
   }

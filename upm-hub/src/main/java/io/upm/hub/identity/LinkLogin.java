@@ -109,7 +109,8 @@ final class LinkLogin {
         admin.with(
             admin.displayName(),
             /* nowDisabled= */ false,
-            Stream.concat(admin.groups().stream(), Stream.of(Caller.ADMINISTRATORS)).toList()));
+            Stream.concat(admin.groups().stream(), Stream.of(Caller.ADMINISTRATORS)).toList()),
+        services.now());
     return admin;
   }
 

@@ -152,7 +152,8 @@ final class OidcLogin {
                   current.with(
                       user.displayName(),
                       current.disabled(),
-                      Stream.concat(localGroups, user.groups().stream()).toList()));
+                      Stream.concat(localGroups, user.groups().stream()).toList()),
+                  services.now());
               return SessionTable.start(handle, current, address, services.now());
             });
   }

@@ -108,9 +108,10 @@ final class UserRoutes {
                 HubAccount current =
                     AccountTable.lock(handle, before.id())
                         .orElseThrow(() -> ApiProblem.notFound("User", before.name()));
-                AccountTable.update(handle, current, changed(call.caller(), current, fields));
+                AccountTable.update(
+                    handle, current, changed(call.caller(), current, fields), services.now());
                 hash.ifPresent(newHash -> {
-                  AccountTable.setPassword(handle, current, newHash);
+                  AccountTable.resetPassword(handle, current, newHash, services.now());
                   LoginThrottle.reset(handle, current);
                 });
                 if (hash.isPresent() || after.disabled()) {

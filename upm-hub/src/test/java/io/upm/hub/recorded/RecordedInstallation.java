@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Installs what the chart and the runtime would: the CRDs, and the hub's roles. */
+/**
+ * Installs what the chart and the runtime would: the CRDs, the hub's roles, and the admission
+ * policies.
+ */
 final class RecordedInstallation {
   static final String NAMESPACE = "upm-recorded";
   static final String RBAC = "/apis/rbac.authorization.k8s.io/v1";
@@ -99,6 +102,10 @@ final class RecordedInstallation {
 
   private static String path(JsonNode role) {
     String kind = role.path("kind").asText();
+    if (kind.startsWith("ValidatingAdmissionPolicy")) {
+      return "/apis/admissionregistration.k8s.io/v1/validatingadmission%s/%s"
+          .formatted(kind.endsWith("Binding") ? "policybindings" : "policies", name(role));
+    }
     return "%s%s/%ss/%s"
         .formatted(
             kind.equals("ServiceAccount") ? "/api/v1" : RBAC,
@@ -120,7 +127,8 @@ final class RecordedInstallation {
                 ROOT.resolve("charts/upm").toString(),
                 "--namespace=" + NAMESPACE,
                 "--set=hub.enabled=true",
-                "--show-only=templates/hub-roles.yaml")
+                "--show-only=templates/hub-roles.yaml",
+                "--show-only=templates/protection.yaml")
             .redirectErrorStream(true)
             .start();
     String output = new String(helm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
