@@ -37,17 +37,13 @@ public final class Hub implements AutoCloseable {
   static Hub start(HubSettings settings, HubFeatures.Factory factory, InstantSource clock) {
     var stops = new ArrayDeque<Runnable>();
     try {
-      HubDatabase database = HubDatabase.open(settings.dataDirectory());
-      stops.push(database::close);
-      var feed = new ChangeFeed();
-      // The features need the audit log, whose readers they authorize.
+      // The features need the feed and the audit log, whose readers they authorize.
       var access = new CompletableFuture<HubAccess>();
-      var audit =
-          new AuditLog(
-              database,
-              feed,
-              (caller, permission) -> access.join().allows(caller, permission),
-              clock);
+      HubAccess lateAccess = (caller, permission) -> access.join().allows(caller, permission);
+      var feed = new ChangeFeed(lateAccess);
+      HubDatabase database = HubDatabase.open(settings.dataDirectory(), feed);
+      stops.push(database::close);
+      var audit = new AuditLog(database, feed, lateAccess, clock);
       HubFeatures features = factory.start(settings, audit, feed, database);
       stops.push(features::close);
       access.complete(features.access());

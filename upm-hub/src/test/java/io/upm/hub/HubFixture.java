@@ -27,6 +27,7 @@ final class HubFixture implements AutoCloseable {
   static final String PASSWORD = "correct horse battery";
 
   final Hub hub;
+  final HubDatabase database;
   final InMemoryFeatures features;
   final HubTestClient anonymous;
 
@@ -40,21 +41,22 @@ final class HubFixture implements AutoCloseable {
 
   HubFixture(Path data, Map<String, String> settings) {
     this.data = data;
-    var environment =
-        new HashMap<>(
-            Map.of(
-                "UPM_HUB_PORT", "0", "UPM_HUB_ADMIN_PORT", "0", "UPM_HUB_DATA", data.toString()));
+    var environment = new HashMap<>(TestStore.in(data).variables());
+    environment.putAll(Map.of("UPM_HUB_PORT", "0", "UPM_HUB_ADMIN_PORT", "0"));
     environment.putAll(settings);
+    var store = new CompletableFuture<HubDatabase>();
     var started = new CompletableFuture<InMemoryFeatures>();
     hub =
         Hub.start(
             HubSettings.from(environment),
-            (_, audit, feed, _) -> {
+            (_, audit, feed, opened) -> {
+ store.complete(opened);
               started.complete(new InMemoryFeatures(audit, feed));
               return started.join();
             },
             () -> Objects.requireNonNull(now.get()));
     features = started.join();
+    database = store.join();
     anonymous = HubTestClient.of(hub.port());
   }
 

@@ -75,7 +75,7 @@ public final class AuditLog implements AuditTrail {
           sequence,
           e.detail());
     }
-    feed.publish("audit", caller -> access.allows(caller, HubPermission.READ_AUDIT));
+    feed.publishStoreChange("audit", HubPermission.READ_AUDIT, List.of());
   }
 
   @Override

@@ -1,29 +1,21 @@
 package io.upm.hub.store;
 
 import io.upm.hub.api.ApiProblem;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import io.upm.hub.api.ChangeFeed;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import javax.sql.DataSource;
-import org.flywaydb.core.Flyway;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.Handle;
-import org.jdbi.v3.core.Jdbi;
-import org.jdbi.v3.core.JdbiException;
-import org.jdbi.v3.core.statement.StatementExceptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.sqlite.SQLiteConfig;
-import org.sqlite.SQLiteDataSource;
 
 /**
  * The hub's SQL database. Every method throws the {@link ApiProblem} {@code STORE_UNAVAILABLE} if
@@ -31,75 +23,123 @@ import org.sqlite.SQLiteDataSource;
  *
  * <p>Statements must run unchanged on SQLite and MySQL 8, with several replicas of the hub: ids are
  * UUIDv7 as text, times are milliseconds, names are in lower case, and there are no upserts or JSON
- * operators. A row is claimed by a conditional statement, or by its unique key.
+ * operators. Transactions are serial across all replicas, so they must be short and do no other
+ * I/O. Text is compared byte by byte.
  */
 public final class HubDatabase implements AutoCloseable {
   public static final String FILE_NAME = "hub.db";
 
   private static final Logger LOG = LoggerFactory.getLogger(HubDatabase.class);
-  private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(2);
-  private static final int SQLITE_CONSTRAINT = 19;
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+  private static final int ATTEMPTS_PER_REMINDER = 60;
 
-  private final StoreConnections connections;
-  private final Jdbi jdbi;
+  private final StoreBackend backend;
+  private final StoreTransactions store;
+  private final HubSecrets secrets;
   private final HubReplicas replicas = new HubReplicas();
-  private final CompletableFuture<Void> migrated;
+  private final StoreHeartbeat heartbeat;
+  private final CompletableFuture<Void> migrated = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> closing = new CompletableFuture<>();
+  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
-  /** SQLite has one writer. Waiting here is fair, and doesn't block a carrier thread. */
-  private final ReentrantLock writer = new ReentrantLock(/* fair= */ true);
-
-  private HubDatabase(DataSource source) {
-    migrated =
-        CompletableFuture.runAsync(
-            () -> migrate(source), task -> Thread.ofPlatform().name("migration").start(task));
-    connections = new StoreConnections(source);
-    jdbi = Jdbi.create(connections);
-    // The default message has the statement's arguments.
-    jdbi.getConfig(StatementExceptions.class)
-        .setMessageRendering(StatementExceptions.MessageRendering.NONE);
+  private HubDatabase(StoreBackend backend, EncryptionKey key, ChangeFeed feed) {
+    this.backend = backend;
+    this.store = new StoreTransactions(backend);
+    this.secrets = new HubSecrets(key);
+    this.heartbeat = new StoreHeartbeat(store, replicas, feed);
   }
 
   /** Opens or creates the SQLite file, and migrates it in the background. */
   public static HubDatabase open(Path directory) {
-    Path file = directory.resolve(FILE_NAME);
-    try {
-      Files.createDirectories(directory);
-      var ownerOnly = PosixFilePermissions.fromString("rw-------");
-      if (!Files.exists(file)) {
-        Files.createFile(file, PosixFilePermissions.asFileAttribute(ownerOnly));
-      }
-      // SQLite gives its WAL the mode of this file.
-      Files.setPosixFilePermissions(file, ownerOnly);
-    } catch (IOException e) {
-      throw new UncheckedIOException(
-          "The hub can't write its store %s. Set UPM_HUB_DATA to a writable folder."
-              .formatted(file),
-          e);
-    }
-    var config = new SQLiteConfig();
-    config.setJournalMode(SQLiteConfig.JournalMode.WAL);
-    config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
-    config.setTransactionMode(SQLiteConfig.TransactionMode.IMMEDIATE);
-    config.setBusyTimeout((int) LOCK_TIMEOUT.toMillis());
-    config.enforceForeignKeys(true);
-    var source = new SQLiteDataSource(config);
-    source.setUrl("jdbc:sqlite:" + file.toAbsolutePath().toUri());
-    return new HubDatabase(source);
+    return open(directory, new ChangeFeed());
   }
 
-  private static void migrate(DataSource source) {
-    Flyway.configure().dataSource(source).locations("classpath:migrations").load().migrate();
+  /** Like {@link #open(Path)}, and connects a feed with those of the other replicas. */
+  public static HubDatabase open(Path directory, ChangeFeed feed) {
+    var database =
+        new HubDatabase(
+            new SqliteBackend(directory.resolve(FILE_NAME)),
+            EncryptionKey.inDirectory(directory),
+            feed);
+    Thread.ofPlatform().name("store").daemon().start(() -> database.run(Optional::empty));
+    return database;
+  }
+
+  private void run(Supplier<Optional<String>> reasonToStayEmpty) {
+    try {
+      awaitStore(reasonToStayEmpty);
+      migrated.complete(null);
+      while (!closesWithin(StoreHeartbeat.TICK)) {
+        heartbeat.tick();
+      }
+      heartbeat.leave();
+    } catch (RuntimeException | LinkageError e) {
+      migrated.completeExceptionally(e);
+    } finally {
+      store.close();
+      stopped.complete(null);
+    }
+  }
+
+  private void awaitStore(Supplier<Optional<String>> reasonToStayEmpty) {
+    String logged = "";
+    for (int attempt = 0; ; attempt++) {
+      try {
+        backend.migrate();
+        store.requireGeneration(initialize(reasonToStayEmpty));
+        store.change(secrets::loadRestoredKeys);
+        heartbeat.join();
+        return;
+      } catch (StoreBackend.NotReady | ApiProblem e) {
+        String reason = String.valueOf(e.getMessage());
+        if (!reason.equals(logged) || attempt % ATTEMPTS_PER_REMINDER == 0) {
+          LOG.warn("The hub is waiting for its store. {}", reason);
+        }
+        logged = reason;
+        store.requireGeneration("");
+        if (closesWithin(RETRY_INTERVAL)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Returns the store's generation, and gives it one if it has never been used. */
+  private String initialize(Supplier<Optional<String>> reasonToStayEmpty) {
+    if (store.read(StoreTransactions::readGeneration).isEmpty()) {
+      Optional<String> reason = reasonToStayEmpty.get();
+      if (reason.isPresent()) {
+        throw new StoreBackend.NotReady(reason.get());
+      }
+    }
+    return store.write(handle -> {
+      if (StoreTransactions.readGeneration(handle).isEmpty()) {
+        StoreTransactions.writeGeneration(handle, UUID.randomUUID().toString());
+      }
+      return StoreTransactions.readGeneration(handle);
+    });
+  }
+
+  private boolean closesWithin(Duration duration) {
+    return closing
+        .copy()
+        .completeOnTimeout(false, duration.toMillis(), TimeUnit.MILLISECONDS)
+        .join();
   }
 
   public HubReplicas replicas() {
     return replicas;
   }
 
+  public HubSecrets secrets() {
+    return secrets;
+  }
+
   public boolean isMigrated() {
     return migrated.isDone() && !migrated.isCompletedExceptionally();
   }
 
-  /** Waits for the migrations, and throws if they have failed. */
+  /** Waits until the store is reachable and migrated, and throws if a migration has failed. */
   public void awaitMigration() {
     try {
       migrated.join();
@@ -109,78 +149,71 @@ public final class HubDatabase implements AutoCloseable {
     }
   }
 
+  /** Waits until a restore has replaced the data. This process can't write any more then. */
+  public void awaitReplacement() {
+    heartbeat.replaced().join();
+  }
+
   /** Runs queries without a transaction. */
   public <T> T read(Function<Handle, T> queries) {
-    awaitMigration();
-    try {
-      return jdbi.withHandle(queries::apply);
-    } catch (JdbiException e) {
-      throw problemOf(e);
-    }
+    requireReachable();
+    return store.read(queries);
   }
 
   /**
-   * Runs a transaction, which any exception rolls back.
+   * Runs a transaction once. If it throws, nothing was changed, unless {@link #isUnknownOutcome}.
    *
    * @throws ApiProblem with the reason {@code CONFLICT} if it violates a key
    */
   public <T> T write(Function<Handle, T> transaction) {
-    awaitMigration();
-    lockWriter();
-    try {
-      return jdbi.inTransaction(transaction::apply);
-    } catch (JdbiException e) {
-      throw problemOf(e);
-    } finally {
-      writer.unlock();
-    }
+    requireReachable();
+    return store.write(transaction);
   }
 
   /** Like {@link #write}, without a result. */
   public void change(Consumer<Handle> transaction) {
-    var _ =
-        write(handle -> {
-          transaction.accept(handle);
-          return true;
-        });
+    requireReachable();
+    store.change(transaction);
   }
 
-  private void lockWriter() {
+  /**
+   * Runs a transaction now or, if the store is down, as soon as it is back. It may run more than
+   * once, so it must be idempotent.
+   *
+   * @param description is logged if the hub has to stop before that
+   */
+  public void changeEventually(String description, Consumer<Handle> transaction) {
     try {
-      if (writer.tryLock(LOCK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-        return;
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      change(transaction);
+    } catch (ApiProblem e) {
+      heartbeat.defer(description, transaction);
     }
-    throw unavailable();
   }
 
-  private ApiProblem problemOf(JdbiException failure) {
-    if (failure.getCause() instanceof SQLException cause && violatesKey(cause)) {
-      return ApiProblem.conflict(
-          "Another request has changed the same object at the same time. Try again.");
+  /** Returns whether the store has failed during a commit, and has stayed down since. */
+  public static boolean isUnknownOutcome(ApiProblem problem) {
+    return problem.equals(StoreTransactions.UNKNOWN_OUTCOME);
+  }
+
+  /** While a server is down, requests fail at once, instead of each waiting for a timeout. */
+  private void requireReachable() {
+    awaitMigration();
+    if (closing.isDone() || (backend.isRemote() && !heartbeat.isReadable())) {
+      throw store.unavailable();
     }
-    LOG.warn("The store has failed: {}", failure.getMessage());
-    connections.closeIdle();
-    return unavailable();
   }
 
-  private static boolean violatesKey(SQLException failure) {
-    return failure.getErrorCode() == SQLITE_CONSTRAINT
-        || String.valueOf(failure.getSQLState()).startsWith("23");
-  }
-
-  private static ApiProblem unavailable() {
-    return new ApiProblem(
-        ApiProblem.Reason.STORE_UNAVAILABLE,
-        "The hub can't use its store, so it refuses logins and changes. Databases are not"
-            + " affected. Check the hub's log, and the free space on its volume.");
+  /** Returns values for {@code /metrics}, by the full name of the metric. */
+  public Map<String, Long> gauges() {
+    return Map.of(
+        "upm_hub_replicas", (long) replicas.running().size(),
+        "upm_hub_store_writable", isMigrated() && heartbeat.isWritable() ? 1L : 0L,
+        "upm_hub_store_deferred_writes", (long) heartbeat.deferredCount());
   }
 
   @Override
   public void close() {
-    migrated.exceptionally(_ -> null).join();
-    connections.close();
+    closing.complete(true);
+    stopped.join();
   }
 }

@@ -10,6 +10,9 @@ import io.upm.hub.HubSettings;
 import io.upm.hub.HubTestClient;
 import io.upm.hub.api.ApiRoutes;
 import io.upm.hub.api.HubJson;
+import io.upm.hub.TestStore;
+import io.upm.hub.store.HubDatabase;
+import java.util.concurrent.CompletableFuture;
 import io.upm.hub.store.StoreKeys;
 import java.io.IOException;
 import java.net.URI;
@@ -37,29 +40,40 @@ public final class RecordedHub implements AutoCloseable {
   private final RecordedCluster cluster;
   private final Hub hub;
   private final Path folder;
-  private final String password = StoreKeys.newSecret();
+  private final URI apiServer;
+  private final Map<String, String> settings;
+  private final String password;
+  private final CompletableFuture<HubDatabase> store = new CompletableFuture<>();
   private final Map<String, HubTestClient> sessions = new ConcurrentHashMap<>();
 
   private RecordedHub(
-      RecordedCluster cluster, Path folder, URI apiServer, Map<String, String> settings) {
+      RecordedCluster cluster,
+      Path folder,
+      URI apiServer,
+      Map<String, String> settings,
+      String password) {
     this.cluster = cluster;
+    this.apiServer = apiServer;
+    this.settings = settings;
+    this.password = password;
     this.folder = folder;
-    var environment = new HashMap<>(settings);
+    var environment = new HashMap<>(TestStore.in(folder).variables());
     environment.put("UPM_HUB_PORT", "0");
     environment.put("UPM_HUB_ADMIN_PORT", "0");
-    environment.put("UPM_HUB_DATA", folder.toString());
+    environment.putAll(settings);
     environment.put("UPM_NAMESPACE", RecordedInstallation.NAMESPACE);
     hub =
         Hub.start(
             HubSettings.from(environment),
-            (parsed, audit, feed, database) ->
-                ClusterFeatures.start(
+            (parsed, audit, feed, database) -> {
+ store.complete(database);
+               return ClusterFeatures.start(
                     parsed,
                     audit,
                     feed,
                     database,
                     cluster.hubCredentials(apiServer.toString()),
-                    gateway -> new RecordedGateway(gateway, cluster.server())));
+                    gateway -> new RecordedGateway(gateway, cluster.server()));});
   }
 
   /**
@@ -79,7 +93,7 @@ public final class RecordedHub implements AutoCloseable {
    */
   public static RecordedHub start(
       RecordedCluster cluster, Path folder, URI apiServer, Map<String, String> settings) {
-    var started = new RecordedHub(cluster, folder, apiServer, settings);
+    var started = new RecordedHub(cluster, folder, apiServer, settings, StoreKeys.newSecret());
     try {
       started.createAccounts();
       return started;
@@ -89,11 +103,54 @@ public final class RecordedHub implements AutoCloseable {
     }
   }
 
-  private void createAccounts() {
+  /**
+   * Starts another hub on the same store, with the same accounts and sessions. If this one has been
+   * closed or killed, that is a restart.
+   */
+  public RecordedHub startReplica() {
+    return startReplica(Map.of());
+  }
+
+  /** Like {@link #startReplica()}, with further environment variables, such as UPM_HUB_PORT. */
+  public RecordedHub startReplica(Map<String, String> changedSettings) {
+    var all = new HashMap<>(settings);
+    all.putAll(changedSettings);
+    var replica = new RecordedHub(cluster, folder, apiServer, all, password);
+    sessions.forEach((name, client) -> replica.sessions.put(name, client.atPort(replica.port())));
+    replica.awaitReadiness();
+    return replica;
+  }
+
+  /**
+   * Stops the hub without letting it store anything more. The other replicas see it as dead at
+   * once, rather than after 15 seconds.
+   */
+  public void kill() {
+    database().close();
+    hub.close();
+  }
+
+  public HubDatabase database() {
+    return store.join();
+  }
+
+  public int port() {
+    return hub.port();
+  }
+
+  public int adminPort() {
+    return hub.adminPort();
+  }
+
+  private void awaitReadiness() {
     HubTestClient probes = HubTestClient.of(hub.adminPort());
     await("a ready hub")
         .atMost(TIMEOUT)
         .until(() -> probes.sendToOrigin("GET", "/readyz", null).status() == 200);
+  }
+
+  private void createAccounts() {
+    awaitReadiness();
     sessions.put("admin", signInWithLink());
     addAccount("nobody", List.of());
     ROLES_IN_SHOP.forEach((name, role) -> {
