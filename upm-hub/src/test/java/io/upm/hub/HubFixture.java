@@ -50,7 +50,7 @@ final class HubFixture implements AutoCloseable {
         Hub.start(
             HubSettings.from(environment),
             (_, audit, feed, opened) -> {
- store.complete(opened);
+              store.complete(opened);
               started.complete(new InMemoryFeatures(audit, feed));
               return started.join();
             },

@@ -3,6 +3,7 @@ package io.upm.hub.api;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Records changes before they are made. */
 public interface AuditTrail {
@@ -31,6 +32,21 @@ public interface AuditTrail {
    * @throws ApiProblem without making the change if the entry can't be written
    */
   <T> T record(Caller caller, Intent intent, Supplier<T> change);
+
+  /**
+   * Writes the intent of a change that another replica may finish, and returns the entry's number.
+   *
+   * @throws ApiProblem if the entry can't be written
+   */
+  long begin(Caller caller, Intent intent);
+
+  /**
+   * Records an entry's outcome, unless it has one already.
+   *
+   * @param failure null after a success
+   * @throws ApiProblem if the store is down
+   */
+  void complete(long entry, @Nullable ApiProblem failure);
 
   /**
    * Returns the latest successful changes of an object, newest first; none if the store is down.

@@ -3,8 +3,10 @@ package io.upm.hub.audit;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.store.HubDatabase;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
@@ -30,27 +32,71 @@ final class AuditChain {
     this.database = database;
   }
 
-  /** Returns the row's sequence number. */
-  long append(AuditRow row) {
-    return database.write(handle -> {
-      handle.execute("UPDATE audit_head SET seq = seq + 1 WHERE id = 1");
-      Head head =
-          readHead(handle)
-              .orElseThrow(() ->
-                  new ApiProblem(
-                      Reason.STORE_UNAVAILABLE,
-                      "The head of the audit log is missing, so the hub refuses changes. Restore its store from a backup."));
-      String hash = row.hash(head.sequence(), head.hash());
-      handle.execute(
-          """
-          INSERT INTO audit_log (seq, completes, logged_at, user_name, via, address, action_name,
-            cluster_name, project_name, object_name, summary, diff, outcome, message, row_hash)
-          VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-          """,
-          Stream.concat(row.columns(head.sequence()).stream(), Stream.of(hash)).toArray());
-      handle.execute("UPDATE audit_head SET row_hash = ? WHERE id = 1", hash);
-      return head.sequence();
-    });
+  /** Returns the row's sequence number. If it throws, the change must not be made. */
+  long appendIntent(AuditRow row) {
+    var attempted = new AtomicReference<Link>();
+    try {
+      return database.write(handle -> {
+        Link link = append(handle, row);
+        attempted.set(link);
+        return link.sequence();
+      });
+    } catch (ApiProblem e) {
+      Link link = attempted.get();
+      if (link == null || !HubDatabase.isUnknownOutcome(e)) {
+        throw e;
+      }
+      var refusal =
+          new ApiProblem(
+              Reason.STORE_UNAVAILABLE,
+              "The hub's store failed while the audit entry was written, so the change was not made.");
+      database.changeEventually(
+          "the failure of audit entry " + link.sequence(),
+          handle -> failIfCommitted(handle, link, refusal.detail()));
+      throw refusal;
+    }
+  }
+
+  private static void failIfCommitted(Handle handle, Link intent, String message) {
+    if (exists(handle, "seq = ? AND row_hash = ?", intent.sequence(), intent.hash())) {
+      Instant time = Instant.ofEpochMilli(intent.row().millis());
+      appendOutcome(handle, AuditRow.completion(time, intent.sequence(), AuditRow.FAILED, message));
+    }
+  }
+
+  /** Does nothing if the intent has an outcome already. */
+  static void appendOutcome(Handle handle, AuditRow row) {
+    if (!exists(handle, "completes = ?", row.completes())) {
+      append(handle, row);
+    }
+  }
+
+  private static boolean exists(Handle handle, String condition, Object... arguments) {
+    return handle
+        .select("SELECT seq FROM audit_log WHERE " + condition, arguments)
+        .mapTo(Long.class)
+        .findFirst()
+        .isPresent();
+  }
+
+  private static Link append(Handle handle, AuditRow row) {
+    handle.execute("UPDATE audit_head SET seq = seq + 1 WHERE id = 1");
+    Head head =
+        readHead(handle)
+            .orElseThrow(() ->
+                new ApiProblem(
+                    Reason.STORE_UNAVAILABLE,
+                    "The head of the audit log is missing, so the hub refuses changes. Restore its store from a backup."));
+    String hash = row.hash(head.sequence(), head.hash());
+    handle.execute(
+        """
+        INSERT INTO audit_log (seq, completes, logged_at, user_name, via, address, action_name,
+          cluster_name, project_name, object_name, summary, diff, outcome, message, row_hash)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+        """,
+        Stream.concat(row.columns(head.sequence()).stream(), Stream.of(hash)).toArray());
+    handle.execute("UPDATE audit_head SET row_hash = ? WHERE id = 1", hash);
+    return new Link(head.sequence(), row, hash);
   }
 
   Verification verify() {

@@ -12,13 +12,10 @@ import io.upm.hub.store.HubDatabase;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Writes an intent before each change, and its outcome afterwards. */
 public final class AuditLog implements AuditTrail {
-  private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
-
   private final HubDatabase database;
   private final AuditChain chain;
   private final ChangeFeed feed;
@@ -39,43 +36,61 @@ public final class AuditLog implements AuditTrail {
 
   @Override
   public <T> T record(Caller caller, Intent intent, Supplier<T> change) {
-    long sequence = chain.append(AuditRow.intent(clock.instant(), caller, intent));
+    long entry = begin(caller, intent);
     T result;
     try {
       result = change.get();
     } catch (ApiProblem problem) {
-      complete(sequence, outcomeOf(problem), problem.detail());
+      completeEventually(outcomeOf(entry, problem));
       throw problem;
     } catch (RuntimeException e) {
       // Its message was not written for users, and may have a secret.
-      complete(sequence, AuditRow.FAILED, "The hub had an internal error. See its log.");
+      completeEventually(
+          outcomeOf(
+              entry,
+              new ApiProblem(
+                  ApiProblem.Reason.INTERNAL, "The hub had an internal error. See its log.")));
       throw e;
     }
-    complete(sequence, AuditRow.SUCCEEDED, "");
+    completeEventually(outcomeOf(entry, null));
     return result;
   }
 
-  private static String outcomeOf(ApiProblem problem) {
-    return switch (problem.reason()) {
-      case FORBIDDEN, UNAUTHENTICATED -> AuditRow.DENIED;
-      // The request may have reached the cluster.
-      case CLUSTER_UNAVAILABLE -> AuditRow.STARTED;
-      default -> AuditRow.FAILED;
-    };
+  @Override
+  public long begin(Caller caller, Intent intent) {
+    return chain.appendIntent(AuditRow.intent(clock.instant(), caller, intent));
   }
 
-  /** The change has been made, so its caller gets the result even if this row is lost. */
-  private void complete(long sequence, String outcome, String message) {
-    try {
-      chain.append(AuditRow.completion(clock.instant(), sequence, outcome, message));
-    } catch (ApiProblem e) {
-      LOG.error(
-          "The outcome \"{}\" of audit entry {} could not be written: {}",
-          outcome,
-          sequence,
-          e.detail());
-    }
+  @Override
+  public void complete(long entry, @Nullable ApiProblem failure) {
+    database.change(handle -> AuditChain.appendOutcome(handle, outcomeOf(entry, failure)));
+    announce();
+  }
+
+  /** The change has been made, so its caller gets the result even while the store is down. */
+  private void completeEventually(AuditRow row) {
+    database.changeEventually(
+        "the outcome \"%s\" of audit entry %d".formatted(row.outcome(), row.completes()),
+        handle -> AuditChain.appendOutcome(handle, row));
+    announce();
+  }
+
+  private void announce() {
     feed.publishStoreChange("audit", HubPermission.READ_AUDIT, List.of());
+  }
+
+  private AuditRow outcomeOf(long entry, @Nullable ApiProblem failure) {
+    if (failure == null) {
+      return AuditRow.completion(clock.instant(), entry, AuditRow.SUCCEEDED, "");
+    }
+    String outcome =
+        switch (failure.reason()) {
+          case FORBIDDEN, UNAUTHENTICATED -> AuditRow.DENIED;
+          // The request may have reached the cluster.
+          case CLUSTER_UNAVAILABLE -> AuditRow.STARTED;
+          default -> HubDatabase.isUnknownOutcome(failure) ? AuditRow.STARTED : AuditRow.FAILED;
+        };
+    return AuditRow.completion(clock.instant(), entry, outcome, failure.detail());
   }
 
   @Override

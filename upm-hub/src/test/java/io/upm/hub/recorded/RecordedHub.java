@@ -8,11 +8,10 @@ import io.upm.hub.ClusterFeatures;
 import io.upm.hub.Hub;
 import io.upm.hub.HubSettings;
 import io.upm.hub.HubTestClient;
+import io.upm.hub.TestStore;
 import io.upm.hub.api.ApiRoutes;
 import io.upm.hub.api.HubJson;
-import io.upm.hub.TestStore;
 import io.upm.hub.store.HubDatabase;
-import java.util.concurrent.CompletableFuture;
 import io.upm.hub.store.StoreKeys;
 import java.io.IOException;
 import java.net.URI;
@@ -25,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -66,14 +66,15 @@ public final class RecordedHub implements AutoCloseable {
         Hub.start(
             HubSettings.from(environment),
             (parsed, audit, feed, database) -> {
- store.complete(database);
-               return ClusterFeatures.start(
-                    parsed,
-                    audit,
-                    feed,
-                    database,
-                    cluster.hubCredentials(apiServer.toString()),
-                    gateway -> new RecordedGateway(gateway, cluster.server()));});
+              store.complete(database);
+              return ClusterFeatures.start(
+                  parsed,
+                  audit,
+                  feed,
+                  database,
+                  cluster.hubCredentials(apiServer.toString()),
+                  gateway -> new RecordedGateway(gateway, cluster.server()));
+            });
   }
 
   /**
