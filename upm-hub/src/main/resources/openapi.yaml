@@ -1296,6 +1296,135 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/BackupList'}
         default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/rollout:
+    get:
+      operationId: getRollout
+      tags: [Databases]
+      summary: Says whether all changes of a UnitSet, including a restart, have taken effect.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Rollout'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/move-check:
+    get:
+      operationId: checkMove
+      tags: [Backups]
+      summary: Checks that a UnitSet can move to another cluster or project. A problem says why not.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {name: targetCluster, in: query, required: true, schema: {type: string}}
+        - {name: targetProject, in: query, schema: {type: string}}
+        - {name: targetStore, in: query, schema: {type: string}}
+        - {name: storageClass, in: query, schema: {type: string}}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MoveCheck'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/move:
+    get:
+      operationId: getMoveProgress
+      tags: [Backups]
+      summary: Says how far the source of a move has come.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MoveProgress'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: startMovePhase
+      tags: [Backups]
+      summary: Starts one phase of a move on its source. The workflow move-database calls this.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/MovePhase'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/moves:
+    post:
+      operationId: createMovedDatabase
+      tags: [Backups]
+      summary: Creates the target of a move, or its test restore. The workflow move-database calls this.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewMoveTarget'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/moves/{name}:
+    get:
+      operationId: getMoveArrival
+      tags: [Backups]
+      summary: Says whether the target of a move, or its test restore, serves with all data.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MoveArrival'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteMoveTest
+      tags: [Backups]
+      summary: Deletes the test restore of a move with its volumes. It deletes no other UnitSet.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/projects/{project}/restores:
     post:
       operationId: restore
@@ -3023,6 +3152,72 @@ components:
           type: array
           items: {$ref: '#/components/schemas/EngineAction'}
           description: The engine's backup actions.
+    Rollout:
+      type: object
+      description: Whether the changes of a UnitSet have taken effect. A status from before a change never counts.
+      required: [done, failed, held, message, generation, version]
+      properties:
+        done: {type: boolean, description: 'Nothing is left to do, apart from what is held.'}
+        failed: {type: boolean, description: The spec was refused or a restore has failed.}
+        held: {type: boolean, description: 'A pause, stopped units or the update strategy keep changes from some units.'}
+        message: {type: string}
+        generation: {type: integer, format: int64}
+        version: {type: string, description: The engine version of the spec.}
+      additionalProperties: false
+    MoveCheck:
+      type: object
+      description: A move that is possible now.
+      required: [targetCluster, targetProject, targetStore, units, warnings]
+      properties:
+        targetCluster: {type: string}
+        targetProject: {type: string}
+        targetStore: {type: string}
+        units: {type: integer}
+        warnings: {type: array, items: {type: string}}
+      additionalProperties: false
+    MoveProgress:
+      type: object
+      description: The state of the source of a move.
+      required: [unstoppedUnits]
+      properties:
+        target: {type: string, description: As CLUSTER/PROJECT. Absent unless a move has begun.}
+        finalPosition: {type: string, description: The end of the log archive. Present only while the source has stayed hibernated.}
+        unstoppedUnits: {type: array, items: {type: string}, description: The units whose agents do not report a stopped engine.}
+      additionalProperties: false
+    MovePhase:
+      type: object
+      description: One phase of a move. Each requires that the previous ones have taken effect.
+      required: [phase]
+      properties:
+        phase: {type: string, enum: [back-up, begin, stop-replicas, stop-primary, finish-archive, hibernate]}
+        targetCluster: {type: string, description: Required from begin on.}
+        targetProject: {type: string, description: Defaults to the source's project.}
+        targetStore: {type: string}
+        storageClass: {type: string}
+        backup: {type: string, description: The Backup of the phase back-up. Required after begin.}
+      additionalProperties: false
+    NewMoveTarget:
+      type: object
+      description: A UnitSet to restore here, with its passwords, Databases and DatabaseUsers.
+      required: [sourceCluster, name, backup]
+      properties:
+        sourceCluster: {type: string}
+        sourceProject: {type: string, description: Defaults to this project's name.}
+        name: {type: string}
+        backup: {type: string}
+        targetStore: {type: string, description: Defaults to the only store with the source's bucket.}
+        storageClass: {type: string}
+        testName: {type: string, description: 'Creates only a temporary UnitSet with this name, while the source serves.'}
+      additionalProperties: false
+    MoveArrival:
+      type: object
+      description: The state of the target of a move.
+      required: [done, failed, message]
+      properties:
+        done: {type: boolean}
+        failed: {type: boolean}
+        message: {type: string}
+      additionalProperties: false
     NewBackup:
       type: object
       description: A backup to take now.
