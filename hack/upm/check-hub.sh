@@ -115,3 +115,8 @@ check "a change in the console runs its browser tests" chooses upm-hub/console/p
 check "… and the journey on nodes" says /HubJourneyIT chosen_by upm-hub/console/package.json
 check "… but no other test on nodes" chooses_not upm-hub/console/package.json nodes/RedisSmokeIT
 check "a change in the hub's roles runs the API's tests" chooses charts/upm/templates/hub-roles.yaml hub/HubApiIT
+check "a test with two clusters gets the second one" says " join " steps_of_tests TwoClustersIT
+check "… and other tests of the hub don't" not_says second steps_of_tests HubJourneyIT
+check "up refuses three clusters" says "must be 1 or 2" suites "run_up --clusters 3"
+check "… and two without the hub" says "needs the hub" suites "run_up --clusters 2 --no-hub"
+check "… or beside a cluster of the user's" says "Unset KUBECONFIG" suites "FOREIGN=1; run_up --clusters 2"

@@ -46,6 +46,8 @@ forwarding_file() { echo "$UPM_CACHE/hub-forwarding-$(cksum <<<"$KUBECONFIG" | c
 
 hub_address() { echo "http://127.0.0.1:$(cut -d' ' -f2 "$(forwarding_file)")"; }
 
+hub_service() { kube --namespace "$SYSTEM" get service upm-hub --output jsonpath='{.spec.clusterIP}:{.spec.ports[0].port}'; }
+
 is_listening() { [[ -n $(ss --no-header --listening --tcp "sport = :$1") ]]; }
 
 # Keeps the port of an earlier run, so that bookmarks and open tabs still work.
@@ -60,8 +62,7 @@ start_hub_forwarding() {
       port-forward --address 127.0.0.1 service/upm-hub "$port:http")
   else
     # This machine has a route to the Services of its own nodes.
-    forwarder=(socat "TCP-LISTEN:$port,bind=127.0.0.1,reuseaddr,fork,backlog=128,nodelay"
-      "TCP:$(kube --namespace "$SYSTEM" get service upm-hub --output jsonpath='{.spec.clusterIP}:{.spec.ports[0].port}'),nodelay")
+    forwarder=(socat "TCP-LISTEN:$port,bind=127.0.0.1,reuseaddr,fork,backlog=128,nodelay" "TCP:$(hub_service),nodelay")
   fi
   # kubectl ends when the hub's Pod is replaced, so it is started again. The file's name marks the process as ours.
   setsid --fork bash -c 'cd /; echo "$$ $1" >"$0"; while [[ -e $0 && -e $KUBECONFIG ]]; do "${@:2}"; sleep 1; done' \

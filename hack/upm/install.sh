@@ -90,6 +90,7 @@ YAML
   # Who writes a plugin tries it from a registry on this machine, which only this machine and its nodes reach.
   if ((!FOREIGN)); then printf 'plugins: {unencryptedRegistries: ["%s"]}\n' "$HOST_ADDRESS:5000"; fi
   if ((HUB)); then hub_values; fi
+  if [[ -n ${LINK:-} ]]; then link_values; fi
 }
 
 image_overrides() {

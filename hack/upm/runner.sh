@@ -9,7 +9,7 @@ declare -A IT_GOALS=([runtime]="failsafe:integration-test@default failsafe:integ
 # everything at once. Tests on nodes that run side by side need the whole machine, so they start when the short suites have ended, and the long
 # ones start after them.
 declare_tests() {
-  local engine short_suites on_nodes="$INSTALLED servers" for_hub="java programs"
+  local engine short_suites on_nodes="$INSTALLED servers" for_hub="java programs" for_second=
   if any_due needs_hub; then HUB=1; else HUB=0; fi
   declare_up do_java_tests
   # Even an idle cluster slows down the other steps, so it starts when the short suites are half done.
@@ -21,6 +21,12 @@ declare_tests() {
   step schemathesis "API fuzzer for tests" packages java
   if any_due needs_browser; then for_hub+=" browser"; fi
   if any_due needs_browser && ((HUB)); then on_nodes+=" browser"; fi
+  if any_due needs_second_cluster && ((!FOREIGN)); then
+    declare_second_cluster
+    # Even idle, it would slow down the tests that run side by side.
+    STEP_LATER["second_node"]+=" test_nodes"
+    for_second=" join"
+  fi
   if is_due hub/OidcIT; then for_hub+=" dex"; fi
   if is_due hub/ApiFuzzIT; then for_hub+=" schemathesis"; fi
 
@@ -53,7 +59,7 @@ declare_tests() {
   LANE+=$short_suites
   suite nodes "$on_nodes" "on nodes, side by side"
   local after_nodes=$LANE
-  suite alone "$on_nodes" "on nodes, one at a time"
+  suite alone "$on_nodes$for_second" "on nodes, one at a time"
   step demo "$DEMO_TITLE" "$INSTALLED" "$LANE"
   suite demo demo "demo"
   suite musl agent "agent in an image without glibc"
@@ -212,6 +218,7 @@ test_maven() {
   if [[ $SUITE == hub ]] || ((HUB)); then use_hub_test_tools; fi
   export_image_version UPM_MYSQL_NEWEST mysql-9.7
   export_image_version UPM_POSTGRESQL_DEBIAN postgresql-debian
+  if ((!FOREIGN)); then export UPM_SECOND_KUBECONFIG; UPM_SECOND_KUBECONFIG=$(second_node kubeconfig 2>/dev/null) || true; fi
   UPM_KUBECONFIG=$kubeconfig UPM_CONTROL_PLANE=${planes:-} UPM_REGISTRY=$REGISTRY_DIR/registry UPM_S3_SERVER=$S3_DIR/versitygw \
     maven "-Dmaven.repo.local=$REPOSITORY" -Dmaven.test.failure.ignore=true -Dupm.acceptance=true \
     "-Dupm.control.planes=$CONTROL_PLANES" "${long[@]}" "$@"

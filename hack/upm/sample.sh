@@ -32,6 +32,8 @@ can_build_image() { [[ $1 != proxysql || -n ${PROXYSQL:-} ]]; }
 sample_images() {
   local type
   if [[ $SAMPLE == none ]]; then return; fi
+  # That of "--clusters 2".
+  if [[ $SAMPLE == move ]]; then echo "${NODE_IMAGE[postgresql]}"; return; fi
   while read -r type; do
     if can_build_image "$type"; then echo "${NODE_IMAGE[$type]:-${NODE_IMAGE[${type%%-*}]}}"; fi
   done < <(

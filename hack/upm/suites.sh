@@ -9,6 +9,7 @@
 #   scenarios      In acceptance: it runs the suite of upm-scenarios.
 #   authors        In acceptance: it builds a plugin's project and needs no node.
 #   hub            In acceptance: it needs the hub on the nodes, a browser and the console's dependencies.
+#   two-clusters   In acceptance: it also needs a second cluster that is linked to that hub, as "./upm up --clusters 2" creates it.
 #   mysql, …       In acceptance: it needs the plugin in that folder, and that engine's image.
 
 # "nodes" are acceptance's tests on nodes that run side by side. "alone" are those that break nodes, swap plugins or measure times.
@@ -47,7 +48,7 @@ NODE_TEST_INPUTS="acceptance/pom.xml acceptance/src/test/resources $ACCEPTANCE_S
   $ACCEPTANCE_SOURCES/docs/Pages.java $ACCEPTANCE_SOURCES/docs/PageCommands.java $ACCEPTANCE_SOURCES/docs/NamedMetrics.java"
 INSTALLED_MODULES="upm-runtime upm-cli agent/instance-manager plugins/kit"
 # What the hub on a node adds to those.
-HUB_INPUTS="images/hub hack/console hack/nodejs.sh hack/upm/hub.sh upm-hub/console"
+HUB_INPUTS="images/hub hack/console hack/nodejs.sh hack/upm/hub.sh hack/upm/second-cluster.sh upm-hub/console"
 # The test fixtures that the command line tool's tests borrow from other modules.
 CLI_FIXTURES="upm-api/src/test upm-view/src/test upm-runtime/src/test"
 
@@ -137,6 +138,8 @@ needs_control_planes() { [[ $1 == runtime || $1 == cli || $1 == hub ]]; }
 
 # needs_hub TARGET: whether it needs the hub's image, and on nodes the hub itself.
 needs_hub() { [[ $1 == demo || $1 == release ]] || { runs_on_nodes "$1" && has_tag "${1#*/}" hub; }; }
+
+needs_second_cluster() { runs_on_nodes "$1" && has_tag "${1#*/}" two-clusters; }
 
 needs_browser() { [[ $1 == hub/ConsoleIT ]] || { runs_on_nodes "$1" && has_tag "${1#*/}" hub; }; }
 

@@ -7,9 +7,14 @@ run_up() {
       --nodes) nodes=${2:?--nodes N}; shift 2 ;;
       --sample) choose_sample "${2:?--sample NAME}"; shift 2 ;;
       --no-hub) HUB=0; shift ;;
-      *) die "up: unknown option $1; there are --nodes N, --sample NAME and --no-hub" ;;
+      --clusters) choose_clusters "${2:?--clusters N}"; shift 2 ;;
+      *) die "up: unknown option $1; there are --nodes N, --clusters N, --sample NAME and --no-hub" ;;
     esac
   done
+  if ((CLUSTERS == 2)); then
+    require_own_clusters
+    SAMPLE=${SAMPLE:-move}
+  fi
   read -ra ENGINE_IMAGES <<<"$(sample_images)"
   find_tools
   NODES=$nodes
@@ -18,8 +23,11 @@ run_up() {
   if ((!FOREIGN)); then SKIP_TRAINING=1; fi
   declare_up do_java
   if ((HUB)); then step hub_address "web console" install; else stop_hub_forwarding; fi
+  if ((CLUSTERS == 2)); then declare_second_cluster; fi
   if [[ $SAMPLE == none ]]; then
     :
+  elif [[ $SAMPLE == move ]]; then
+    declare_move_sample
   elif [[ -n $SAMPLE ]]; then
     step sample "sample $(sample_says name)" "$INSTALLED"
   else
@@ -28,10 +36,12 @@ run_up() {
   run_steps "$(new_logs up)"
   [[ -z $STEP_FAILED ]] || die "up: not finished; run it again to continue"
   case $SAMPLE in
-    none) ;;
+    none | move) ;;
     "") show_demo ;;
     *) show_status sample ;;
   esac
+  if ((CLUSTERS == 2)); then show_second_cluster; fi
+  if [[ $SAMPLE == move ]]; then show_move_sample; fi
   if ((HUB)); then show_hub; fi
   echo
   echo "up in $(duration "$SECONDS"), ${cold:-warm: nothing had to be built}"

@@ -25,6 +25,8 @@ remove_everything() {
   for node in $(nodes); do crash_node "$node"; done
   kill_namespace control-plane
   stop_daemon registry KILL
+  stop_daemon s3 KILL
+  stop_ingress
   for name in "${CONTROL_PLANE[@]}"; do stop_daemon "$name" KILL; done
 
   for name in "$UPM_STATE"/mounts/*; do

@@ -49,7 +49,7 @@ class EngineTagsTest {
           "elasticsearch");
 
   private static final Set<String> OTHER_TAGS =
-      Set.of("quick", "side-by-side", "base-image", "docs", "scenarios", "hub");
+      Set.of("quick", "side-by-side", "base-image", "docs", "scenarios", "hub", "two-clusters");
 
   /** Code that needs a tag. For all other plugins, that is the name of the plugin's folder. */
   private static final Map<String, String> USAGE =

@@ -64,9 +64,14 @@ final class Cluster implements AutoCloseable {
 
   /** Makes the namespace anew; a leftover of an interrupted run is removed first. */
   static Cluster inNamespace(String namespace) {
-    String kubeconfig =
+    return inNamespace(
         Objects.requireNonNull(
-            System.getenv("UPM_KUBECONFIG"), "UPM_KUBECONFIG names the kubeconfig of the node");
+            System.getenv("UPM_KUBECONFIG"), "UPM_KUBECONFIG names the kubeconfig of the node"),
+        namespace);
+  }
+
+  /** The same in another cluster. */
+  static Cluster inNamespace(String kubeconfig, String namespace) {
     var client =
         new KubernetesClientBuilder()
             .withConfig(Config.fromKubeconfig(Path.of(kubeconfig).toFile()))

@@ -52,8 +52,15 @@ final class ConsoleJourneys implements AutoCloseable {
         "http://%s:%d".formatted(LOOPBACK, port), project, folder, forwarder);
   }
 
-  String address() {
-    return address;
+  /** Leaves a login link of the account admin for the next journey. */
+  void shareLoginLink() throws IOException {
+    shareSecret(
+        "link",
+        new Tool(project)
+            .runOffline("hub", "open", "--address", address, "--print")
+            .expect(0)
+            .out()
+            .strip());
   }
 
   void shareSecret(String name, String value) throws IOException {

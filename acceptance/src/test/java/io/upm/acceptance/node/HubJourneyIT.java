@@ -49,12 +49,7 @@ class HubJourneyIT {
     upm = new Tool(cluster.namespace);
     store = HostStore.start(URI.create(cluster.client.getMasterUrl().toString()).getHost(), folder);
     journeys = ConsoleJourneys.connect(cluster.namespace, folder);
-    journeys.shareSecret(
-        "link",
-        upm.runOffline("hub", "open", "--address", journeys.address(), "--print")
-            .expect(0)
-            .out()
-            .strip());
+    journeys.shareLoginLink();
     journeys.run("signIn");
   }
 
