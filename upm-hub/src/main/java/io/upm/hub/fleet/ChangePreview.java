@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -23,11 +24,13 @@ import java.util.stream.Collectors;
  */
 public final class ChangePreview {
   /**
+   * What one write does to its object.
+   *
    * @param before an empty object for a creation, as is {@code after} for a deletion
    */
-  private record Effect(
+  public record Effect(
       ClusterWrite write, JsonNode before, JsonNode after, List<String> warnings) {
-    List<FieldChange> fields() {
+    public List<FieldChange> fields() {
       return write.verb() == ClusterWrite.Verb.DELETE
           ? List.of()
           : FieldChanges.between(before, after);
@@ -40,8 +43,16 @@ public final class ChangePreview {
     }
   }
 
-  /** The plans of the objects, and why a part of them is missing. */
-  public record Forecast(List<ObjectPlan> objects, List<String> warnings) {}
+  /**
+   * The plans of the objects, and why a part of them is missing.
+   *
+   * @param complete false if the runtime was asked for the effect on Pods, and gave no plan
+   */
+  public record Forecast(List<ObjectPlan> objects, List<String> warnings, boolean complete) {
+    public Forecast(List<ObjectPlan> objects, List<String> warnings) {
+      this(objects, warnings, /* complete= */ true);
+    }
+  }
 
   private final PlannedChange change;
   private final List<Effect> effects;
@@ -75,6 +86,10 @@ public final class ChangePreview {
     return new ChangePreview(change, effects);
   }
 
+  public List<Effect> effects() {
+    return List.copyOf(effects);
+  }
+
   /** Returns the API server's warnings, such as of settings that have no effect. */
   public List<String> warnings() {
     return effects.stream().flatMap(effect -> effect.warnings().stream()).distinct().toList();
@@ -86,6 +101,11 @@ public final class ChangePreview {
 
   /** Returns the created objects as they were requested, and the changed ones as they would be. */
   public String manifest() {
+    return manifest(UnaryOperator.identity());
+  }
+
+  /** Returns the same objects, each after a filter such as a redaction. */
+  public String manifest(UnaryOperator<JsonNode> filter) {
     return effects.stream()
         .filter(effect -> !effect.after().isEmpty())
         .map(effect ->
@@ -93,6 +113,7 @@ public final class ChangePreview {
                 ? effect.write().body()
                 : effect.after())
         .map(ManifestText::authored)
+        .map(filter)
         .map(ManifestText::yaml)
         .collect(Collectors.joining("---\n"));
   }
@@ -153,13 +174,13 @@ public final class ChangePreview {
    */
   public Forecast forecast() {
     var objects = new ArrayList<ObjectPlan>();
-    var warnings = new ArrayList<>(warnings());
+    var missing = new ArrayList<String>();
     for (Effect effect : effects) {
       ObjectPlan outline = outline(effect);
       boolean plannable = outline.verb() != Verb.NOTHING && !effect.after().isEmpty();
       if (plannable && outline.kind().equals("UnitSet")) {
         objects.add(
-            askRuntime("unitSet", effect.after(), warnings).stream()
+            askRuntime("unitSet", effect.after(), missing).stream()
                 .findFirst()
                 .map(plan ->
                     new ObjectPlan(
@@ -176,14 +197,16 @@ public final class ChangePreview {
       } else {
         objects.add(outline);
         if (plannable && outline.kind().equals("Plugin")) {
-          askRuntime("plugin", effect.after(), warnings).stream()
+          askRuntime("plugin", effect.after(), missing).stream()
               .filter(this::isVisible)
               .forEach(objects::add);
         }
       }
     }
+    var warnings = new ArrayList<>(warnings());
+    warnings.addAll(missing);
     objects.forEach(plan -> warnings.removeAll(plan.notes()));
-    return new Forecast(objects, warnings);
+    return new Forecast(objects, warnings, missing.isEmpty());
   }
 
   private boolean isVisible(ObjectPlan plan) {

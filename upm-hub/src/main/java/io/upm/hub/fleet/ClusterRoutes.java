@@ -2,6 +2,9 @@ package io.upm.hub.fleet;
 
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiRoutes;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /**
  * Registers the routes that work with clusters. A route that changes something only plans, and
@@ -20,6 +23,8 @@ public final class ClusterRoutes {
 
   private final ApiRoutes routes;
   private final ChangeExecutor executor;
+  private final Map<String, ApiRoutes.Handler> readers = new LinkedHashMap<>();
+  private final Map<String, Map<String, Planner>> plannersByMethod = new LinkedHashMap<>();
 
   public ClusterRoutes(ApiRoutes routes, ChangeExecutor executor) {
     this.routes = routes;
@@ -27,6 +32,7 @@ public final class ClusterRoutes {
   }
 
   public void get(String path, ApiRoutes.Handler handler) {
+    readers.put(path, translating(handler));
     routes.get(path, translating(handler));
   }
 
@@ -51,7 +57,20 @@ public final class ClusterRoutes {
     routes.delete(path, changing("DELETE", path, planner));
   }
 
+  /** Returns the GET routes by path, for the steps of workflows. */
+  public Map<String, ApiRoutes.Handler> readers() {
+    return Collections.unmodifiableMap(readers);
+  }
+
+  /** Returns the planners of one method by path, for the steps of workflows. */
+  public Map<String, Planner> planners(String method) {
+    return Collections.unmodifiableMap(plannersByMethod.getOrDefault(method, Map.of()));
+  }
+
   private ApiRoutes.Handler changing(String method, String path, Planner planner) {
+    plannersByMethod
+        .computeIfAbsent(method, _ -> new LinkedHashMap<>())
+        .put(path, call -> KubernetesErrors.translating(() -> planner.plan(call)));
     return translating(
         call -> executor.handle(call, ChangeRequest.of(method, path, call), planner.plan(call)));
   }

@@ -82,6 +82,14 @@ public record ClusterWrite(
   }
 
   /**
+   * Sends the write for real, and returns the object as it is afterwards. The caller has checked
+   * and audited it.
+   */
+  public JsonNode sendTo(UserCluster cluster) {
+    return sendTo(cluster, Mode.REAL, Map.of()).object();
+  }
+
+  /**
    * @param requestFields the request's field for each prefix of a manifest's field
    */
   Written sendTo(UserCluster cluster, Mode mode, Map<String, String> requestFields) {

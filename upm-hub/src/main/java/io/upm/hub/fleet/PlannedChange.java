@@ -19,6 +19,7 @@ public final class PlannedChange {
   private final List<ClusterWrite> writes = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
   private final Map<String, String> requestFields = new HashMap<>();
+  private final List<String> varyingFields = new ArrayList<>();
   private String summary = "";
   private String command = "";
   private boolean mayLoseData;
@@ -64,6 +65,17 @@ public final class PlannedChange {
    */
   public PlannedChange blame(String manifestField, String requestField) {
     requestFields.put(manifestField, requestField);
+    return this;
+  }
+
+  /**
+   * Names a field whose value differs each time the change is planned, such as a time. An approval
+   * doesn't cover it.
+   *
+   * @param field a prefix of a manifest's field, such as {@code spec.parameters.deadline}
+   */
+  public PlannedChange varies(String field) {
+    varyingFields.add(field);
     return this;
   }
 
@@ -131,6 +143,10 @@ public final class PlannedChange {
 
   public Map<String, String> requestFields() {
     return Map.copyOf(requestFields);
+  }
+
+  public List<String> varyingFields() {
+    return List.copyOf(varyingFields);
   }
 
   public boolean mayLoseData() {
