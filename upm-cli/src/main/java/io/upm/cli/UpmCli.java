@@ -8,6 +8,7 @@ import io.upm.cli.change.RunCommand;
 import io.upm.cli.change.ScaleCommand;
 import io.upm.cli.change.SetCommand;
 import io.upm.cli.change.UpgradeCommand;
+import io.upm.cli.cluster.ClusterCommand;
 import io.upm.cli.command.BackupCommand;
 import io.upm.cli.command.BackupsCommand;
 import io.upm.cli.command.CompletionCommand;
@@ -36,6 +37,8 @@ import io.upm.cli.importing.ImportCommand;
 import io.upm.cli.report.ReportCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.ProcessTerminal;
+import io.upm.cli.support.Terminal;
 import io.upm.view.ViewException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -77,6 +80,7 @@ import picocli.CommandLine.Command;
       RestoreCommand.class,
       ImportCommand.class,
       HubCommand.class,
+      ClusterCommand.class,
       PluginCommand.class,
       AssembleCommand.class,
       ReportCommand.class,
@@ -92,13 +96,22 @@ import picocli.CommandLine.Command;
       "  upm status demo",
       "  upm plan -f demo.yaml"
     })
-public final class UpmCli {
+public final class UpmCli implements Terminal.Source {
   /**
    * The name under which the tool was called, such as {@code kubectl upm}. The help uses this name.
    */
   private static final String NAME = System.getProperty("upm.command", "upm");
 
-  private UpmCli() {}
+  private final Terminal terminal;
+
+  private UpmCli(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Terminal terminal() {
+    return terminal;
+  }
 
   /** Runs one command and exits with its exit code. */
   public static void main(String[] arguments) {
@@ -108,7 +121,11 @@ public final class UpmCli {
 
   /** Returns the tool for callers in Java. */
   public static CommandLine commandLine() {
-    var commandLine = new CommandLine(new UpmCli());
+    return commandLine(new ProcessTerminal());
+  }
+
+  static CommandLine commandLine(Terminal terminal) {
+    var commandLine = new CommandLine(new UpmCli(terminal));
     addVersionProvider(commandLine);
     return commandLine
         .setCommandName(NAME)

@@ -1,10 +1,9 @@
 package io.upm.cli.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.upm.api.BackupStoreSpec;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.TrustedCertificates;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -12,10 +11,6 @@ import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +20,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManagerFactory;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -254,22 +248,9 @@ public final class BucketReader implements AutoCloseable {
   }
 
   private static SSLContext trusting(String pem) {
-    try {
-      KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-      trusted.load(null, null);
-      for (Certificate ca :
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8)))) {
-        trusted.setCertificateEntry("ca-" + trusted.size(), ca);
-      }
-      var managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      managers.init(trusted);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, managers.getTrustManagers(), null);
-      return context;
-    } catch (GeneralSecurityException | IOException e) {
-      throw failure("the ca.crt of the store's Secret is not a certificate in PEM format");
-    }
+    return TrustedCertificates.only(pem)
+        .orElseThrow(
+            () -> failure("the ca.crt of the store's Secret is not a certificate in PEM format"));
   }
 
   @Override

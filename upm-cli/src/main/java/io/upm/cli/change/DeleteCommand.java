@@ -7,6 +7,7 @@ import io.upm.api.Names;
 import io.upm.api.SecretSpec;
 import io.upm.api.UnitSet;
 import io.upm.cli.support.CliException;
+import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;

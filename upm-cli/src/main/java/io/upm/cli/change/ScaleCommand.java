@@ -5,6 +5,7 @@ import io.upm.api.ClaimRetentionSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.cli.support.CliException;
+import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;

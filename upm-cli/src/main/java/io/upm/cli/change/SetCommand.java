@@ -1,6 +1,7 @@
 package io.upm.cli.change;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.cli.support.Assignments;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;

@@ -2,6 +2,7 @@ package io.upm.cli.change;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.cli.support.Assignments;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.Quantities;

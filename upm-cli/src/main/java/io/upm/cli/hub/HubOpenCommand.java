@@ -2,6 +2,7 @@ package io.upm.cli.hub;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.cli.connect.LocalPort;
+import io.upm.cli.hubclient.HubAddress;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -74,7 +75,8 @@ final class HubOpenCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     checkOptions();
-    Optional<String> given = Optional.ofNullable(address).map(HubAddress::parse);
+    Optional<String> given =
+        Optional.ofNullable(address).map(text -> HubAddress.parse("--address", text));
     try (KubernetesClient client = connection.open()) {
       InstalledHub hub = InstalledHub.find(client, connection.namedNamespace());
       Optional<String> direct = given.or(() -> port == null ? hub.publicUrl() : Optional.empty());

@@ -1,7 +1,7 @@
 package io.upm.cli.support;
 
 /** Ends a command with an error message and an exit code. */
-public final class CliException extends RuntimeException {
+public class CliException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final int exitCode;

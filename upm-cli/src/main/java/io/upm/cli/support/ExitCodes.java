@@ -19,6 +19,9 @@ public final class ExitCodes {
   /** The API server is unreachable or rejected a request. */
   public static final int NO_CLUSTER = 4;
 
+  /** The hub is unreachable, or the user is not logged in. */
+  public static final int NO_HUB = 4;
+
   /** {@code upm plan} found that something would change. */
   public static final int CHANGES = 2;
 
@@ -29,6 +32,8 @@ public final class ExitCodes {
   public static final String HELP_NOT_FOUND = "3:the object was not found";
   public static final String HELP_NO_CLUSTER =
       "4:the cluster is unreachable or rejected the request";
+  public static final String HELP_HUB_REFUSED = "1:refused by the hub, or not confirmed";
+  public static final String HELP_NO_HUB = "4:the hub is unreachable, or you are not logged in";
 
   private ExitCodes() {}
 

@@ -3,6 +3,7 @@ package io.upm.cli.change;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.cli.support.Assignments;
 import io.upm.cli.support.Quantities;
 import io.upm.spi.engine.Limits;
 import java.util.List;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.Secret;
+import io.upm.cli.hubclient.HubAddress;
 import io.upm.cli.support.CliException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,13 +53,13 @@ class HubLoginTest {
     "[::1]:80, http://[::1]:80"
   })
   void readsAddressesAsPeopleTypeThem(String text, String expected) {
-    assertThat(HubAddress.parse(text)).isEqualTo(expected);
+    assertThat(HubAddress.parse("--address", text)).isEqualTo(expected);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "ftp://h", "https://h/upm", "https://a@h", "https://h?x", "a b"})
   void refusesOtherAddresses(String text) {
-    assertThatThrownBy(() -> HubAddress.parse(text))
+    assertThatThrownBy(() -> HubAddress.parse("--address", text))
         .isInstanceOf(CliException.class)
         .hasMessageContainingAll("--address", "without a path", '"' + text + '"');
   }

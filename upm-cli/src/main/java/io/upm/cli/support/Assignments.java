@@ -1,25 +1,23 @@
-package io.upm.cli.change;
+package io.upm.cli.support;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.cli.support.CliException;
-import io.upm.cli.support.ExitCodes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** Reads arguments of the form {@code NAME=VALUE}. */
-final class Assignments {
+public final class Assignments {
   private static final JsonMapper JSON = new JsonMapper();
 
   private Assignments() {}
 
   /** Returns the values by name. A value is text, and may contain further equals signs. */
-  static Map<String, String> flat(List<String> arguments) {
+  public static Map<String, String> flat(List<String> arguments) {
     var values = new LinkedHashMap<String, String>();
     for (String argument : arguments) {
       int equals = argument.indexOf('=');
@@ -37,7 +35,7 @@ final class Assignments {
    * Returns the values as a tree. A dot in a name selects a field of an object, unless it follows a
    * backslash. A value in braces or brackets is JSON.
    */
-  static ObjectNode nested(List<String> arguments) {
+  public static ObjectNode nested(List<String> arguments) {
     ObjectNode root = JsonNodeFactory.instance.objectNode();
     flat(arguments)
         .forEach((name, value) -> {

@@ -1,0 +1,5 @@
+/** {@code upm cluster}: connects Kubernetes clusters to a hub. */
+@NullMarked
+package io.upm.cli.cluster;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,83 @@
+package io.upm.cli.hub;
+
+import io.upm.cli.hubclient.HubClient;
+import io.upm.cli.hubclient.HubFailure;
+import io.upm.cli.hubclient.HubOptions;
+import io.upm.cli.hubclient.StoredLogins;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.Terminal;
+import java.net.URI;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code upm hub logout}. */
+@Command(
+    name = "logout",
+    description =
+        "Revokes the API token that upm hub login has created, and deletes the stored login.",
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      "0:done, or you were not logged in",
+      ExitCodes.HELP_USAGE,
+      "4:the hub is unreachable, so the login was kept"
+    },
+    footerHeading = "%nExample:%n",
+    footer = "  upm hub logout")
+final class HubLogoutCommand implements Callable<Integer> {
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "URL",
+      description = "The hub. Default: the variable UPM_HUB_URL, or else the most recent login.")
+  private @Nullable String url;
+
+  @Option(names = "--force", description = "Deletes the login even if its token can't be revoked.")
+  private boolean force;
+
+  @Override
+  public Integer call() {
+    Terminal terminal = Terminal.of(spec);
+    var logins = new StoredLogins(terminal);
+    Optional<URI> hub = HubOptions.select("URL", url, terminal);
+    String result =
+        hub.flatMap(logins::find)
+            .map(login -> {
+              String outcome = revoke(login, terminal);
+              logins.remove(login);
+              return "You are logged out of %s. %s".formatted(login.url(), outcome);
+            })
+            .orElse(
+                "You are not logged in to %s.".formatted(hub.map(URI::toString).orElse("a hub")));
+    spec.commandLine().getOut().println(result);
+    spec.commandLine().getOut().flush();
+    return ExitCodes.OK;
+  }
+
+  private String revoke(StoredLogins.Login login, Terminal terminal) {
+    String stillValid = "The API token is still valid. Revoke it in the console under My account.";
+    try (var hub =
+        new HubClient(URI.create(login.url()), login.ca(), HubOptions.DEFAULT_TIMEOUT, terminal)) {
+      TokenExchange.revoke(hub, login);
+      return login.tokenId() == null ? stillValid : "The API token was revoked.";
+    } catch (HubFailure e) {
+      if (force) {
+        return stillValid;
+      }
+      throw new CliException(
+          e.exitCode(),
+          "%s The login was kept. To delete it without revoking its token, add --force."
+              .formatted(e.getMessage()));
+    }
+  }
+}
