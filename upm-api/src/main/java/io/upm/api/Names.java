@@ -196,6 +196,24 @@ public final class Names {
   /** The key of the password in a DatabaseUser's generated Secret. */
   public static final String KEY_PASSWORD = "password";
 
+  /** On an object that a workflow of the hub has written: the last run and step that did. */
+  public static final String ANNOTATION_LAST_RUN = "upm.io/last-run";
+
+  /** On a UnitSet that is being moved, or was moved: the target, as {@code CLUSTER/PROJECT}. */
+  public static final String ANNOTATION_MOVED_TO = "upm.io/moved-to";
+
+  /** On a UnitSet that was moved: the final position of its log archive. */
+  public static final String ANNOTATION_MOVED_POSITION = "upm.io/moved-position";
+
+  /** On a UnitSet that was moved: the generation for which that position is final. */
+  public static final String ANNOTATION_MOVED_GENERATION = "upm.io/moved-generation";
+
+  /** On the UnitSets that a move creates: the source, as {@code CLUSTER/PROJECT/NAME}. */
+  public static final String ANNOTATION_MOVED_FROM = "upm.io/moved-from";
+
+  /** On the temporary UnitSet of a move's test restore: the name of the set that moves. */
+  public static final String LABEL_MOVE_TEST = "upm.io/move-test-of";
+
   private Names() {}
 
   public static String unit(String set, int ordinal) {

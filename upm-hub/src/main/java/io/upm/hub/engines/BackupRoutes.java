@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 record BackupRoutes(RequestedSet.Finder sets) {
   private static final String BACKUPS = ClusterRoutes.UNIT_SET + "/backups";
   private static final String SCHEDULES = ClusterRoutes.UNIT_SET + "/backup-schedules";
-  private static final DateTimeFormatter SECOND =
+  static final DateTimeFormatter SECOND =
       DateTimeFormatter.ofPattern("yyMMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final List<String> POLICY_TEXTS =
       List.of("store", "schedule", "timeZone", "keepFor", "action", "logSchedule");

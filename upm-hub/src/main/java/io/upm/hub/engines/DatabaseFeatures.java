@@ -36,6 +36,8 @@ public final class DatabaseFeatures implements AutoCloseable {
     routes.post(
         ClusterRoutes.PROJECT + "/restores",
         call -> new RestoreRequest(sets.fleet().of(call), sets.engines(), call).plan());
+    new MoveSourceRoutes(sets, statuses).addTo(routes);
+    new MoveTargetRoutes(sets, statuses).addTo(routes);
     new LogRoutes(sets).addTo(routes);
     new MetricRoutes(sets, agents, prometheus).addTo(routes);
   }

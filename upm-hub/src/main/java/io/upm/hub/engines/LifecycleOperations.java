@@ -10,6 +10,7 @@ import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.view.Snapshot;
+import io.upm.view.operation.MoveMark;
 import io.upm.view.operation.Patches;
 import io.upm.view.operation.Restart;
 import io.upm.view.operation.SetEdit;
@@ -125,6 +126,13 @@ record LifecycleOperations(RequestedSet set, Snapshot snapshot) {
                   .describe(
                       "Start %s.".formatted(target.name()),
                       command("start", target).flag("--accept-data-loss", acceptDataLoss));
+          // The mark goes first, so that a move that is still running can't continue.
+          MoveMark.of(set.set())
+              .ifPresent(mark ->
+                  change
+                      .write(set.patch(MoveMark.removal()))
+                      .warn(mark.startWarning(set.name()))
+                      .confirmWith(set.name()));
           if (set.spec().hibernate()) {
             hibernationObstacle()
                 .or(() ->

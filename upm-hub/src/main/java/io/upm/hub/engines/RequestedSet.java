@@ -1,7 +1,9 @@
 package io.upm.hub.engines;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.EngineSpec;
+import io.upm.api.Names;
 import io.upm.api.SetTopologySpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
@@ -68,6 +70,14 @@ record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engines) {
 
   boolean may(HubPermission permission) {
     return cluster.may(permission, project());
+  }
+
+  /** Needs the right to read Secrets. */
+  boolean isImporting() {
+    return cluster
+        .find(Secret.class, project(), Names.importSecret(name()))
+        .filter(secret -> secret.hasOwnerReferenceFor(set))
+        .isPresent();
   }
 
   PlannedChange change(String action) {

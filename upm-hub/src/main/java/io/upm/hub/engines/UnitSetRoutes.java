@@ -28,6 +28,7 @@ import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
 import io.upm.view.operation.SetDeletion;
 import io.upm.view.operation.SetEdit;
+import io.upm.view.operation.SetRollout;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -58,6 +59,7 @@ record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
         call ->
             new NewSetRequest(sets.fleet().of(call), call.path("project"), call, sets.engines())
                 .plan());
+    routes.get(ClusterRoutes.UNIT_SET + "/rollout", this::rollout);
     routes.patch(ClusterRoutes.UNIT_SET, this::patch);
     routes.query(ClusterRoutes.UNIT_SET + "/plan", call -> ChangeExecutor.preview(patch(call)));
     routes.delete(ClusterRoutes.UNIT_SET, this::delete);
@@ -109,6 +111,15 @@ record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
                 .cluster()
                 .reviews()
                 .permissions(call.caller(), HubPermission.Scope.PROJECT, project)));
+  }
+
+  private ApiReply rollout(ApiCall call) {
+    String name = call.path("name");
+    Snapshot snapshot = statuses.snapshot(sets.fleet().of(call), call.path("project"), name);
+    if (snapshot.set().isEmpty()) {
+      throw ApiProblem.notFound("UnitSet", name);
+    }
+    return ApiReply.ok(SetRollout.of(snapshot));
   }
 
   private PlannedChange patch(ApiCall call) {
@@ -190,11 +201,7 @@ record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
 
   /** The source of an import keeps its logs until the import is finished or aborted. */
   private static void requireNoImport(RequestedSet set) {
-    if (set.may(HubPermission.OWN)
-        && set.cluster()
-            .find(Secret.class, set.project(), Names.importSecret(set.name()))
-            .filter(secret -> secret.hasOwnerReferenceFor(set.set()))
-            .isPresent()) {
+    if (set.may(HubPermission.OWN) && set.isImporting()) {
       throw ApiProblem.conflict(
           "%1$s is importing a database, whose server would keep its logs for it forever. First run: upm import %1$s --abort -n %2$s"
               .formatted(set.name(), set.project()));

@@ -26,6 +26,19 @@ public record BackupProfile(String action, String logAction, Map<String, String>
    */
   public static final String FLUSH_ACTION = "flush-log-archive";
 
+  /**
+   * The name of an action without parameters that lets a database move to another cluster. It runs
+   * on the primary after all units have stopped. It succeeds only once the archive has every commit
+   * of that unit, and reports {@link #FINAL_POSITION}.
+   */
+  public static final String FINISH_ACTION = "finish-log-archive";
+
+  /**
+   * The key of a result value of {@link #FINISH_ACTION}. A restore with this value as its parameter
+   * {@code until} has every commit, or fails.
+   */
+  public static final String FINAL_POSITION = "until";
+
   public BackupProfile {
     Objects.requireNonNull(action, "action");
     Objects.requireNonNull(logAction, "logAction");

@@ -54,6 +54,11 @@ public final class Patches {
     patch(UnitSet.class, set, hibernation(hibernate));
   }
 
+  /** Ends a move of a set. See {@link MoveMark}. */
+  public void removeMoveMark(String set) {
+    patch(UnitSet.class, set, MoveMark.removal());
+  }
+
   /** Applies an edit of a set's spec. */
   public void apply(SetEdit edit) {
     patch(UnitSet.class, edit.editedSet(), edit.patch());

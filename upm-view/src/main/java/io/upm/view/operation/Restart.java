@@ -110,7 +110,7 @@ public final class Restart {
     return pod.getMetadata().getDeletionTimestamp() != null;
   }
 
-  private static boolean isBackInService(Unit unit, Pod pod) {
+  static boolean isBackInService(Unit unit, Pod pod) {
     if (!unit.getSpec().running()) {
       return true;
     }

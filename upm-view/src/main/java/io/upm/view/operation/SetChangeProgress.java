@@ -131,7 +131,7 @@ public final class SetChangeProgress {
             .allMatch(one -> Conditions.isTrue(one.getStatus().conditions(), ConditionTypes.READY));
   }
 
-  private static boolean isObserved(HasMetadata object, @Nullable Long generation) {
+  static boolean isObserved(HasMetadata object, @Nullable Long generation) {
     return Objects.equals(object.getMetadata().getGeneration(), generation);
   }
 

@@ -74,7 +74,8 @@ public final class StartStopProgress {
         .map(UnitStatus::dataClaim);
   }
 
-  private static boolean hasReachedState(Unit unit, boolean running) {
+  /** Whether a status of the current generation says that the unit is ready, or stopped. */
+  public static boolean hasReachedState(Unit unit, boolean running) {
     UnitStatus status = unit.getStatus();
     if (status == null
         || !Objects.equals(status.observedGeneration(), unit.getMetadata().getGeneration())) {

@@ -5,6 +5,7 @@ import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.BaseBackups;
 import io.upm.plugin.postgresql.archive.DiscardOnceArchived;
+import io.upm.plugin.postgresql.archive.FinishWalArchive;
 import io.upm.plugin.postgresql.backup.BaseBackup;
 import io.upm.plugin.postgresql.backup.CheckRelations;
 import io.upm.plugin.postgresql.backup.DatabaseDump;
@@ -135,6 +136,7 @@ public final class PostgresPlugin implements EnginePlugin {
             new DumpRestore(),
             new VerifyBase(),
             new FlushWal(),
+            new FinishWalArchive(context),
             new CheckRelations(),
             new DiscardBase(context.clock()),
             new ApplyPostgresDatabase(),

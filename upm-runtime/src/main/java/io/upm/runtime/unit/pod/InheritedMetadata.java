@@ -20,6 +20,11 @@ public final class InheritedMetadata {
           Names.ANNOTATION_PARAMETERS,
           Names.ANNOTATION_RESTART,
           Names.ANNOTATION_GIVEN_UP,
+          Names.ANNOTATION_LAST_RUN,
+          Names.ANNOTATION_MOVED_FROM,
+          Names.ANNOTATION_MOVED_GENERATION,
+          Names.ANNOTATION_MOVED_POSITION,
+          Names.ANNOTATION_MOVED_TO,
           Names.ANNOTATION_MODE_BY_LABEL,
           Names.ANNOTATION_NODE_MAP);
 

@@ -142,6 +142,11 @@ public final class WalArchiver implements AutoCloseable {
     auditResult = found;
   }
 
+  /** Returns why the last attempt failed; empty if it didn't. */
+  String lastFailure() {
+    return failure;
+  }
+
   /** Adds {@link #FACT} if something is wrong. */
   public Health report(Health health) {
     String problem = failure.isEmpty() ? Objects.requireNonNullElse(auditResult, "") : failure;
