@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +60,20 @@ public record FeedItem(
       String memory,
       String created,
       Related related) {
+    public SetSummary {
+      engine = orEmpty(engine);
+      version = orEmpty(version);
+      mode = orEmpty(mode);
+      state = orEmpty(state);
+      message = orEmpty(message);
+      since = orEmpty(since);
+      primary = orEmpty(primary);
+      storageSize = orEmpty(storageSize);
+      memory = orEmpty(memory);
+      created = orEmpty(created);
+      related = Objects.requireNonNullElse(related, Related.NONE);
+    }
+
     public SetSummary with(Related other) {
       return new SetSummary(
           engine,
@@ -87,10 +102,21 @@ public record FeedItem(
   public record Related(
       String lastBackup, boolean backupScheduled, String warning, String warningSince) {
     public static final Related NONE = new Related("", /* backupScheduled= */ false, "", "");
+
+    public Related {
+      lastBackup = orEmpty(lastBackup);
+      warning = orEmpty(warning);
+      warningSince = orEmpty(warningSince);
+    }
   }
 
   /** A Project object. */
-  public record ProjectSummary(boolean ready, String message, Map<String, String> labels) {}
+  public record ProjectSummary(boolean ready, String message, Map<String, String> labels) {
+    public ProjectSummary {
+      message = orEmpty(message);
+      labels = Objects.requireNonNullElse(labels, Map.of());
+    }
+  }
 
   /** An Engine object, without its descriptors. */
   public record EngineSummary(
@@ -98,7 +124,18 @@ public record FeedItem(
       String pluginVersion,
       boolean active,
       boolean hasBackups,
-      String resourceVersion) {}
+      String resourceVersion) {
+    public EngineSummary {
+      type = orEmpty(type);
+      pluginVersion = orEmpty(pluginVersion);
+      resourceVersion = orEmpty(resourceVersion);
+    }
+  }
+
+  /** A link of another version may omit a field. */
+  private static String orEmpty(@Nullable String text) {
+    return Objects.requireNonNullElse(text, "");
+  }
 
   public static FeedItem ofSet(String key, @Nullable SetSummary set) {
     return new FeedItem(Type.SET, key, set, null, null, null);

@@ -7,6 +7,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.URI;
+import java.net.HttpURLConnection;
+import java.util.Base64;
+import java.util.Map;
+import java.util.stream.Collectors;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.link.FeedItem;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -22,6 +28,7 @@ import javax.net.ssl.SSLContext;
 /** Sends HTTP requests to the API server with the process's own credentials. */
 public final class ApiServerClient implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
   private static final Path TOKEN_FILE = Path.of(Config.KUBERNETES_SERVICE_ACCOUNT_TOKEN_PATH);
 
   private final Config config;
@@ -38,6 +45,7 @@ public final class ApiServerClient implements AutoCloseable {
               .version(HttpClient.Version.HTTP_1_1)
               .proxy(HttpClient.Builder.NO_PROXY)
               .sslContext(tls)
+              .executor(Thread::startVirtualThread)
               .connectTimeout(CONNECT_TIMEOUT)
               .build();
     } catch (GeneralSecurityException | IOException e) {
@@ -94,6 +102,53 @@ public final class ApiServerClient implements AutoCloseable {
 
   public GatewayResponse get(String path, Duration timeout) throws IOException {
     return send(request(path, timeout));
+  }
+
+  public GatewayResponse mergePatch(String path, JsonNode patch, Duration timeout)
+      throws IOException {
+    return send(
+        request(path, timeout)
+            .header("Content-Type", "application/merge-patch+json")
+            .method("PATCH", HttpRequest.BodyPublishers.ofString(patch.toString())));
+  }
+
+  public Optional<JsonNode> findSecret(String namespace, String name) throws IOException {
+    return find("/api/v1/namespaces/%s/secrets/%s".formatted(namespace, name));
+  }
+
+  /** Returns the entries of a Secret as text. */
+  public static Map<String, String> decodeSecret(JsonNode secret) {
+    return secret
+        .path("data")
+        .propertyStream()
+        .collect(
+            Collectors.toMap(
+                Map.Entry::getKey,
+                entry ->
+                    new String(
+                        Base64.getDecoder().decode(entry.getValue().asText()),
+                        StandardCharsets.UTF_8)));
+  }
+
+  /** Returns the UID of the namespace kube-system, which is the usual id of a cluster. */
+  public String clusterUid() throws IOException {
+    return find("/api/v1/namespaces/kube-system")
+        .map(namespace -> namespace.at("/metadata/uid").asText())
+        .orElse("");
+  }
+
+  private Optional<JsonNode> find(String path) throws IOException {
+    try (GatewayResponse response = get(path, READ_TIMEOUT)) {
+      byte[] body = response.bytes();
+      if (response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+        return Optional.empty();
+      }
+      if (!response.succeeded()) {
+        throw new IOException(
+            "the API server answered with status %d for %s".formatted(response.status(), path));
+      }
+      return Optional.of(FeedItem.JSON.readTree(body));
+    }
   }
 
   /** The kubelet rotates a service account's token, so it is read each time. */
