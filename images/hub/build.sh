@@ -4,6 +4,9 @@
 # The folders in sqlite-jdbc's jar, by architecture.
 declare -A SQLITE_FOLDER=([amd64]=x86_64 [arm64]=aarch64)
 
+# The image also runs the link, with these jars. upm-hub.jar has the configuration of the log.
+LINK_JARS=(upm-link-\* upm-api-\* upm-hub jackson-\* kubernetes-client-api-\* kubernetes-model-{common,core}-\* logback-\* slf4j-api-\* snakeyaml-\*)
+
 # build_hub [ARCHITECTURE]
 build_hub() {
   local taken=$SNAPSHOTS/hub target=$REPO/upm-hub/target architecture=${1:-amd64} digest
@@ -31,13 +34,21 @@ make_hub() {
   # Java leaves the classes of a signed jar out of the AOT cache, and each start would verify and load 400 of Bouncy Castle's.
   zip -qd "$upm"/lib/bcprov-*.jar 'META-INF/*.SF' 'META-INF/*.?SA'
   # Java uses the AOT cache only with the same class path, so it can't be a wildcard.
-  { grep -v '^ *\(#\|$\)' "$IMAGES/hub/jvm.flags"
-    echo "-cp $(cd "$upm" && printf '/opt/upm/%s\n' lib/*.jar | LC_ALL=C sort | paste -sd:)"
-    echo io.upm.hub.HubMain; } >"$upm/hub.args"
+  java_arguments "$upm" jvm.flags io.upm.hub.HubMain '*' >"$upm/hub.args"
+  # Each open jar takes memory, so the link gets only those that it needs.
+  java_arguments "$upm" link.flags io.upm.link.LinkMain "${LINK_JARS[@]}" >"$upm/link.args"
   add_java_system "$work" "$architecture"
   if [[ $architecture == amd64 && $4 == trained ]]; then train_hub "$work" "$taken"; fi
   settle_times "$work/context"
   image "$work" "$IMAGES/hub/Containerfile" "upm.local/upm-hub:$(project_version)" --arch "$architecture"
+}
+
+# java_arguments FOLDER FLAGS MAIN_CLASS JAR_PATTERN…: prints an argument file for Java.
+java_arguments() {
+  local pattern
+  grep -v '^ *\(#\|$\)' "$IMAGES/hub/$2"
+  echo "-cp $(cd "$1" && for pattern in "${@:4}"; do compgen -G "lib/$pattern.jar"; done | sed 's|^|/opt/upm/|' | LC_ALL=C sort | paste -sd:)"
+  echo "$3"
 }
 
 # extract_sqlite FOLDER ARCHITECTURE: replaces the jar's libraries for all systems with the one that this image needs.

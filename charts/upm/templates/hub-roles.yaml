@@ -1,4 +1,4 @@
-{{- if (.Values.hub).enabled }}
+{{- if or (.Values.hub).enabled (.Values.link).enabled }}
 {{- /*
 The five roles of the hub's users. Kubernetes aggregates each from the ClusterRoles that have its label, so none of the five has
 "rules" here: a Helm upgrade would overwrite them.
@@ -165,22 +165,26 @@ subjects:
   - apiGroup: rbac.authorization.k8s.io
     kind: Group
     name: upm:administrators
+{{- /* The hub and the link have the same gateway, so they need the same rights, except for their Secrets. */}}
+{{- range $name, $values := dict "upm-hub" .Values.hub "upm-link" .Values.link }}
+{{- if ($values).enabled }}
+{{- $labels := include (printf "upm.%s.labels" (trimPrefix "upm-" $name)) $ }}
 ---
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: upm-hub
-  namespace: {{ .Release.Namespace }}
-  labels: {{- include "upm.hub.labels" . | nindent 4 }}
+  name: {{ $name }}
+  namespace: {{ $.Release.Namespace }}
+  labels: {{- $labels | nindent 4 }}
 ---
-# What the hub itself may do. It makes every change as the signed-in user.
+# What the process itself may do. It makes every change as the signed-in user.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: upm-hub
-  labels: {{- include "upm.hub.labels" . | nindent 4 }}
+  name: {{ $name }}
+  labels: {{- $labels | nindent 4 }}
 rules:
-  # RBAC can't restrict this to the prefix "upm:", so whoever can run a Pod in the hub's namespace can act as any user.
+  # RBAC can't restrict this to the prefix "upm:", so whoever can run a Pod in this namespace can act as any user.
   - apiGroups: [""]
     resources: [users, groups]
     verbs: [impersonate]
@@ -198,6 +202,11 @@ rules:
   - apiGroups: [""]
     resources: [pods/proxy]
     verbs: [get]
+  # Its UID identifies the cluster, so that none joins the hub twice.
+  - apiGroups: [""]
+    resources: [namespaces]
+    resourceNames: [kube-system]
+    verbs: [get]
   # The runtime checks this before it computes a plan.
   - apiGroups: [upm.syntropycloud.io]
     resources: [plans]
@@ -206,47 +215,57 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
-  name: upm-hub
-  labels: {{- include "upm.hub.labels" . | nindent 4 }}
+  name: {{ $name }}
+  labels: {{- $labels | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
-  name: upm-hub
+  name: {{ $name }}
 subjects:
   - kind: ServiceAccount
-    name: upm-hub
-    namespace: {{ .Release.Namespace }}
+    name: {{ $name }}
+    namespace: {{ $.Release.Namespace }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: upm-hub
-  namespace: {{ .Release.Namespace }}
-  labels: {{- include "upm.hub.labels" . | nindent 4 }}
+  name: {{ $name }}
+  namespace: {{ $.Release.Namespace }}
+  labels: {{- $labels | nindent 4 }}
 rules:
   # Asks the runtime for plans. The name is matched as it stands in the request's path.
   - apiGroups: [""]
     resources: [services/proxy]
-    resourceNames: ["https:{{ include "upm.name" . }}-plan:443"]
+    resourceNames: ["https:{{ include "upm.name" $ }}-plan:443"]
     verbs: [create]
-  # The digest of the one-time login link.
+  {{- if eq $name "upm-hub" }}
+  # The digests of the one-time login link and of a declared join token.
   - apiGroups: [""]
     resources: [secrets]
-    resourceNames: [upm-hub-login]
+    resourceNames: [upm-hub-login, upm-hub-join]
     verbs: [get]
+  {{- else }}
+  # The hub's URL, the join token and the link's key.
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: [upm-link]
+    verbs: [get, patch]
+  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: upm-hub
-  namespace: {{ .Release.Namespace }}
-  labels: {{- include "upm.hub.labels" . | nindent 4 }}
+  name: {{ $name }}
+  namespace: {{ $.Release.Namespace }}
+  labels: {{- $labels | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
-  name: upm-hub
+  name: {{ $name }}
 subjects:
   - kind: ServiceAccount
-    name: upm-hub
-    namespace: {{ .Release.Namespace }}
+    name: {{ $name }}
+    namespace: {{ $.Release.Namespace }}
+{{- end }}
+{{- end }}
 {{- end }}

@@ -7,7 +7,6 @@ import io.upm.hub.api.AuditTrail;
 import io.upm.hub.api.Caller;
 import io.upm.hub.api.ChangeFeed;
 import io.upm.hub.api.HubAccess;
-import io.upm.hub.api.HubJson;
 import io.upm.hub.engines.DatabaseFeatures;
 import io.upm.hub.fleet.ChangeExecutor;
 import io.upm.hub.fleet.ClusterFleet;
@@ -20,26 +19,20 @@ import io.upm.hub.fleet.PluginRoutes;
 import io.upm.hub.fleet.ProjectRoutes;
 import io.upm.hub.fleet.RoleBindingRoutes;
 import io.upm.hub.identity.StoredAccounts;
+import io.upm.hub.links.LinkFeatures;
 import io.upm.hub.store.HubDatabase;
 import io.upm.hub.tickets.TicketFeatures;
 import io.upm.link.ClusterGateway;
-import io.upm.link.GatewayResponse;
 import io.upm.link.gateway.ApiServerClient;
 import io.upm.link.gateway.KubernetesGateway;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Base64;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /** Wires the packages that work with clusters. */
 public final class ClusterFeatures implements HubFeatures {
   private static final String LOGIN_SECRET = "upm-hub-login";
-  private static final Duration LOGIN_SECRET_TIMEOUT = Duration.ofSeconds(10);
 
   private final String namespace;
   private final ApiServerClient server;
@@ -48,6 +41,7 @@ public final class ClusterFeatures implements HubFeatures {
   private final EngineCatalog engines = new EngineCatalog();
   private final ChangeExecutor executor;
   private final DatabaseFeatures databases;
+  private final LinkFeatures links;
   private final TicketFeatures tickets;
 
   private ClusterFeatures(
@@ -82,6 +76,7 @@ public final class ClusterFeatures implements HubFeatures {
             new StoredAccounts(database),
             settings.publicUrl(),
             InstantSource.system());
+    this.links = new LinkFeatures(services, server, namespace);
     this.tickets = new TicketFeatures(services, executor);
   }
 
@@ -122,39 +117,37 @@ public final class ClusterFeatures implements HubFeatures {
     new RoleBindingRoutes(fleet, executor).addTo(routes);
     new PluginRoutes(fleet, engines).addTo(routes);
     databases.addTo(routes);
+    links.addTo(api);
     tickets.addTo(api, routes);
   }
 
   @Override
   public void startWork() {
+    // Runs need the linked clusters, and approval rules need the labels.
+    links.startWork();
     tickets.startWork();
   }
 
   @Override
   public void removeRolesOf(Caller by, String user) {
+    for (FleetCluster cluster : fleet.all()) {
+      if (!cluster.isReachable()) {
+        throw new ApiProblem(
+            ApiProblem.Reason.CLUSTER_UNAVAILABLE,
+            "User %s was not deleted, because cluster %s is unreachable and may have roles of this name. Disable the account now, which ends its access to all clusters, and delete it later."
+                .formatted(user, cluster.name()));
+      }
+    }
     new RoleBindingRoutes(fleet, executor).revokeAllOf(by, user);
   }
 
   @Override
   public Map<String, String> loginSecret() {
-    try (GatewayResponse response =
-        server.get(
-            "/api/v1/namespaces/%s/secrets/%s".formatted(namespace, LOGIN_SECRET),
-            LOGIN_SECRET_TIMEOUT)) {
-      if (!response.succeeded() && response.status() != HttpURLConnection.HTTP_NOT_FOUND) {
-        throw new IOException("the API server answered with status " + response.status());
-      }
-      return HubJson.MAPPER
-          .readTree(response.bytes())
-          .path("data")
-          .propertyStream()
-          .collect(
-              Collectors.toMap(
-                  Map.Entry::getKey,
-                  entry ->
-                      new String(
-                          Base64.getDecoder().decode(entry.getValue().asText()),
-                          StandardCharsets.UTF_8)));
+    try {
+      return server
+          .findSecret(namespace, LOGIN_SECRET)
+          .map(ApiServerClient::decodeSecret)
+          .orElse(Map.of());
     } catch (IOException e) {
       throw new ApiProblem(
           ApiProblem.Reason.CLUSTER_UNAVAILABLE,
@@ -164,7 +157,7 @@ public final class ClusterFeatures implements HubFeatures {
 
   @Override
   public boolean ready() {
-    return fleet.local().hasReported();
+    return fleet.local().hasReported() && links.isLoaded();
   }
 
   @Override
@@ -180,6 +173,7 @@ public final class ClusterFeatures implements HubFeatures {
   public void close() {
     tickets.close();
     databases.close();
+    links.close();
     fleet.close();
     gateway.close();
     server.close();

@@ -17,7 +17,13 @@ public final class ApiRoutes {
    */
   public record Entry(String method, String path, boolean anonymous, Handler handler) {}
 
+  /**
+   * @param path not below {@code /api/v1}
+   */
+  public record SocketEntry(String path, int maxMessageBytes, ApiSocket.Endpoint endpoint) {}
+
   private final List<Entry> entries = new ArrayList<>();
+  private final List<SocketEntry> sockets = new ArrayList<>();
 
   public void get(String path, Handler handler) {
     add("GET", path, handler);
@@ -41,6 +47,14 @@ public final class ApiRoutes {
 
   public void anonymous(String method, String path, Handler handler) {
     entries.add(new Entry(method, path, /* anonymous= */ true, handler));
+  }
+
+  public void socket(String path, int maxMessageBytes, ApiSocket.Endpoint endpoint) {
+    sockets.add(new SocketEntry(path, maxMessageBytes, endpoint));
+  }
+
+  public List<SocketEntry> sockets() {
+    return List.copyOf(sockets);
   }
 
   private void add(String method, String path, Handler handler) {

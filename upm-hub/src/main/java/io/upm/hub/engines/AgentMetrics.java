@@ -82,6 +82,7 @@ final class AgentMetrics implements AutoCloseable {
   private List<Source> smallFleet() {
     List<Source> units =
         fleet.all().stream()
+            .filter(FleetCluster::isReachable)
             .flatMap(cluster ->
                 cluster.sets().entrySet().stream()
                     .filter(entry -> entry.getValue().readyUnits() > 0)
@@ -107,11 +108,7 @@ final class AgentMetrics implements AutoCloseable {
             .orElseGet(() -> new MetricWindow(RANGE, STEP));
     window.advanceTo(now);
     String failure = null;
-    try (GatewayResponse response =
-        fleet
-            .require(source.cluster())
-            .gateway()
-            .send(GatewayRequest.metrics(source.project(), source.unit()))) {
+    try (GatewayResponse response = requestMetrics(source)) {
       if (response.succeeded()) {
         window.addPage(now, response.text());
       } else {
@@ -125,6 +122,14 @@ final class AgentMetrics implements AutoCloseable {
     var result = new Samples(window, failure);
     samples.put(source, result);
     return result;
+  }
+
+  private GatewayResponse requestMetrics(Source source) throws IOException {
+    FleetCluster cluster = fleet.require(source.cluster());
+    if (!cluster.isReachable()) {
+      throw new IOException("cluster %s is unreachable.".formatted(cluster.name()));
+    }
+    return cluster.gateway().send(GatewayRequest.metrics(source.project(), source.unit()));
   }
 
   @Override

@@ -58,15 +58,16 @@ record FleetListRoutes(ClusterFleet fleet, SetStatusReader statuses) {
     routes.get("/problems", this::problems);
   }
 
-  private List<UnitSetRow> visibleRows(Caller caller) {
+  private List<UnitSetRow> visibleRows(List<FleetCluster> clusters, Caller caller) {
     Instant now = Instant.now();
     return ClusterFleet.inParallel(
-            fleet.all(),
+            clusters,
             cluster -> {
               Set<String> projects =
-                  cluster
-                      .reviews()
-                      .projectsWith(caller, HubPermission.VIEW, cluster.projectNames());
+                  Set.copyOf(
+                      cluster
+                          .reviews()
+                          .projectsWith(caller, HubPermission.VIEW, cluster.projectNames()));
               return cluster.sets().entrySet().stream()
                   .filter(entry -> projects.contains(FleetCluster.namespaceOf(entry.getKey())))
                   .map(entry -> UnitSetRow.of(cluster, entry.getKey(), entry.getValue(), now))
@@ -85,14 +86,16 @@ record FleetListRoutes(ClusterFleet fleet, SetStatusReader statuses) {
         .forEach(value ->
             RequestFields.parseChoice(
                 "filter", value, Stream.of(SetHealth.values()).map(SetHealth::text).toList()));
+    List<FleetCluster> clusters =
+        fleet.all().stream().filter(cluster -> filter.allows("cluster", cluster.name())).toList();
     List<UnitSetRow> matching =
-        visibleRows(call.caller()).stream().filter(row -> row.matches(filter)).toList();
+        visibleRows(clusters, call.caller()).stream().filter(row -> row.matches(filter)).toList();
     return ApiReply.ok(
         ListPage.of(UnitSetRow.sorted(matching, call.query("sort").orElse("health")), call));
   }
 
   private ApiReply problems(ApiCall call) {
-    List<UnitSetRow> rows = visibleRows(call.caller());
+    List<UnitSetRow> rows = visibleRows(fleet.all(), call.caller());
     var counts = new LinkedHashMap<String, Long>();
     Stream.of(SetHealth.values())
         .forEach(health ->
@@ -125,10 +128,15 @@ record FleetListRoutes(ClusterFleet fleet, SetStatusReader statuses) {
 
   private List<ProblemItem> explain(List<UnitSetRow> rows, Caller caller) {
     var items = new ArrayList<CompletableFuture<ProblemItem>>();
+    Set<String> responsive =
+        fleet.all().stream()
+            .filter(FleetCluster::isResponsive)
+            .map(FleetCluster::name)
+            .collect(Collectors.toSet());
     for (UnitSetRow row : rows) {
       ProblemItem brief = brief(row);
       items.add(
-          row.stale() || items.size() >= MAX_EXPLAINED
+          !responsive.contains(row.cluster()) || items.size() >= MAX_EXPLAINED
               ? CompletableFuture.completedFuture(brief)
               : CompletableFuture.supplyAsync(
                       () -> explained(row, caller), Thread::startVirtualThread)

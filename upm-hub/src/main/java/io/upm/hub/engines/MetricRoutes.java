@@ -25,6 +25,8 @@ record MetricRoutes(
     RequestedSet.Finder sets, AgentMetrics agents, Optional<PrometheusMetrics> prometheus) {
   private static final Pattern RANGE = Pattern.compile("(?i)([1-9]\\d{0,3}) *(m|min|h|d)");
   private static final Duration MAX_RANGE = Duration.ofDays(31);
+  private static final List<String> CLUSTER_LABELS =
+      List.of("cluster", "cluster_id", "cluster_name", "k8s_cluster", "k8s_cluster_name");
 
   private record MetricsItem(
       String source,
@@ -61,11 +63,12 @@ record MetricRoutes(
             : null;
     if (server.isPresent()) {
       try {
-        return ApiReply.ok(
-            MetricsItem.of(
-                "prometheus",
-                server.get().read(source, set.spec().type(), range, Instant.now()),
-                null));
+        MetricWindow window = server.get().read(source, set.spec().type(), range, Instant.now());
+        if (!mixesClusters(window.series())) {
+          return ApiReply.ok(MetricsItem.of("prometheus", window, null));
+        }
+        note =
+            "Prometheus has a Pod with this name in several clusters, so these are the agent's last 15 minutes. Set hub.prometheusUrl to a Prometheus that has only the hub's cluster.";
       } catch (IOException e) {
         note =
             "Prometheus can't be read (%s), so these are the agent's last 15 minutes."
@@ -78,6 +81,19 @@ record MetricRoutes(
     return ApiReply.ok(
         MetricsItem.of(
             "agent", samples.window(), samples.failure() == null ? note : samples.failure()));
+  }
+
+  /**
+   * A Prometheus for several clusters tells them apart by a label, and the hub can't know which
+   * value is its own. One Pod's series never differ in these labels.
+   */
+  static boolean mixesClusters(List<MetricWindow.Series> series) {
+    return series.stream()
+            .filter(one -> one.name().startsWith("upm_"))
+            .map(one -> CLUSTER_LABELS.stream().map(one.labels()::get).toList())
+            .distinct()
+            .count()
+        > 1;
   }
 
   private static Duration range(String text) {

@@ -5,6 +5,7 @@ import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.Caller;
 import io.upm.hub.api.HubAccess;
 import io.upm.hub.api.HubPermission;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -14,10 +15,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The clusters that the hub manages. */
 public final class ClusterFleet implements HubAccess, AutoCloseable {
+  /** After this time, a list across clusters leaves out those that have not answered. */
+  private static final Duration LIST_TIMEOUT = Duration.ofSeconds(3);
+
   private final FleetCluster local;
   private final Map<String, FleetCluster> clusters = new ConcurrentSkipListMap<>();
 
@@ -31,8 +37,23 @@ public final class ClusterFleet implements HubAccess, AutoCloseable {
     return local;
   }
 
+  /** Returns the hub's own cluster and those that have joined, by name. */
   public List<FleetCluster> all() {
+    return clusters.values().stream().filter(cluster -> cluster.registration().joined()).toList();
+  }
+
+  /** Also returns the clusters whose link has not joined yet. */
+  public List<FleetCluster> registered() {
     return List.copyOf(clusters.values());
+  }
+
+  /** Adds a linked cluster. The caller closes it. */
+  public void add(FleetCluster cluster) {
+    clusters.put(cluster.name(), cluster);
+  }
+
+  public void remove(FleetCluster cluster) {
+    clusters.remove(cluster.name(), cluster);
   }
 
   public FleetCluster require(String name) {
@@ -67,6 +88,37 @@ public final class ClusterFleet implements HubAccess, AutoCloseable {
     }
   }
 
+  /**
+   * Reads a list from each cluster at the same time. Of several clusters, it leaves out those that
+   * are unreachable or too slow, so that they hold up no other.
+   */
+  public static <R> List<R> fromResponsive(
+      List<FleetCluster> clusters, Function<FleetCluster, List<R>> task) {
+    if (clusters.size() == 1) {
+      return clusters.getFirst().isReachable() ? task.apply(clusters.getFirst()) : List.of();
+    }
+    return inParallel(
+            clusters.stream().filter(FleetCluster::isResponsive).toList(),
+            cluster -> readOrSkip(() -> task.apply(cluster)))
+        .stream()
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static <R> List<R> readOrSkip(Supplier<List<R>> task) {
+    try {
+      return CompletableFuture.supplyAsync(task, Thread::startVirtualThread)
+          .completeOnTimeout(List.of(), LIST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+          .join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof ApiProblem problem
+          && problem.reason() == ApiProblem.Reason.CLUSTER_UNAVAILABLE) {
+        return List.of();
+      }
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
   @Override
   public boolean allows(Caller caller, HubPermission permission) {
     return local.reviews().allows(caller, permission, "");
@@ -74,6 +126,6 @@ public final class ClusterFleet implements HubAccess, AutoCloseable {
 
   @Override
   public void close() {
-    clusters.values().forEach(FleetCluster::close);
+    local.close();
   }
 }

@@ -33,7 +33,11 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
       boolean reachable,
       Instant since,
       @Nullable String message,
-      long unitSets) {}
+      long unitSets,
+      Map<String, String> labels,
+      boolean joined,
+      @Nullable Instant tokenExpires,
+      @Nullable String linkVersion) {}
 
   private record NodeItem(
       String name,
@@ -62,7 +66,7 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
         call ->
             ApiReply.items(
                 ClusterFleet.inParallel(
-                    fleet.all(), cluster -> item(fleet, cluster, call.caller()))));
+                    fleet.registered(), cluster -> item(fleet, cluster, call.caller()))));
     routes.get(ClusterRoutes.CLUSTER + "/nodes", this::nodes);
     routes.get(ClusterRoutes.CLUSTER + "/storage-classes", this::storageClasses);
     routes.get(ClusterRoutes.CLUSTER + "/engines", this::listEngines);
@@ -74,16 +78,18 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
     Set<String> visible =
         cluster.reviews().projectsWith(caller, HubPermission.VIEW, cluster.projectNames());
     FleetCluster.Reachability state = cluster.reachability();
+    FleetCluster.Registration registration = cluster.registration();
     return new ClusterItem(
         cluster.name(),
         cluster.equals(fleet.local()),
         state.outage() == null,
         state.since(),
         state.outage(),
-        cluster.sets().keySet().stream()
-            .map(FleetCluster::namespaceOf)
-            .filter(visible::contains)
-            .count());
+        visible.stream().mapToLong(cluster::countSetsIn).sum(),
+        registration.labels(),
+        registration.joined(),
+        registration.tokenExpires(),
+        registration.linkVersion());
   }
 
   private ApiReply permissions(ApiCall call) {

@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,7 +32,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class FleetCluster implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FleetCluster.class);
-  private static final Duration RETRY_DELAY = Duration.ofMillis(500);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(250);
+
+  /** A right to view that is revoked outside of the hub is noticed within this time. */
+  private static final Duration VIEW_GRANT_AGE = Duration.ofMinutes(5);
+
+  /** One cluster must not take the memory that the others need. */
+  private static final int MAX_ROWS = 100_000;
 
   /**
    * Whether the cluster is reachable, and since when.
@@ -38,6 +46,25 @@ public final class FleetCluster implements AutoCloseable {
    * @param outage why the cluster is unreachable; null if it is reachable
    */
   public record Reachability(@Nullable String outage, Instant since) {}
+
+  /**
+   * What the hub's store says about the cluster.
+   *
+   * @param joined false until a link has used a join token
+   * @param tokenExpires null unless there is an unused join token
+   */
+  public record Registration(
+      Map<String, String> labels,
+      boolean joined,
+      @Nullable Instant tokenExpires,
+      @Nullable String linkVersion) {}
+
+  /** The rows at some time, and who may see them while the cluster can't be asked. */
+  public record Snapshot(
+      Map<String, FeedItem.SetSummary> sets,
+      Map<String, FeedItem.ProjectSummary> projects,
+      Map<String, FeedItem.EngineSummary> engines,
+      List<AccessReviews.ViewGrant> viewers) {}
 
   private final String name;
   private final ClusterGateway gateway;
@@ -47,10 +74,15 @@ public final class FleetCluster implements AutoCloseable {
   private final Map<String, FeedItem.SetSummary> sets = new ConcurrentHashMap<>();
   private final Map<String, FeedItem.ProjectSummary> projects = new ConcurrentHashMap<>();
   private final Map<String, FeedItem.EngineSummary> engines = new ConcurrentHashMap<>();
+  private final Map<String, Long> setCounts = new ConcurrentHashMap<>();
+  private final Consumer<ChangeFeed.Notice> roleChanges = this::expireReviewsOnRoleChange;
+  private final String rolesKey;
   private final Thread reader;
   private volatile Reachability reachability =
       new Reachability("it has not connected yet", Instant.now());
-  private volatile Map<String, String> labels = Map.of();
+  private volatile Registration registration =
+      new Registration(Map.of(), /* joined= */ true, null, null);
+  private volatile boolean everReachable;
   private volatile boolean reported;
   private volatile boolean closed;
 
@@ -58,11 +90,17 @@ public final class FleetCluster implements AutoCloseable {
     this.name = name;
     this.gateway = gateway;
     this.changes = changes;
-    this.reviews = new AccessReviews(gateway, this::isReachable);
+    this.rolesKey = "roles/" + name;
+    this.reviews =
+        new AccessReviews(
+            gateway,
+            this::isReachable,
+            () -> changes.publishStoreChange(rolesKey, HubPermission.MANAGE_USERS, List.of()));
     this.reader = Thread.ofVirtual().name("feed-" + name).unstarted(this::readForever);
   }
 
   public FleetCluster start() {
+    changes.subscribe(roleChanges);
     reader.start();
     return this;
   }
@@ -73,7 +111,36 @@ public final class FleetCluster implements AutoCloseable {
 
   /** Returns the labels that an administrator has given the cluster. Approval rules match them. */
   public Map<String, String> labels() {
-    return labels;
+    return registration.labels();
+  }
+
+  public Registration registration() {
+    return registration;
+  }
+
+  public void setRegistration(Registration stored) {
+    registration = stored;
+  }
+
+  public Snapshot snapshot() {
+    return new Snapshot(
+        Map.copyOf(sets), Map.copyOf(projects), Map.copyOf(engines), reviews.viewGrants());
+  }
+
+  /**
+   * Starts with the rows that an earlier process of the hub knew. Call it before {@link #start}.
+   */
+  public void restore(Snapshot snapshot, Instant takenAt) {
+    snapshot.sets().forEach(this::putSet);
+    projects.putAll(snapshot.projects());
+    engines.putAll(snapshot.engines());
+    reviews.restore(snapshot.viewers());
+    reachability = new Reachability(reachability.outage(), takenAt);
+  }
+
+  /** Keeps it current who may see the last rows in an outage. It doesn't wait for the cluster. */
+  public void confirmViewers() {
+    reviews.confirmViewGrants(VIEW_GRANT_AGE);
   }
 
   public ClusterGateway gateway() {
@@ -110,6 +177,16 @@ public final class FleetCluster implements AutoCloseable {
     return reachability.outage() == null;
   }
 
+  /** Whether it is worth asking for details: an outage takes some seconds to be declared. */
+  public boolean isResponsive() {
+    return isReachable() && !reviews.isStalled();
+  }
+
+  /** Whether this process has had the cluster's current rows at any time. */
+  public boolean wasEverReachable() {
+    return everReachable;
+  }
+
   /** Whether the gateway has delivered all rows, or has said why it can't. */
   public boolean hasReported() {
     return reported;
@@ -118,8 +195,12 @@ public final class FleetCluster implements AutoCloseable {
   /** Returns the namespaces that have a Project or UnitSets. */
   public Set<String> projectNames() {
     var names = new TreeSet<>(projects.keySet());
-    sets.keySet().forEach(key -> names.add(namespaceOf(key)));
+    names.addAll(setCounts.keySet());
     return names;
+  }
+
+  public long countSetsIn(String project) {
+    return setCounts.getOrDefault(project, 0L);
   }
 
   public static String namespaceOf(String key) {
@@ -130,6 +211,9 @@ public final class FleetCluster implements AutoCloseable {
     try {
       while (!closed) {
         try (GatewayResponse feed = gateway.send(GatewayRequest.feed())) {
+          if (!feed.succeeded()) {
+            throw new IOException("its link has refused the feed with status " + feed.status());
+          }
           read(new BufferedReader(new InputStreamReader(feed.body(), StandardCharsets.UTF_8)));
           setOutage("its connection has ended");
         } catch (IOException e) {
@@ -153,11 +237,20 @@ public final class FleetCluster implements AutoCloseable {
     boolean complete = false;
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       FeedItem item = FeedItem.JSON.readValue(line, FeedItem.class);
+      if (sets.size() + projects.size() + engines.size() > MAX_ROWS || seen.size() > MAX_ROWS) {
+        List.copyOf(sets.keySet()).forEach(key -> putSet(key, null));
+        projects.clear();
+        engines.clear();
+        throw new IOException("it has more than %d UnitSets and projects".formatted(MAX_ROWS));
+      }
       if (!complete) {
         seen.add(item.type() + "/" + item.key());
       }
       if (!complete && item.type() == FeedItem.Type.STATE && item.outage() == null) {
-        sets.keySet().removeIf(key -> !seen.contains(FeedItem.Type.SET + "/" + key));
+        sets.keySet().stream()
+            .filter(key -> !seen.contains(FeedItem.Type.SET + "/" + key))
+            .toList()
+            .forEach(key -> putSet(key, null));
         projects.keySet().removeIf(key -> !seen.contains(FeedItem.Type.PROJECT + "/" + key));
         engines.keySet().removeIf(key -> !seen.contains(FeedItem.Type.ENGINE + "/" + key));
         seen.clear();
@@ -171,7 +264,7 @@ public final class FleetCluster implements AutoCloseable {
     String key = item.key();
     switch (item.type()) {
       case SET -> {
-        sets.compute(key, (_, _) -> item.set());
+        putSet(key, item.set());
         publishInProject("unitsets/%s/%s".formatted(name, key), namespaceOf(key));
       }
       case SET_CHANGED -> publishInProject("unitsets/%s/%s".formatted(name, key), namespaceOf(key));
@@ -195,8 +288,32 @@ public final class FleetCluster implements AutoCloseable {
     }
   }
 
+  /** A malformed key would break the lists of all clusters, so its row is left out. */
+  private void putSet(String key, FeedItem.@Nullable SetSummary set) {
+    String project = namespaceOf(key);
+    if (project.isEmpty()) {
+      return;
+    }
+    FeedItem.SetSummary before = set == null ? sets.remove(key) : sets.put(key, set);
+    if ((before == null) != (set == null)) {
+      setCounts.merge(
+          project,
+          set == null ? -1L : 1L,
+          (count, step) -> count + step == 0 ? null : count + step);
+    }
+  }
+
+  private void expireReviewsOnRoleChange(ChangeFeed.Notice notice) {
+    if (notice.key().equals(rolesKey)) {
+      reviews.expireHere();
+      changes.publish("all", _ -> true);
+    }
+  }
+
   private void publishPlugins() {
-    publish("plugins/" + name, caller -> reviews.allows(caller, HubPermission.READ_PLUGINS, ""));
+    publish(
+        "plugins/" + name,
+        caller -> reviews.allowsPromptly(caller, HubPermission.READ_PLUGINS, ""));
   }
 
   private void publishInProject(String key, String project) {
@@ -214,6 +331,9 @@ public final class FleetCluster implements AutoCloseable {
     Reachability before = reachability;
     boolean flipped = (outage == null) != (before.outage() == null);
     reachability = new Reachability(outage, flipped ? Instant.now() : before.since());
+    if (outage == null) {
+      everReachable = true;
+    }
     if (flipped && !closed) {
       LOG.info("Cluster {} is {}.", name, outage == null ? "reachable" : "unreachable: " + outage);
       changes.publish("all", _ -> true);
@@ -223,6 +343,8 @@ public final class FleetCluster implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    changes.unsubscribe(roleChanges);
+    setOutage("the hub no longer manages it");
     reader.interrupt();
   }
 }

@@ -115,6 +115,7 @@ public final class HubServer implements AutoCloseable {
                       route.method(),
                       API + route.path(),
                       context -> serve(route, context)));
+          addSockets(config.routes, routes.sockets());
           addProbes(config.routes, health);
           config.routes.exception(HttpResponseException.class, this::onUnmatched);
           config.routes.exception(
@@ -177,6 +178,12 @@ public final class HubServer implements AutoCloseable {
     if (method.equals("GET")) {
       routes.head(path, handler);
     }
+  }
+
+  private void addSockets(RoutesConfig routes, List<ApiRoutes.SocketEntry> sockets) {
+    routes.wsBeforeUpgrade(this::prepare);
+    sockets.forEach(socket ->
+        routes.ws(socket.path(), new SocketRoutes(socket, options.trustedProxies())::configure));
   }
 
   private void addProbes(RoutesConfig routes, Health health) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class AccessReviewsTest {
   private final AtomicBoolean bound = new AtomicBoolean(true);
   private final AccessReviews reviews =
-      new AccessReviews(_ -> GatewayResponse.of(200, bound.toString()), () -> true);
+      new AccessReviews(_ -> GatewayResponse.of(200, bound.toString()), () -> true, () -> {});
 
   @Test
   void cachesAnAnswer() {

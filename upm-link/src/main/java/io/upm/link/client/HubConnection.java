@@ -71,7 +71,10 @@ final class HubConnection implements WebSocket.Listener {
   }
 
   LinkMessages.Welcome authenticate(LinkMessages.Hello hello, Duration timeout)
-      throws IOException, ExecutionException, TimeoutException, InterruptedException,
+      throws IOException,
+          ExecutionException,
+          TimeoutException,
+          InterruptedException,
           RefusedException {
     channel.post(Frame.of(Frame.Type.HELLO, hello));
     Frame answer = verdict.get(timeout.toMillis(), TimeUnit.MILLISECONDS);

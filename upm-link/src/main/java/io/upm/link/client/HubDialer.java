@@ -20,8 +20,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps one connection to each replica of the hub, with one key.
  *
- * <p>All replicas are behind one address, and each heartbeat lists them. So the dialer connects again
- * and again until it has reached them all, and drops a connection to a replica that it already has.
+ * <p>All replicas are behind one address, and each heartbeat lists them. So the dialer connects
+ * again and again until it has reached them all, and drops a connection to a replica that it
+ * already has.
  */
 final class HubDialer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HubDialer.class);
@@ -143,7 +144,10 @@ final class HubDialer implements AutoCloseable {
   }
 
   private void connect()
-      throws IOException, ExecutionException, TimeoutException, InterruptedException,
+      throws IOException,
+          ExecutionException,
+          TimeoutException,
+          InterruptedException,
           HubConnection.RefusedException {
     var connection = new HubConnection(process.gateway(), this::setReplicas);
     FrameChannel channel = connection.channel();

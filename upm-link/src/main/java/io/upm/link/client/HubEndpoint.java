@@ -97,7 +97,8 @@ final class HubEndpoint implements AutoCloseable {
         default -> {}
       }
     }
-    String advice = " Check the URL, firewalls and network policies, and whether a proxy is needed.";
+    String advice =
+        " Check the URL, firewalls and network policies, and whether a proxy is needed.";
     if (causes.stream()
         .anyMatch(one -> one instanceof HttpTimeoutException || one instanceof TimeoutException)) {
       return "There is no answer." + advice;

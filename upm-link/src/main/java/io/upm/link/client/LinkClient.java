@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 /**
  * A link. It serves a gateway to the hub that its store names, and reports its status there.
  *
- * <p>With a join token, it first saves a new key, then registers that key, and only then replaces its
- * previous key and removes the token. After a crash at any point, the same steps complete the join. If
- * the hub refuses the token, the link goes on with its previous key.
+ * <p>With a join token, it first saves a new key, then registers that key, and only then replaces
+ * its previous key and removes the token. After a crash at any point, the same steps complete the
+ * join. If the hub refuses the token, the link goes on with its previous key.
  */
 public final class LinkClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LinkClient.class);

@@ -6,9 +6,9 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * The intervals of a link. All are multiples of the heartbeat's.
  *
- * <p>With the default of 2 s, a dead connection is noticed within 6.5 s, and an attempt that is lost
- * in the network takes 5 s and is followed by a pause of at most 2 s. So a link is back within 10 s
- * of the network's return.
+ * <p>With the default of 2 s, a dead connection is noticed within 6.5 s, and an attempt that is
+ * lost in the network takes 5 s and is followed by a pause of at most 2 s. So a link is back within
+ * 10 s of the network's return.
  */
 public record LinkTimings(Duration heartbeat) {
   public static final LinkTimings DEFAULT = new LinkTimings(Duration.ofSeconds(2));
@@ -37,8 +37,9 @@ public record LinkTimings(Duration heartbeat) {
   }
 
   /**
-   * Returns the pause after a number of attempts to reach a further replica. The first come quickly,
-   * because the load balancer may choose at random. The next minute covers a replica's start.
+   * Returns the pause after a number of attempts to reach a further replica. The first come
+   * quickly, because the load balancer may choose at random. The next minute covers a replica's
+   * start.
    */
   Duration afterSearches(int searches) {
     return withJitter(

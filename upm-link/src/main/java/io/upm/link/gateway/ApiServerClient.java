@@ -1,18 +1,15 @@
 package io.upm.link.gateway;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
+import io.upm.link.FeedItem;
 import io.upm.link.GatewayResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.net.URI;
 import java.net.HttpURLConnection;
-import java.util.Base64;
-import java.util.Map;
-import java.util.stream.Collectors;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.link.FeedItem;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -21,8 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 
 /** Sends HTTP requests to the API server with the process's own credentials. */

@@ -12,11 +12,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Either end of a connection. It writes frames in order, sends heartbeats, and closes the connection
- * when the other end has been silent for three of them.
+ * Either end of a connection. It writes frames in order, sends heartbeats, and closes the
+ * connection when the other end has been silent for three of them.
  *
- * <p>A stream waits until its frame is written before it offers the next. So streams take turns, and
- * a command waits for at most one frame of each log.
+ * <p>A stream waits until its frame is written before it offers the next. So streams take turns,
+ * and a command waits for at most one frame of each log.
  */
 public final class FrameChannel {
   private static final int MISSED_HEARTBEATS = 3;

@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /**
  * Writes and reads requests. Reading is strict, so that a link never runs a request without a part
- * that it doesn't understand. Null fields are omitted, so a new field affects only the requests that
- * use it.
+ * that it doesn't understand. Null fields are omitted, so a new field affects only the requests
+ * that use it.
  */
 final class RequestCodec {
   private static final JsonMapper STRICT =

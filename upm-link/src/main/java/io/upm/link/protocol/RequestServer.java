@@ -138,7 +138,8 @@ public final class RequestServer {
     private void reportFailure(String reason) {
       if (!cancelled) {
         channel.post(
-            Frame.of(Frame.Type.RESPONSE_FAILURE, stream, new LinkMessages.Failure(shorten(reason))));
+            Frame.of(
+                Frame.Type.RESPONSE_FAILURE, stream, new LinkMessages.Failure(shorten(reason))));
       }
     }
   }
