@@ -41,6 +41,15 @@ public final class ClusterRoutes {
     routes.post(path, translating(handler));
   }
 
+  /** Registers a POST that is the dry run of another route. */
+  public void preview(String path, String method, String changePath, Planner planner) {
+    routes.post(
+        path,
+        translating(call ->
+            executor.preview(
+                call, ChangeRequest.of(method, changePath, call), planner.plan(call))));
+  }
+
   public void post(String path, Planner planner) {
     routes.post(path, changing("POST", path, planner));
   }

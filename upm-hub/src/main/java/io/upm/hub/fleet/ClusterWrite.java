@@ -86,7 +86,16 @@ public record ClusterWrite(
    * and audited it.
    */
   public JsonNode sendTo(UserCluster cluster) {
-    return sendTo(cluster, Mode.REAL, Map.of()).object();
+    JsonNode object = sendTo(cluster, Mode.REAL, Map.of()).object();
+    if (changesRights()) {
+      cluster.cluster().reviews().expire();
+    }
+    return object;
+  }
+
+  /** Whether cached permissions are outdated after it. */
+  public boolean changesRights() {
+    return kind().endsWith("RoleBinding");
   }
 
   /**

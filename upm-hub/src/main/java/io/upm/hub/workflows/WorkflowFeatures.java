@@ -8,9 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The entry to this package. */
 public final class WorkflowFeatures implements AutoCloseable {
-  private @Nullable Runs runs;
+  private final FleetServices services;
+  private @Nullable StoredRuns runs;
 
-  public WorkflowFeatures(FleetServices services) {}
+  public WorkflowFeatures(FleetServices services) {
+    this.services = services;
+  }
 
   /** Returns the runs. Call it after {@link #addTo}. */
   public Runs runs() {
@@ -20,11 +23,25 @@ public final class WorkflowFeatures implements AutoCloseable {
   /**
    * @param steps the routes that the steps of a workflow call
    */
-  public void addTo(ApiRoutes api, ClusterRoutes steps, RunSupervisor supervisor) {}
+  public void addTo(ApiRoutes api, ClusterRoutes steps, RunSupervisor supervisor) {
+    var routes = new StepRoutes(steps, services.fleet());
+    var catalog = new WorkflowCatalog(services.database());
+    var store = new RunStore(services, supervisor, RunStore.Replica.of(services.database()));
+    runs = new StoredRuns(catalog, routes, store, new RunWorker(store, routes));
+    new WorkflowRoutes(services, catalog, routes).addTo(api);
+  }
 
   /** Starts to carry out runs on this replica. */
-  public void startWork() {}
+  public void startWork() {
+    if (runs != null) {
+      runs.worker().start();
+    }
+  }
 
   @Override
-  public void close() {}
+  public void close() {
+    if (runs != null) {
+      runs.worker().close();
+    }
+  }
 }
