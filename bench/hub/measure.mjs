@@ -1,67 +1,13 @@
 // Measures a running hub: lists through its API, and the first load and live updates in a browser.
 // usage: measure.mjs API-SERVER PKI-FOLDER HUB SETS ROUNDS
 import { execSync } from 'node:child_process';
-import { createHash, randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { chromium } from '../../upm-hub/console/node_modules/playwright-core/index.mjs';
 import { apiServer, projectOf, unitSetsIn } from './api-server.mjs';
-
-const SORTS = ['health', 'name', '-created', 'storageSize', '-project'];
-const FILTERS = ['db', 'db-1', 'project:project-3', 'engine:postgresql', 'engine:postgresql db-2'];
-// A pause between requests keeps them within the hub's rate limit.
-const REQUEST_PAUSE_MS = 50;
-const TIMEOUT_MS = 60_000;
+import { TIMEOUT_MS, report, signIn } from './hub-client.mjs';
 
 const [address, pkiFolder, hub, sets, rounds] = process.argv.slice(2);
 const send = apiServer(address, pkiFolder);
-
-function report(name, milliseconds) {
-  const sorted = milliseconds.toSorted((a, b) => a - b);
-  const quantile = (share) => Math.round(sorted[Math.ceil(share * sorted.length) - 1]);
-  console.log(`${name}: median ${quantile(0.5)} ms, p95 ${quantile(0.95)} ms, most ${quantile(1)} ms, of ${sorted.length}`);
-}
-
-async function call(path, options) {
-  const response = await fetch(`${hub}/api/v1${path}`, options);
-  if (!response.ok) throw new Error(`${path}: ${response.status} ${await response.text()}`);
-  return response;
-}
-
-/** Signs in with a one-time link, and returns the session's cookie. */
-async function signIn() {
-  const token = randomBytes(32).toString('hex');
-  const stringData = {
-    sha256: createHash('sha256').update(token).digest('hex'),
-    expires: new Date(Date.now() + TIMEOUT_MS).toISOString(),
-  };
-  await send('POST', '/api/v1/namespaces/upm-system/secrets', { metadata: { name: 'upm-hub-login' }, stringData });
-  const response = await call('/session/link', {
-    method: 'POST',
-    headers: { 'Content-Type': 'application/json', 'X-Requested-With': 'bench' },
-    body: JSON.stringify({ token, password: randomBytes(16).toString('hex') }),
-  });
-  return response.headers.getSetCookie()[0].split(';')[0];
-}
-
-async function measureLists(cookie) {
-  const list = async (query) => (await call(`/unitsets?${new URLSearchParams(query)}`, { headers: { cookie } })).json();
-  const deadline = Date.now() + TIMEOUT_MS;
-  while ((await list({})).total !== Number(sets)) {
-    if (Date.now() > deadline) throw new Error(`the hub doesn't list all ${sets} sets`);
-    await sleep(REQUEST_PAUSE_MS);
-  }
-  const times = [];
-  for (let round = 0; round < rounds; round++) {
-    for (const [index, filter] of FILTERS.entries()) {
-      await sleep(REQUEST_PAUSE_MS);
-      const began = performance.now();
-      const { items } = await list({ filter, sort: SORTS[(round + index) % SORTS.length] });
-      times.push(performance.now() - began);
-      if (items.length === 0) throw new Error(`the filter "${filter}" matches no set`);
-    }
-  }
-  report('filtered and sorted list', times);
-}
 
 /** Resolves as soon as the page's main area has the text. Playwright's own waiting polls too rarely for a measurement. */
 const shown = (page, text) =>
@@ -105,15 +51,16 @@ async function measureChanges(page) {
   report('change until it is on the screen', times);
 }
 
-const cookie = await signIn();
-await measureLists(cookie);
+const admin = await signIn(hub, send);
+await admin.awaitSets(Number(sets));
+report('filtered and sorted list', await admin.timeLists(rounds));
 const browser = await chromium.launch({
   executablePath: execSync('command -v chromium', { encoding: 'utf8' }).trim(),
   args: ['--disable-quic', '--disable-background-networking', '--disable-component-update', '--disable-sync'],
 });
 try {
   const page = await browser.newPage();
-  const [name, value] = cookie.split(/=(.*)/);
+  const [name, value] = admin.cookie.split(/=(.*)/);
   await page.context().addCookies([{ name, value, url: hub }]);
   await measureFirstLoad(page);
   await measureChanges(page);
