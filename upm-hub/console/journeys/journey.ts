@@ -1,7 +1,7 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
-import { button, field, openAs, row, see } from '../tests/browser';
+import { button, field, openAs, password, row, see } from '../tests/browser';
 
 /** Returns a value that HubJourneyIT passes in the environment. */
 export function given(name: string): string {
@@ -22,6 +22,21 @@ export const STEP_TIMEOUT = 300_000;
 export async function openConsole(timezoneId = 'UTC'): Promise<Page> {
   const page = await openAs(null, '/', { storageState: sharedFile('session.json'), timezoneId });
   page.setDefaultTimeout(STEP_TIMEOUT);
+  return page;
+}
+
+/** Opens the one-time login link. */
+export async function signInWithLink(): Promise<Page> {
+  const page = await openAs(null, readFileSync(sharedFile('link'), 'utf8'));
+  page.setDefaultTimeout(STEP_TIMEOUT);
+  // Only a hub's first login asks for a password.
+  const newPassword = field(page, 'New password');
+  await see(newPassword.or(page.getByRole('heading', { name: 'Overview' })));
+  if (await newPassword.isVisible()) {
+    await newPassword.fill(password);
+    await field(page, 'Repeat the password').fill(password);
+    await button(page, 'Set password and sign in').click();
+  }
   return page;
 }
 

@@ -7,11 +7,14 @@ import { useTranslation } from 'react-i18next';
 import { listAudit, verifyAudit, type AuditEntry, type AuditVerification } from '../api';
 import { client } from '../api/client.gen';
 import { Alert } from '../shared/Alert';
+import { ClusterFilter } from '../shared/ClusterChoice';
+import { useHasManyClusters } from '../shared/clusters';
 import { CommandLine } from '../shared/CommandLine';
 import { DataTable } from '../shared/DataTable';
 import { buildFilter } from '../shared/filter';
 import { NONE } from '../shared/format';
 import { keys } from '../shared/keys';
+import { toInstant, toLocalInput } from '../shared/localTime';
 import { PageHeader } from '../shared/PageHeader';
 import { useApi } from '../shared/queries';
 import { Empty, ProblemAlert, QueryState } from '../shared/QueryState';
@@ -20,7 +23,6 @@ import { Time } from '../shared/Time';
 import { FilterSelect, Pager, SearchBox, useUrlState } from '../shared/Toolbar';
 import { Guard } from '../shell/Guard';
 import { AuditEntryDialog, OUTCOME_COLORS, OutcomeLabel } from './AuditEntryDialog';
-import { toInstant, toLocalInput } from './time';
 
 function Verification({ result: { intact, message, head } }: { result: AuditVerification }) {
   const { t } = useTranslation();
@@ -69,9 +71,10 @@ function TimeFilter({ label, value, onChange }: { label: string; value: string; 
 function AuditLog() {
   const { t } = useTranslation();
   const { get, bind, clear } = useUrlState();
+  const manyClusters = useHasManyClusters();
   const [shown, setShown] = useState<AuditEntry>();
   const selection = {
-    filter: buildFilter(get('q'), { outcome: get('outcome') }),
+    filter: buildFilter(get('q'), { cluster: get('cluster'), outcome: get('outcome') }),
     from: get('from') || undefined,
     until: get('until') || undefined,
   };
@@ -108,6 +111,7 @@ function AuditLog() {
       <Section>
         <div className="upm-toolbar" role="search">
           <SearchBox {...bind('q')} label={t('audit.search')} />
+          <ClusterFilter />
           <FilterSelect
             {...bind('outcome')}
             label={t('audit.outcome')}
@@ -149,6 +153,7 @@ function AuditLog() {
                       </>
                     ),
                   },
+                  manyClusters && { title: t('common.cluster'), cell: ({ cluster }) => cluster || NONE },
                   {
                     title: t('audit.object'),
                     cell: ({ project, object }) => [project, object].filter(Boolean).join(' / ') || NONE,

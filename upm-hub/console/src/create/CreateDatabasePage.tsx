@@ -5,10 +5,15 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate, useSearchParams } from 'react-router';
 import { createUnitSet, type Engine, type FieldError } from '../api';
+import { UnreachableClusters } from '../databases/UnreachableClusters';
 import { useAccess } from '../shared/access';
 import { ActionButton } from '../shared/ActionButton';
+import { NO_JUSTIFICATION, requestLabel } from '../shared/approval';
+import { ApprovalFields } from '../shared/ApprovalFields';
 import { useApplyChange } from '../shared/change';
 import { ChangePreview } from '../shared/ChangePreview';
+import { useClusterChoice } from '../shared/ClusterChoice';
+import { useFindUnreachable } from '../shared/clusters';
 import { FieldErrors, TextField } from '../shared/Field';
 import { useForm } from '../shared/form';
 import { LinkButton } from '../shared/LinkButton';
@@ -19,7 +24,6 @@ import { fieldMessages } from '../shared/problem';
 import { useBackupStores, useEngines } from '../shared/queries';
 import { Empty, Loading, ProblemAlert, QueryState } from '../shared/QueryState';
 import { Section } from '../shared/Section';
-import { useClusterChoice } from '../shared/Toolbar';
 import { ForbiddenPage } from '../shell/ErrorPages';
 import { BasicsStep } from './BasicsStep';
 import './create.css';
@@ -100,7 +104,9 @@ function Preview({
 
 /** Holds the draft. The project and the backup store start as the obvious choice, where there is one. */
 function useDraft(cluster: string, projects: string[]) {
-  const form = useForm({ ...EMPTY_DRAFT, project: useSearchParams()[0].get('project') ?? '' });
+  // The project in the URL may belong to the cluster that was selected before.
+  const wanted = useSearchParams()[0].get('project');
+  const form = useForm({ ...EMPTY_DRAFT, project: projects.find((name) => name === wanted) ?? '' });
   const project = form.values.project || (projects.length === 1 ? projects[0]! : '');
   const stores = useBackupStores(cluster, project);
   const values = { ...form.values, project, store: form.values.store || (stores.data?.items[0]?.name ?? '') };
@@ -114,6 +120,8 @@ function Wizard({ cluster, engines, projects }: { cluster: string; engines: Engi
   const { form, isLoading } = useDraft(cluster, projects);
   const [step, setStep] = useState<Step>('basics');
   const [typed, setTyped] = useState('');
+  const justificationForm = useForm(NO_JUSTIFICATION);
+  const justification = justificationForm.values;
   const heading = useRef<HTMLDivElement>(null);
   useEffect(() => heading.current?.focus({ preventScroll: true }), [step]);
 
@@ -122,14 +130,17 @@ function Wizard({ cluster, engines, projects }: { cluster: string; engines: Engi
   const request = toRequest(form.values, engine);
   const dryRun = useDryRun(path, request);
   const planned = dryRun.isCurrent && !isLoading && !dryRun.query.error ? dryRun.query.data : undefined;
-  const apply = useApplyChange(
-    (options) => createUnitSet({ path, body: request!, ...options }),
-    ({ created }) =>
+  const apply = useApplyChange((options) => createUnitSet({ path, body: request!, ...options }), {
+    onDone: ({ created }) =>
       void navigate(databasePath({ ...path, name: created?.kind === 'UnitSet' ? created.name : request!.name })),
-  );
+  });
 
   const errors = (request && (apply.error ?? dryRun.query.error)?.errors) ?? [];
-  const obstacle = planned ? findObstacle(planned, typed) : dryRun.query.error ? 'create.fixFirst' : 'create.checking';
+  const obstacle = planned
+    ? findObstacle(planned, typed, justification)
+    : dryRun.query.error
+      ? 'create.fixFirst'
+      : 'create.checking';
   const cannotCreate = obstacle && t(obstacle, { text: planned?.confirmation, tool: planned?.managedBy });
   const disabledReason = !request ? t('create.incomplete') : step === 'review' && cannotCreate;
   const index = ORDER.indexOf(step);
@@ -141,7 +152,7 @@ function Wizard({ cluster, engines, projects }: { cluster: string; engines: Engi
   const submit = () => {
     if (disabledReason || apply.isPending) return;
     if (step !== 'review') goTo(ORDER[index + 1]!);
-    else if (planned) apply.mutate(planned);
+    else if (planned) apply.mutate({ planned, justification });
   };
 
   const props = engine && { cluster, form, engines, engine };
@@ -169,6 +180,9 @@ function Wizard({ cluster, engines, projects }: { cluster: string; engines: Engi
             {step === 'backup' && props && <BackupStep {...props} />}
             {step === 'options' && props && <OptionsStep {...props} />}
             {step === 'review' && props && request && <ReviewStep {...props} request={request} />}
+            {step === 'review' && planned?.approval && (
+              <ApprovalFields needs={planned.approval} form={justificationForm} />
+            )}
           </FieldErrors>
           {step === 'review' && planned?.confirmation && (
             <TextField
@@ -180,7 +194,9 @@ function Wizard({ cluster, engines, projects }: { cluster: string; engines: Engi
           )}
           <div className="upm-row upm-wizard-footer">
             <ActionButton type="submit" isLoading={apply.isPending || undefined} disabledReason={disabledReason}>
-              {step === 'review' ? t('create.title') : t('create.next')}
+              {step === 'review'
+                ? t(requestLabel(planned?.approval, justification) ?? 'create.title')
+                : t('create.next')}
             </ActionButton>
             {index > 0 && (
               <Button variant="secondary" onClick={() => goTo(ORDER[index - 1]!)}>
@@ -222,9 +238,10 @@ export default function CreateDatabasePage() {
   const { query, cluster, selector } = useClusterChoice();
   const { isPending, can, projectsWith } = useAccess(cluster || undefined);
   const owned = projectsWith('own');
-  if (isPending) return <Loading />;
-  if (query.data && !can('own') && owned.length === 0)
-    return <ForbiddenPage title={t('create.title')} needs={t('needs.own')} />;
+  const unreachable = useFindUnreachable()(cluster);
+  if (isPending && !unreachable) return <Loading />;
+  if (query.data && !unreachable && !can('own') && owned.length === 0)
+    return <ForbiddenPage title={t('create.title')} needs={t('needs.own')} actions={selector} />;
   return (
     <>
       <PageHeader
@@ -232,6 +249,7 @@ export default function CreateDatabasePage() {
         parents={[{ label: t('nav.databases'), to: '/databases' }]}
         actions={selector}
       />
+      {unreachable && <UnreachableClusters clusters={[unreachable]} />}
       <QueryState query={query}>
         {() => (
           <WizardWithEngines

@@ -1,21 +1,13 @@
 import { keepPreviousData } from '@tanstack/react-query';
-import { useEffect, useState } from 'react';
 import { createUnitSet, type NewUnitSet } from '../api';
 import { useApi } from '../shared/queries';
-
-const TYPING_PAUSE_MILLIS = 400;
+import { useSettled } from '../shared/useSettled';
 
 /** Plans the request whenever the user pauses typing. `isCurrent` says whether the answer is for the current input. */
 export function useDryRun(path: { cluster: string; project: string }, body: NewUnitSet | undefined) {
-  const input = JSON.stringify({ path, body });
-  const [settled, setSettled] = useState(input);
-  useEffect(() => {
-    const timer = setTimeout(() => setSettled(input), TYPING_PAUSE_MILLIS);
-    return () => clearTimeout(timer);
-  }, [input]);
-  const sent = JSON.parse(settled) as { path: typeof path; body?: NewUnitSet };
+  const { settled: sent, isSettled } = useSettled({ path, body });
   const query = useApi(
-    ['dry-run', settled],
+    ['dry-run', sent],
     (signal) => createUnitSet({ path: sent.path, body: sent.body!, query: { dryRun: true }, signal }),
     {
       enabled: Boolean(sent.body),
@@ -25,5 +17,5 @@ export function useDryRun(path: { cluster: string; project: string }, body: NewU
       refetchInterval: ({ state }) => state.error?.status === 404 && 2000,
     },
   );
-  return { query, isCurrent: Boolean(body) && settled === input && !query.isFetching };
+  return { query, isCurrent: Boolean(body) && isSettled && !query.isFetching };
 }

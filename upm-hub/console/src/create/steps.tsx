@@ -5,6 +5,7 @@ import type { NewUnitSet } from '../api';
 import { Alert } from '../shared/Alert';
 import { BackupStoreDialog } from '../shared/BackupStoreDialog';
 import { ChoiceField } from '../shared/ChoiceField';
+import { useHasManyClusters } from '../shared/clusters';
 import { CheckField, SelectField, TextField } from '../shared/Field';
 import { PairsField } from '../shared/PairsField';
 import { useBackupStores, useEngine, useStorageClasses } from '../shared/queries';
@@ -258,8 +259,15 @@ export function OptionsStep({ cluster, form: { values, bind }, engine, engines }
   );
 }
 
-export function ReviewStep({ form: { values }, engine, engines, request }: StepProps & { request: NewUnitSet }) {
+export function ReviewStep({
+  cluster,
+  form: { values },
+  engine,
+  engines,
+  request,
+}: StepProps & { request: NewUnitSet }) {
   const { t } = useTranslation();
+  const manyClusters = useHasManyClusters();
   const { backup } = request;
   const pairs = (map: Record<string, string> = {}) =>
     Object.entries(map)
@@ -270,6 +278,7 @@ export function ReviewStep({ form: { values }, engine, engines, request }: StepP
       <Facts
         items={[
           [t('common.name'), request.name],
+          [t('common.cluster'), manyClusters && cluster],
           [t('common.project'), values.project],
           [t('common.engine'), `${engine.displayName} ${request.version ?? ''}`],
           [t('create.mode'), request.mode],

@@ -1,12 +1,14 @@
 import { Alert, Divider, Dropdown, DropdownItem, DropdownList, Label, MenuToggle } from '@patternfly/react-core';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link } from 'react-router';
+import { Link, useNavigate } from 'react-router';
 import type { OperationOffer } from '../api';
 import { ActionButton } from '../shared/ActionButton';
+import { LastSeen } from '../shared/ClusterChoice';
+import { useHasManyClusters } from '../shared/clusters';
 import { HealthLabel } from '../shared/HealthLabel';
 import { PageHeader } from '../shared/PageHeader';
-import { databasePath, projectPath } from '../shared/paths';
+import { databasePath, newTicketPath, projectPath } from '../shared/paths';
 import { useDatabase, useDenial, useOperations, useOwnEngine, useReadinessTone, type PageDialog } from './context';
 import { useOfferDenial, useOfferText } from './operations/offers';
 
@@ -29,6 +31,7 @@ export function DatabaseHeader({ tabTitle }: { tabTitle: string }) {
   const offers = useOperations().data?.offers ?? [];
   const { titleOf } = useOfferText();
   const denialOf = useOfferDenial();
+  const manyClusters = useHasManyClusters();
   const writeTone = useReadinessTone(writable === 'yes');
   return (
     <>
@@ -58,6 +61,7 @@ export function DatabaseHeader({ tabTitle }: { tabTitle: string }) {
             </span>
             {row.mode && <span>{row.mode}</span>}
             <span>{t('header.readyUnits', { ready: row.readyUnits, units: row.units })}</span>
+            {manyClusters && <span>{t('cluster.named', { cluster: path.cluster })}</span>}
             <span>
               {t('header.project')} <Link to={projectPath(path.cluster, path.project)}>{path.project}</Link>
             </span>
@@ -85,7 +89,9 @@ export function DatabaseHeader({ tabTitle }: { tabTitle: string }) {
         }
       />
       {row.stale && (
-        <Alert variant="warning" isInline component="p" title={t('header.stale', { cluster: path.cluster })} />
+        <Alert variant="warning" isInline component="p" title={t('header.stale', { cluster: path.cluster })}>
+          <LastSeen cluster={path.cluster} />
+        </Alert>
       )}
     </>
   );
@@ -93,7 +99,9 @@ export function DatabaseHeader({ tabTitle }: { tabTitle: string }) {
 
 function MoreActions({ offers }: { offers: OperationOffer[] }) {
   const { t } = useTranslation('database');
-  const { open } = useDatabase();
+  const { path, open } = useDatabase();
+  const navigate = useNavigate();
+  const manyClusters = useHasManyClusters();
   const { titleOf } = useOfferText();
   const denialOf = useOfferDenial();
   const notOwner = useDenial('own');
@@ -115,6 +123,15 @@ function MoreActions({ offers }: { offers: OperationOffer[] }) {
       {label}
     </DropdownItem>
   );
+  const workflowItem = (label: string, workflow: string, denial: string | false) => (
+    <DropdownItem
+      isAriaDisabled={Boolean(denial)}
+      description={denial || undefined}
+      onClick={() => void navigate(newTicketPath(workflow, { ...path }))}
+    >
+      {label}
+    </DropdownItem>
+  );
   return (
     <Dropdown
       isOpen={isOpen}
@@ -132,6 +149,9 @@ function MoreActions({ offers }: { offers: OperationOffer[] }) {
       <DropdownList>
         {offers.map((offer) => item(titleOf(offer), { kind: 'operation', operation: offer.id }, denialOf(offer)))}
         {offers.length > 0 && <Divider component="li" />}
+        {workflowItem(t('header.upgradeWithBackup'), 'upgrade-engine', notOwner)}
+        {workflowItem(t('header.move'), 'move-database', notOwner || (!manyClusters && t('header.onlyCluster')))}
+        <Divider component="li" />
         {item(t('manifest.view'), { kind: 'manifest' }, false)}
         {item(t('manifest.edit'), { kind: 'spec' }, notOwner)}
         <Divider component="li" />

@@ -68,7 +68,7 @@ function SpecDialog({ onClose }: Props) {
       request={(options) => patchUnitSet({ path, body: { spec }, ...options })}
       onClose={onClose}
     >
-      <div className="upm-db-editor">
+      <div className="upm-editor">
         <TextField
           name="spec"
           label={t('manifest.spec')}

@@ -2,21 +2,23 @@ import PlusIcon from '@patternfly/react-icons/dist/esm/icons/plus-icon';
 import { useTranslation } from 'react-i18next';
 import { useAccess } from '../shared/access';
 import { ActionButton } from '../shared/ActionButton';
+import { useClusterDenial } from '../shared/clusters';
 import { LinkButton } from '../shared/LinkButton';
 import { Empty, Loading } from '../shared/QueryState';
 
 export function CreateDatabaseButton({ project }: { project?: { cluster: string; project: string } }) {
   const { t } = useTranslation();
-  const { can, projectsWith } = useAccess();
+  const { can, projectsWith } = useAccess(project?.cluster);
+  const unreachable = useClusterDenial()(project?.cluster);
   const owned = projectsWith('own').filter(
     ({ cluster, name }) => !project || (cluster === project.cluster && name === project.project),
   );
-  return can('own') || owned.length > 0 ? (
+  return !unreachable && (can('own') || owned.length > 0) ? (
     <LinkButton to={`/databases/new${project ? `?${new URLSearchParams(project)}` : ''}`} icon={<PlusIcon />}>
       {t('create.title')}
     </LinkButton>
   ) : (
-    <ActionButton icon={<PlusIcon />} disabledReason={t('needs.own')}>
+    <ActionButton icon={<PlusIcon />} disabledReason={unreachable || t('needs.own')}>
       {t('create.title')}
     </ActionButton>
   );

@@ -1,13 +1,14 @@
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import type { UnitSetRow } from '../api';
+import { LastSeen } from '../shared/ClusterChoice';
+import { useHasManyClusters } from '../shared/clusters';
 import { DataTable } from '../shared/DataTable';
 import { EngineName } from '../shared/EngineName';
 import { NONE } from '../shared/format';
 import { HealthLabel } from '../shared/HealthLabel';
 import { databasePath } from '../shared/paths';
 import { Time } from '../shared/Time';
-import { useHasManyClusters } from '../shared/Toolbar';
 
 interface Props {
   rows: UnitSetRow[];
@@ -47,9 +48,10 @@ export function DatabaseTable({ rows, sort, onSort }: Props) {
           title: t('databases.health'),
           sortKey: by('health'),
           cell: (row) => (
-            <span title={row.message}>
+            <div title={row.message}>
               <HealthLabel health={row.health} stale={row.stale} />
-            </span>
+              {row.stale && <LastSeen cluster={row.cluster} />}
+            </div>
           ),
         },
         { title: t('common.project'), sortKey: by('project'), cell: (row) => row.project },

@@ -3,6 +3,7 @@ import SearchIcon from '@patternfly/react-icons/dist/esm/icons/search-icon';
 import { keepPreviousData } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
 import { listUnitSets } from '../api';
+import { ClusterFilter, useClusterChoice } from '../shared/ClusterChoice';
 import { buildFilter } from '../shared/filter';
 import { HEALTHS } from '../shared/HealthLabel';
 import { keys } from '../shared/keys';
@@ -10,7 +11,7 @@ import { PageHeader } from '../shared/PageHeader';
 import { useApi, useClusters, useEngines, useProjects } from '../shared/queries';
 import { Empty, QueryState } from '../shared/QueryState';
 import { Section } from '../shared/Section';
-import { FilterSelect, Pager, SearchBox, toOptions, useClusterChoice, useUrlState } from '../shared/Toolbar';
+import { FilterSelect, Pager, SearchBox, toOptions, useUrlState } from '../shared/Toolbar';
 import { CreateDatabaseButton, NoDatabases } from './CreateDatabaseButton';
 import { DatabaseTable } from './DatabaseTable';
 import { UnreachableClusters } from './UnreachableClusters';
@@ -19,7 +20,8 @@ export default function DatabasesPage() {
   const { t } = useTranslation();
   const { get, bind, clear } = useUrlState();
   const clusters = useClusters().data?.items ?? [];
-  const projects = useProjects().data?.items ?? [];
+  const projects =
+    useProjects().data?.items.filter(({ cluster }) => !get('cluster') || cluster === get('cluster')) ?? [];
   const engines = useEngines(useClusterChoice().cluster).data?.items ?? [];
   const query = {
     filter: buildFilter(get('q'), {
@@ -36,6 +38,12 @@ export default function DatabasesPage() {
     // Health also changes when a grace period ends, which the stream may not announce.
     refetchInterval: 30_000,
   });
+  // Other clusters may have engines that the default one lacks.
+  const engineTypes = [...engines.map(({ type }) => type), ...(list.data?.items.map(({ engine }) => engine) ?? [])];
+  const engineOptions = [...new Set(engineTypes)].map((value) => ({
+    value,
+    label: engines.find(({ type }) => type === value)?.displayName ?? value,
+  }));
   const noMatch = (
     <Empty
       title={t('common.noMatch')}
@@ -58,14 +66,7 @@ export default function DatabasesPage() {
       <Section>
         <div className="upm-toolbar" role="search">
           <SearchBox {...bind('q')} label={t('databases.search')} />
-          {clusters.length > 1 && (
-            <FilterSelect
-              {...bind('cluster')}
-              label={t('common.cluster')}
-              all={t('common.allClusters')}
-              options={toOptions(clusters.map(({ name }) => name))}
-            />
-          )}
+          <ClusterFilter />
           <FilterSelect
             {...bind('project')}
             label={t('common.project')}
@@ -76,7 +77,7 @@ export default function DatabasesPage() {
             {...bind('engine')}
             label={t('common.engine')}
             all={t('databases.allEngines')}
-            options={engines.map(({ type, displayName }) => ({ value: type, label: displayName }))}
+            options={engineOptions}
           />
           <FilterSelect
             {...bind('health')}

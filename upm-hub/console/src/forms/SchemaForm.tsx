@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { createContext, use, useState, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { FieldError } from '../api';
 import { FieldGroup, ListField, MapField } from './CompositeFields';
@@ -23,23 +23,29 @@ interface Props {
   onChange: (value: Values) => void;
   /** The server's errors. Each is shown at its field. */
   errors?: readonly FieldError[];
+  /** Returns a control of the caller's own for a field, or undefined for the usual one. */
+  renderField?: (field: ValueProps) => ReactNode;
 }
+
+const CustomFields = createContext<Props['renderField']>(undefined);
 
 /**
  * A form for any FormSchema. Fields that the user leaves empty are omitted from the value. Lists and maps keep their
  * empty rows to themselves, so give the form a new key when its schema changes.
  */
-export function SchemaForm({ schema, value, onChange, errors = [] }: Props) {
+export function SchemaForm({ schema, value, onChange, errors = [], renderField }: Props) {
   return (
     <FormProblems value={{ errors, violations: validate(schema, value) }}>
-      <ValueField
-        path=""
-        label=""
-        schema={schema}
-        value={value}
-        onChange={(next) => onChange(asValues(next))}
-        errors={errors}
-      />
+      <CustomFields value={renderField}>
+        <ValueField
+          path=""
+          label=""
+          schema={schema}
+          value={value}
+          onChange={(next) => onChange(asValues(next))}
+          errors={errors}
+        />
+      </CustomFields>
     </FormProblems>
   );
 }
@@ -47,6 +53,8 @@ export function SchemaForm({ schema, value, onChange, errors = [] }: Props) {
 type FieldProps = ValueProps & { errors: readonly FieldError[] };
 
 function ValueField({ errors, ...props }: FieldProps) {
+  const custom = use(CustomFields)?.(props);
+  if (custom) return custom;
   const renderItem = (item: ValueProps) => <ValueField {...item} errors={errors} />;
   switch (kindOf(props.schema)) {
     case 'object':

@@ -22,6 +22,10 @@ export interface Schema {
   'x-hidden'?: boolean;
   'x-advanced'?: boolean;
   'x-order'?: number;
+  /** What a workflow's parameter names, and the parameters that say where to look for it. */
+  'x-picker'?: string;
+  'x-cluster'?: string;
+  'x-project'?: string;
   /** Labels of the choices, which the console adds. The empty key labels the omitted value. */
   'x-labels'?: Record<string, string>;
 }

@@ -2,18 +2,20 @@ import { Label } from '@patternfly/react-core';
 import ServerIcon from '@patternfly/react-icons/dist/esm/icons/server-icon';
 import { useTranslation } from 'react-i18next';
 import { listNodes, type Node } from '../api';
+import { useClusterChoice } from '../shared/ClusterChoice';
 import { DataTable } from '../shared/DataTable';
 import { matchesWords } from '../shared/filter';
 import { NONE, useFormat } from '../shared/format';
 import { keys } from '../shared/keys';
+import { labelTexts } from '../shared/Labels';
 import { PageHeader } from '../shared/PageHeader';
 import { useApi, useStorageClasses } from '../shared/queries';
 import { Empty, QueryState } from '../shared/QueryState';
 import { Section } from '../shared/Section';
-import { SearchBox, useClusterChoice, useUrlState } from '../shared/Toolbar';
+import { SearchBox, useUrlState } from '../shared/Toolbar';
 import { Guard } from '../shell/Guard';
 
-const labelsOf = (node: Node) => Object.entries(node.labels).map(([key, value]) => `${key}=${value}`);
+const labelsOf = (node: Node) => labelTexts(node.labels);
 const lines = (texts: string[]) =>
   texts.map((text) => (
     <div key={text} className="upm-small">
@@ -134,7 +136,7 @@ export default function NodesPage() {
   return (
     <QueryState query={query}>
       {() => (
-        <Guard title={t('nav.nodes')} permission="readNodes" cluster={cluster}>
+        <Guard title={t('nav.nodes')} permission="readNodes" cluster={cluster} selector={selector}>
           <PageHeader title={t('nav.nodes')} description={t('nodes.description')} actions={selector} />
           <Nodes cluster={cluster} />
           <StorageClasses cluster={cluster} />

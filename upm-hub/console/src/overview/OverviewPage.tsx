@@ -7,15 +7,17 @@ import { CreateDatabaseButton, NoDatabases } from '../databases/CreateDatabaseBu
 import { UnreachableClusters } from '../databases/UnreachableClusters';
 import { useAccess } from '../shared/access';
 import { Alert } from '../shared/Alert';
+import { useHasManyClusters } from '../shared/clusters';
 import { HEALTH, HEALTHS } from '../shared/HealthLabel';
 import { keys } from '../shared/keys';
 import { PageHeader } from '../shared/PageHeader';
 import { databasePath, projectPath } from '../shared/paths';
-import { useApi, useProjects } from '../shared/queries';
+import { useApi, useAwaitingTickets, useProjects } from '../shared/queries';
 import { Empty, QueryState } from '../shared/QueryState';
 import { Section } from '../shared/Section';
 import { Time } from '../shared/Time';
 import { Pager } from '../shared/Toolbar';
+import { TicketTable } from '../tickets/TicketTable';
 import './overview.css';
 import { ProblemRow } from './ProblemRow';
 
@@ -47,8 +49,24 @@ function Counts({ counts }: { counts: HealthCounts }) {
   );
 }
 
+function AwaitingTickets() {
+  const { t } = useTranslation();
+  const { items = [], awaiting = 0 } = useAwaitingTickets().data ?? {};
+  return (
+    items.length > 0 && (
+      <Section
+        title={t('ticket.views.awaiting')}
+        actions={<Link to="/tickets?view=awaiting">{t('projects.allDatabases', { total: awaiting })}</Link>}
+      >
+        <TicketTable rows={items} />
+      </Section>
+    )
+  );
+}
+
 function LargestProjects() {
   const { t } = useTranslation();
+  const manyClusters = useHasManyClusters();
   return (
     <Section title={t('nav.projects')} actions={<Link to="/projects">{t('common.allProjects')}</Link>}>
       <QueryState query={useProjects()}>
@@ -59,7 +77,7 @@ function LargestProjects() {
               .slice(0, FEED_LENGTH)
               .map(({ cluster, name, unitSets }) => (
                 <li key={`${cluster}/${name}`}>
-                  <Link to={projectPath(cluster, name)}>{name}</Link>
+                  <Link to={projectPath(cluster, name)}>{manyClusters ? `${cluster} / ${name}` : name}</Link>
                   <span className="upm-subtle">{t('common.databaseCount', { count: unitSets })}</span>
                 </li>
               ))}
@@ -115,6 +133,7 @@ export default function OverviewPage() {
         actions={<CreateDatabaseButton />}
       />
       <UnreachableClusters clusters={problems.data?.unreachableClusters ?? []} />
+      <AwaitingTickets />
       <QueryState
         query={problems}
         isEmpty={({ counts }) => HEALTHS.every((health) => counts[health] === 0)}

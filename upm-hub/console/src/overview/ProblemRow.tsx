@@ -2,12 +2,13 @@ import { Label } from '@patternfly/react-core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import type { DatabaseProblem } from '../api';
+import { LastSeen } from '../shared/ClusterChoice';
+import { useHasManyClusters } from '../shared/clusters';
 import { ConcernList } from '../shared/ConcernList';
 import { HealthLabel } from '../shared/HealthLabel';
 import { LinkButton } from '../shared/LinkButton';
 import { databasePath } from '../shared/paths';
 import { Time } from '../shared/Time';
-import { useHasManyClusters } from '../shared/Toolbar';
 
 const SHOWN_CONCERNS = 1;
 
@@ -26,6 +27,7 @@ export function ProblemRow({ problem: { unitSet, writable, concerns } }: { probl
             {manyClusters && `${unitSet.cluster} / `}
             {unitSet.project} · {unitSet.engine} {unitSet.version}
           </p>
+          {unitSet.stale && <LastSeen cluster={unitSet.cluster} />}
           {unitSet.since && concerns.length === 0 && (
             <p className="upm-subtle upm-small">
               {t('concern.since')} <Time value={unitSet.since} />

@@ -4,19 +4,18 @@ import PlusIcon from '@patternfly/react-icons/dist/esm/icons/plus-icon';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
-import { listPlugins, type Plugin } from '../api';
+import type { Plugin } from '../api';
 import { useAccess } from '../shared/access';
 import { ActionButton } from '../shared/ActionButton';
+import { useClusterChoice } from '../shared/ClusterChoice';
 import { DataTable } from '../shared/DataTable';
 import { Dialog } from '../shared/Dialog';
 import { EngineName } from '../shared/EngineName';
 import { NONE } from '../shared/format';
-import { keys } from '../shared/keys';
 import { PageHeader } from '../shared/PageHeader';
-import { useApi } from '../shared/queries';
+import { usePlugins } from '../shared/queries';
 import { Empty, QueryState } from '../shared/QueryState';
 import { Facts, Section } from '../shared/Section';
-import { useClusterChoice } from '../shared/Toolbar';
 import { Guard } from '../shell/Guard';
 import { InstallDialog, RemoveDialog, RollbackDialog, UpgradeDialog } from './dialogs';
 
@@ -72,7 +71,7 @@ const DIALOGS = {
 function Plugins({ cluster, selector }: Pick<ReturnType<typeof useClusterChoice>, 'cluster' | 'selector'>) {
   const { t } = useTranslation();
   const denied = useAccess(cluster).lacks('managePlugins');
-  const plugins = useApi(keys.plugins(cluster), (signal) => listPlugins({ path: { cluster }, signal }));
+  const plugins = usePlugins(cluster);
   const [installing, setInstalling] = useState(false);
   const [open, setOpen] = useState<{ dialog: keyof typeof DIALOGS; plugin: Plugin }>();
   const OpenDialog = open && DIALOGS[open.dialog];
@@ -169,7 +168,9 @@ function Plugins({ cluster, selector }: Pick<ReturnType<typeof useClusterChoice>
                   kind: 'number',
                   cell: ({ engine, unitSets }) =>
                     engine && unitSets ? (
-                      <Link to={`/databases?${new URLSearchParams({ engine })}`}>{unitSets}</Link>
+                      <Link to={`/databases?${new URLSearchParams(selector ? { cluster, engine } : { engine })}`}>
+                        {unitSets}
+                      </Link>
                     ) : (
                       unitSets
                     ),
@@ -192,7 +193,7 @@ export default function PluginsPage() {
   return (
     <QueryState query={query}>
       {() => (
-        <Guard title={t('nav.plugins')} permission="readPlugins" cluster={cluster}>
+        <Guard title={t('nav.plugins')} permission="readPlugins" cluster={cluster} selector={selector}>
           <Plugins cluster={cluster} selector={selector} />
         </Guard>
       )}

@@ -4,12 +4,15 @@ import { Link, useNavigate, useParams } from 'react-router';
 import { deleteProject, listUnitSets, type Project } from '../api';
 import { CreateDatabaseButton } from '../databases/CreateDatabaseButton';
 import { DatabaseTable } from '../databases/DatabaseTable';
+import { UnreachableClusters } from '../databases/UnreachableClusters';
 import { useAccess } from '../shared/access';
 import { ActionButton } from '../shared/ActionButton';
 import { Alert } from '../shared/Alert';
 import { ChangeDialog } from '../shared/ChangeDialog';
+import { useClusterDenial, useJoinedClusters } from '../shared/clusters';
 import { buildFilter } from '../shared/filter';
 import { keys } from '../shared/keys';
+import { LabelList, labelTexts } from '../shared/Labels';
 import { LinkButton } from '../shared/LinkButton';
 import { PageHeader } from '../shared/PageHeader';
 import { useApi, useProjects } from '../shared/queries';
@@ -17,12 +20,16 @@ import { Empty, QueryState } from '../shared/QueryState';
 import { Section } from '../shared/Section';
 import { BackupStores } from './BackupStores';
 import { DeletedDatabases } from './DeletedDatabases';
+import { ProjectSettingsDialog } from './ProjectSettingsDialog';
 import { ProjectStatus } from './ProjectStatus';
 
 function ProjectView({ project }: { project: Project }) {
   const { t } = useTranslation();
   const navigate = useNavigate();
   const { lacks } = useAccess(project.cluster);
+  const clusters = useJoinedClusters();
+  const unreachable = useClusterDenial()(project.cluster);
+  const [editing, setEditing] = useState(false);
   const [deleting, setDeleting] = useState(false);
   const path = { cluster: project.cluster, project: project.name };
   const query = { filter: buildFilter('', path), limit: 10 };
@@ -31,9 +38,17 @@ function ProjectView({ project }: { project: Project }) {
   const actions = (
     <>
       {project.permissions.includes('grantRoles') && (
-        <LinkButton variant="secondary" to={`/users/roles?${new URLSearchParams({ project: project.name })}`}>
+        <LinkButton
+          variant="secondary"
+          to={`/users/roles?${new URLSearchParams(clusters.length > 1 ? path : { project: project.name })}`}
+        >
           {t('users.tabs.roles')}
         </LinkButton>
+      )}
+      {project.declared && (
+        <ActionButton variant="secondary" disabledReason={lacks('manageProjects')} onClick={() => setEditing(true)}>
+          {t('projects.settings')}
+        </ActionButton>
       )}
       {project.declared && (
         <ActionButton
@@ -54,8 +69,15 @@ function ProjectView({ project }: { project: Project }) {
         title={project.name}
         status={<ProjectStatus project={project} />}
         parents={[{ label: t('nav.projects'), to: '/projects' }]}
+        description={
+          <div className="upm-row">
+            {clusters.length > 1 && t('cluster.named', { cluster: project.cluster })}
+            {labelTexts(project.labels).length > 0 && <LabelList labels={project.labels} />}
+          </div>
+        }
         actions={actions}
       />
+      <UnreachableClusters clusters={clusters.filter(({ name }) => name === project.cluster)} />
       {!project.ready && project.message && <Alert variant="warning" isInline component="p" title={project.message} />}
       <Section
         title={t('nav.databases')}
@@ -71,8 +93,9 @@ function ProjectView({ project }: { project: Project }) {
           {({ items }) => <DatabaseTable rows={items} />}
         </QueryState>
       </Section>
-      <BackupStores path={path} cannotOwn={cannotOwn} />
-      <DeletedDatabases path={path} cannotOwn={cannotOwn} />
+      {!unreachable && <BackupStores path={path} cannotOwn={cannotOwn} />}
+      {!unreachable && <DeletedDatabases path={path} cannotOwn={cannotOwn} />}
+      {editing && <ProjectSettingsDialog project={project} onClose={() => setEditing(false)} />}
       {deleting && (
         <ChangeDialog
           title={t('projects.deleteNamed', { name: project.name })}

@@ -3,54 +3,59 @@ import PlusIcon from '@patternfly/react-icons/dist/esm/icons/plus-icon';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
-import { useAccess } from '../shared/access';
+import { UnreachableClusters } from '../databases/UnreachableClusters';
+import { useCanInAnyCluster } from '../shared/access';
 import { ActionButton } from '../shared/ActionButton';
+import { ClusterFilter, LastSeen, useClusterChoice } from '../shared/ClusterChoice';
+import { useFindUnreachable, useJoinedClusters } from '../shared/clusters';
 import { DataTable } from '../shared/DataTable';
 import { matchesWords } from '../shared/filter';
+import { LabelList, labelTexts } from '../shared/Labels';
 import { PageHeader } from '../shared/PageHeader';
 import { projectPath } from '../shared/paths';
 import { useProjects } from '../shared/queries';
 import { Empty, QueryState } from '../shared/QueryState';
 import { Section } from '../shared/Section';
-import { SearchBox, useClusterChoice, useUrlState } from '../shared/Toolbar';
+import { SearchBox, useUrlState } from '../shared/Toolbar';
 import { rolesOf } from '../users/roles';
 import { CreateProjectDialog } from './CreateProjectDialog';
 import { ProjectStatus } from './ProjectStatus';
 
 export default function ProjectsPage() {
   const { t } = useTranslation();
-  const { cluster, selector } = useClusterChoice();
-  const { can, lacks } = useAccess(cluster || undefined);
-  const search = useUrlState().bind('q');
+  const { cluster } = useClusterChoice();
+  const clusters = useJoinedClusters();
+  const findUnreachable = useFindUnreachable();
+  const canCreate = useCanInAnyCluster('manageProjects');
+  const { get, bind } = useUrlState();
+  const search = bind('q');
   const projects = useProjects();
   const [creating, setCreating] = useState(false);
   const rows =
     projects.data?.items.filter(
-      (project) => (!selector || project.cluster === cluster) && matchesWords(search.value, project.name),
+      (project) =>
+        (!get('cluster') || project.cluster === get('cluster')) &&
+        matchesWords(search.value, project.name, ...labelTexts(project.labels)),
     ) ?? [];
   const create = (
-    <ActionButton icon={<PlusIcon />} disabledReason={lacks('manageProjects')} onClick={() => setCreating(true)}>
+    <ActionButton
+      icon={<PlusIcon />}
+      disabledReason={!canCreate && t('needs.manageProjects')}
+      onClick={() => setCreating(true)}
+    >
       {t('projects.create')}
     </ActionButton>
   );
   return (
     <>
-      <PageHeader
-        title={t('nav.projects')}
-        description={t('projects.description')}
-        actions={
-          <>
-            {selector}
-            {create}
-          </>
-        }
-      />
+      <PageHeader title={t('nav.projects')} description={t('projects.description')} actions={create} />
+      <UnreachableClusters clusters={clusters} />
       <Section>
         <QueryState
           query={projects}
           empty={
             <Empty title={t('projects.none')} icon={FolderIcon}>
-              {can('manageProjects') ? t('projects.noneHelp') : t('databases.noRoleHelp')}
+              {canCreate ? t('projects.noneHelp') : t('databases.noRoleHelp')}
             </Empty>
           }
         >
@@ -58,6 +63,7 @@ export default function ProjectsPage() {
             <>
               <div className="upm-toolbar" role="search">
                 <SearchBox {...search} label={t('projects.search')} />
+                <ClusterFilter />
               </div>
               {rows.length === 0 ? (
                 <Empty title={t('common.noMatch')} />
@@ -66,19 +72,26 @@ export default function ProjectsPage() {
                   label={t('nav.projects')}
                   rows={rows}
                   rowKey={(project) => `${project.cluster}/${project.name}`}
+                  isMuted={(project) => Boolean(findUnreachable(project.cluster))}
                   columns={[
                     {
                       title: t('common.name'),
                       cell: (project) => <Link to={projectPath(project.cluster, project.name)}>{project.name}</Link>,
                     },
+                    clusters.length > 1 && { title: t('common.cluster'), cell: (project) => project.cluster },
                     {
                       title: t('common.status'),
                       cell: (project) => (
                         <div className="upm-row">
                           <ProjectStatus project={project} />
                           {!project.ready && project.message}
+                          <LastSeen cluster={project.cluster} />
                         </div>
                       ),
+                    },
+                    rows.some(({ labels }) => labelTexts(labels).length > 0) && {
+                      title: t('nodes.labels'),
+                      cell: (project) => <LabelList labels={project.labels} />,
                     },
                     {
                       title: t('projects.yourRole'),

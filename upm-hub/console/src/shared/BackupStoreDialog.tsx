@@ -43,6 +43,7 @@ export function BackupStoreDialog({ cluster, project, onCreated, onClose }: Prop
       submitLabel={t('common.create')}
       request={(options) => createBackupStore({ path: { cluster, project }, body, ...options })}
       onDone={(change) => onCreated?.(change.created?.kind === 'BackupStore' ? change.created.name : body.name)}
+      staysOnPage={Boolean(onCreated)}
       onClose={onClose}
     >
       <div className="upm-fields">

@@ -4,10 +4,13 @@ import { useId, useState, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Change, FieldError } from '../api';
 import { ActionButton } from './ActionButton';
+import { isEmergency, NO_JUSTIFICATION, requestLabel } from './approval';
+import { ApprovalFields } from './ApprovalFields';
 import { useApplyChange, type ChangeRequest } from './change';
 import { ChangePreview } from './ChangePreview';
 import { Dialog } from './Dialog';
 import { TextField } from './Field';
+import { useForm } from './form';
 import { findObstacle } from './obstacle';
 import { Loading } from './QueryState';
 
@@ -21,8 +24,10 @@ export interface ChangeDialogProps {
   incomplete?: string | false;
   /** Called for the dry run, and again for the change: `(options) => createBackup({ path, body, ...options })`. */
   request: ChangeRequest;
-  /** Called after onClose if the change was made. */
+  /** Called after onClose if the change was made. If it became a ticket, the dialog opens that instead. */
   onDone?: (change: Change) => void;
+  /** Only links to a new ticket, because the page behind the dialog has unsaved input. */
+  staysOnPage?: boolean;
   onClose: () => void;
   /** The form. Fields show their errors by themselves. Without a form, the dialog starts with the review. */
   children?: ReactNode | ((errors: FieldError[]) => ReactNode);
@@ -37,11 +42,14 @@ export function ChangeDialog({
   incomplete,
   request,
   onDone,
+  staysOnPage,
   onClose,
   children,
 }: ChangeDialogProps) {
   const { t } = useTranslation();
   const [typed, setTyped] = useState('');
+  const justificationForm = useForm(NO_JUSTIFICATION);
+  const justification = justificationForm.values;
   const hasForm = Boolean(children);
   const dryRun = async (send: ChangeRequest) => (await send({ query: { dryRun: true } })).data;
   const onSubmit = useMutation({ mutationFn: dryRun });
@@ -53,23 +61,31 @@ export function ChangeDialog({
     staleTime: Infinity,
   });
   // What is applied is what was reviewed, even if the user kept typing during the dry run.
-  const apply = useApplyChange(onSubmit.variables ?? request, (change) => {
-    onClose();
-    onDone?.(change);
+  const apply = useApplyChange(onSubmit.variables ?? request, {
+    onDone: (change) => {
+      onClose();
+      onDone?.(change);
+    },
+    onRequested: (openTicket) => {
+      onClose();
+      if (!staysOnPage) openTicket();
+    },
   });
 
   const planned = hasForm ? onSubmit.data : onOpen.data;
   const error = apply.error ?? (hasForm ? onSubmit.error : onOpen.error);
   const busy = onSubmit.isPending || onOpen.isFetching || apply.isPending;
-  const obstacle = planned && findObstacle(planned, typed);
+  const obstacle = planned && findObstacle(planned, typed, justification);
   const disabledReason = planned
     ? obstacle && t(obstacle, { text: planned.confirmation, tool: planned.managedBy })
     : incomplete;
-  const risky = danger || planned?.mayLoseData;
+  const risky = danger || planned?.mayLoseData || isEmergency(planned?.approval, justification);
+  const requesting = requestLabel(planned?.approval, justification);
+  const applyLabel = requesting ? t(requesting) : submitLabel;
 
   function submit() {
     if (busy || disabledReason) return;
-    if (planned) apply.mutate(planned);
+    if (planned) apply.mutate({ planned, justification });
     else if (hasForm) onSubmit.mutate(request);
     else void onOpen.refetch();
   }
@@ -90,7 +106,7 @@ export function ChangeDialog({
           isLoading={busy || undefined}
           disabledReason={disabledReason}
         >
-          {planned ? submitLabel : !hasForm && error ? t('common.retry') : t('change.review')}
+          {planned ? applyLabel : !hasForm && error ? t('common.retry') : t('change.review')}
         </ActionButton>
       )}
       {planned && hasForm && (
@@ -115,6 +131,9 @@ export function ChangeDialog({
       {!planned && !hasForm && !error && <Loading />}
       {planned && (
         <ChangePreview change={planned}>
+          {planned.approval && !planned.managedBy && (
+            <ApprovalFields needs={planned.approval} form={justificationForm} />
+          )}
           {planned.confirmation && !planned.managedBy && (
             <TextField
               name="confirm"

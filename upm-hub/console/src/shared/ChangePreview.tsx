@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Change, ObjectPlan, UnitPlan } from '../api';
 import { Alert } from './Alert';
-import { CodeBlock, CommandLine, Diff } from './CommandLine';
+import { CodeBlock, Diff, SameCommand } from './CommandLine';
 import { DataTable } from './DataTable';
 import { NONE } from './format';
 
@@ -80,16 +80,11 @@ function ObjectPlanView({ plan }: { plan: ObjectPlan }) {
   );
 }
 
-interface Props {
-  change: Change;
-  /** Shows the YAML without a click. */
-  expandYaml?: boolean;
-  /** Shown between the warnings and the plan. */
-  children?: ReactNode;
-}
+/** A dry run, or a step of a ticket's plan. */
+type PlannedChange = Omit<Change, 'state'>;
 
-/** Shows what a dry run found: risks first, then the plan, then how to do the same without the console. */
-export function ChangePreview({ change, expandYaml = false, children }: Props) {
+/** What the user must know before the change is made. */
+export function ChangeRisks({ change }: { change: PlannedChange }) {
   const { t } = useTranslation();
   const problems = change.plan.flatMap((object) => object.problems);
   const paragraphs = (texts: string[]) =>
@@ -99,8 +94,7 @@ export function ChangePreview({ change, expandYaml = false, children }: Props) {
       </p>
     ));
   return (
-    <div className="upm-stack">
-      <p className="upm-message upm-lead">{change.summary}</p>
+    <>
       {problems.length > 0 && (
         <Alert variant="danger" isInline component="p" title={t('change.refused')}>
           {paragraphs(problems)}
@@ -117,7 +111,21 @@ export function ChangePreview({ change, expandYaml = false, children }: Props) {
           {t('change.commitInstead')}
         </Alert>
       )}
-      {children}
+    </>
+  );
+}
+
+interface Props {
+  change: PlannedChange;
+  /** Shows the YAML without a click. */
+  expandYaml?: boolean;
+}
+
+/** The plan of each object, and how to do the same without the console. */
+export function ChangeDetails({ change, expandYaml = false }: Props) {
+  const { t } = useTranslation();
+  return (
+    <>
       {change.plan.map((plan, index) => (
         <ObjectPlanView key={index} plan={plan} />
       ))}
@@ -129,8 +137,7 @@ export function ChangePreview({ change, expandYaml = false, children }: Props) {
       )}
       {change.command && !change.managedBy && (
         <div className="upm-stack upm-tight">
-          <span className="upm-subtle upm-small">{t('change.command')}</span>
-          <CommandLine command={change.command} />
+          <SameCommand command={change.command} />
           {change.command.includes('manifest.yaml') && (
             <span className="upm-subtle upm-small">
               {t(change.manifest?.includes('(hidden)') ? 'change.saveWithSecrets' : 'change.saveManifest')}
@@ -138,6 +145,18 @@ export function ChangePreview({ change, expandYaml = false, children }: Props) {
           )}
         </div>
       )}
+    </>
+  );
+}
+
+/** Shows what a dry run found: risks first, then the children, then the details. */
+export function ChangePreview({ change, expandYaml, children }: Props & { children?: ReactNode }) {
+  return (
+    <div className="upm-stack">
+      <p className="upm-message upm-lead">{change.summary}</p>
+      <ChangeRisks change={change} />
+      {children}
+      <ChangeDetails change={change} expandYaml={expandYaml} />
     </div>
   );
 }

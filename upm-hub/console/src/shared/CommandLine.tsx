@@ -58,6 +58,17 @@ export function CommandLine({ command, label }: { command: string; label?: strin
   );
 }
 
+/** The command that does the same as the page or dialog. */
+export function SameCommand({ command }: { command: string }) {
+  const { t } = useTranslation();
+  return (
+    <div className="upm-stack upm-tight">
+      <span className="upm-subtle upm-small">{t('change.command')}</span>
+      <CommandLine command={command} />
+    </div>
+  );
+}
+
 /** Several lines, such as YAML, with a button that copies them. */
 export function CodeBlock({ text, label }: { text: string; label: string }) {
   return (

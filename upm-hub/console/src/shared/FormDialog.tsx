@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ActionButton } from './ActionButton';
 import { Dialog } from './Dialog';
+import { useIdempotentWrite, type IdempotencyHeaders } from './idempotency';
 import { refreshAll } from './queries';
 import { notify } from './Toasts';
 
@@ -11,9 +12,13 @@ interface Props<T> {
   title: string;
   submitLabel: string;
   danger?: boolean;
+  size?: 'small' | 'medium' | 'large';
+  /** Replaces "Cancel", where that could be mistaken for the action. */
+  closeLabel?: string;
   /** Why the form cannot be submitted yet. */
   incomplete?: string | false;
-  request: () => Promise<{ data: T }>;
+  /** Pass the headers on if the operation takes an idempotency key. */
+  request: (headers: IdempotencyHeaders) => Promise<{ data: T }>;
   /** Reported after a success. */
   doneMessage?: string;
   onDone?: (result: T) => void;
@@ -26,6 +31,8 @@ export function FormDialog<T>({
   title,
   submitLabel,
   danger,
+  size = 'small',
+  closeLabel,
   incomplete,
   request,
   doneMessage,
@@ -34,8 +41,9 @@ export function FormDialog<T>({
   children,
 }: Props<T>) {
   const { t } = useTranslation();
+  const send = useIdempotentWrite();
   const write = useMutation({
-    mutationFn: request,
+    mutationFn: () => send(request),
     onSuccess: ({ data }) => {
       if (doneMessage) notify({ title: doneMessage });
       refreshAll();
@@ -45,8 +53,7 @@ export function FormDialog<T>({
   });
   return (
     <Dialog
-      {...{ title, danger, onClose }}
-      size="small"
+      {...{ title, danger, size, onClose }}
       error={write.error}
       onSubmit={() => !write.isPending && !incomplete && write.mutate()}
       footer={(form) => (
@@ -61,7 +68,7 @@ export function FormDialog<T>({
             {submitLabel}
           </ActionButton>
           <Button variant="link" onClick={onClose}>
-            {t('common.cancel')}
+            {closeLabel ?? t('common.cancel')}
           </Button>
         </>
       )}

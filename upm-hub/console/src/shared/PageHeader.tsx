@@ -13,6 +13,8 @@ interface Props {
   title: string;
   /** The title of the browser's tab, if it differs. */
   documentTitle?: string;
+  /** The end of the breadcrumb, if it differs. */
+  breadcrumb?: string;
   /** Shown beside the title. */
   status?: ReactNode;
   description?: ReactNode;
@@ -21,7 +23,7 @@ interface Props {
 }
 
 /** The heading of a page. The shell pads a page, and puts a gap between its top-level elements. */
-export function PageHeader({ title, documentTitle, status, description, actions, parents }: Props) {
+export function PageHeader({ title, documentTitle, breadcrumb, status, description, actions, parents }: Props) {
   const { t } = useTranslation();
   usePageTitle(documentTitle ?? title);
   return (
@@ -38,7 +40,7 @@ export function PageHeader({ title, documentTitle, status, description, actions,
               )}
             />
           ))}
-          <BreadcrumbItem isActive>{title}</BreadcrumbItem>
+          <BreadcrumbItem isActive>{breadcrumb ?? title}</BreadcrumbItem>
         </Breadcrumb>
       )}
       <div className="upm-row upm-spread">

@@ -1,11 +1,13 @@
 import { AlertActionCloseButton, AlertGroup } from '@patternfly/react-core';
 import { useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Link } from 'react-router';
 import { Alert } from './Alert';
 
 interface Toast {
   title: string;
   detail?: string;
+  link?: { to: string; label: string };
   variant?: 'success' | 'info' | 'warning' | 'danger';
   /** It is shown until it is dismissed, as errors always are. */
   stays?: boolean;
@@ -37,7 +39,7 @@ export function Toasts() {
   const shown = useSyncExternalStore(subscribe, () => toasts);
   return (
     <AlertGroup isToast isLiveRegion hasAnimations={false} className="upm-toasts">
-      {shown.map(({ id, title, detail, stays, variant = 'success' }) => (
+      {shown.map(({ id, title, detail, link, stays, variant = 'success' }) => (
         <Alert
           key={id}
           variant={variant}
@@ -48,6 +50,7 @@ export function Toasts() {
           actionClose={<AlertActionCloseButton aria-label={t('common.dismiss')} onClose={() => dismiss(id)} />}
         >
           {detail && <p className="upm-message">{detail}</p>}
+          {link && <Link to={link.to}>{link.label}</Link>}
         </Alert>
       ))}
     </AlertGroup>

@@ -4,7 +4,6 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useLocation, useSearchParams } from 'react-router';
 import type { Option } from './Field';
-import { useClusters } from './queries';
 
 /** Keeps a list's filters in the URL, so that it can be sent to a colleague. A change returns to the first page. */
 export function useUrlState() {
@@ -66,28 +65,6 @@ export function FilterSelect({ label, all, options, value, onChange }: Props & {
 }
 
 export const toOptions = (values: string[]): Option[] => [...new Set(values)].map((value) => ({ value, label: value }));
-
-/** Returns the cluster in the URL or else the hub's own, and a selector if there is more than one. */
-export function useClusterChoice() {
-  const { t } = useTranslation();
-  const query = useClusters();
-  const { value, onChange } = useUrlState().bind('cluster');
-  const clusters = query.data?.items ?? [];
-  const cluster = value || (clusters.find(({ local }) => local) ?? clusters[0])?.name || '';
-  const selector = clusters.length > 1 && (
-    <div>
-      <FilterSelect
-        label={t('common.cluster')}
-        options={toOptions(clusters.map(({ name }) => name))}
-        value={cluster}
-        onChange={onChange}
-      />
-    </div>
-  );
-  return { query, cluster, selector };
-}
-
-export const useHasManyClusters = () => (useClusters().data?.items.length ?? 0) > 1;
 
 /** Pages through a list whose cursor is in the URL. Cursors only lead forward, so the history keeps the way back. */
 export function Pager({ nextCursor, summary }: { nextCursor?: string; summary?: string }) {

@@ -20,8 +20,13 @@ export const keys = {
   engines: (cluster: string, ...rest: unknown[]) => ['engines', cluster, ...rest],
   plugins: (cluster: string) => ['plugins', cluster],
   clusters: (...rest: unknown[]) => ['clusters', ...rest],
+  /** It counts each cluster's databases. */
+  clusterList: ['clusters', { list: true }] as const,
   users: (...rest: unknown[]) => ['users', ...rest],
   audit: (...rest: unknown[]) => ['audit', ...rest],
+  tickets: (...rest: unknown[]) => ['tickets', ...rest],
+  /** Workflows, approval rules and webhooks. */
+  approvals: (...rest: unknown[]) => ['approvals', ...rest],
 };
 
 const everything = () => [
@@ -33,6 +38,8 @@ const everything = () => [
   keys.clusters(),
   keys.users(),
   keys.audit(),
+  keys.tickets(),
+  keys.approvals(),
 ];
 
 /** Returns the prefixes of the queries that an event of the stream makes stale. */
@@ -40,7 +47,13 @@ export function staleKeys(eventKey: string): QueryKey[] {
   const [kind, cluster = '', project = '', name = ''] = eventKey.split('/');
   switch (kind) {
     case 'unitsets':
-      return [keys.unitSet({ cluster, project, name }), keys.fleet(), keys.projects('list'), keys.plugins(cluster)];
+      return [
+        keys.unitSet({ cluster, project, name }),
+        keys.fleet(),
+        keys.projects('list'),
+        keys.plugins(cluster),
+        keys.clusterList,
+      ];
     case 'projects':
       return [keys.projects(), keys.fleet()];
     case 'engines':
@@ -48,6 +61,10 @@ export function staleKeys(eventKey: string): QueryKey[] {
       return [keys.engines(cluster), keys.plugins(cluster)];
     case 'audit':
       return [keys.audit()];
+    case 'tickets':
+      return [keys.tickets()];
+    case 'approvals':
+      return [keys.approvals()];
     default:
       // Users' roles and a cluster's reachability affect every page.
       return everything();

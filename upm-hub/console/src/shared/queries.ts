@@ -1,4 +1,11 @@
-import { QueryClient, useQuery, type QueryKey, type UseQueryOptions } from '@tanstack/react-query';
+import {
+  keepPreviousData,
+  QueryClient,
+  queryOptions,
+  useQuery,
+  type QueryKey,
+  type UseQueryOptions,
+} from '@tanstack/react-query';
 import {
   getEngine,
   getPermissions,
@@ -6,8 +13,12 @@ import {
   listBackupStores,
   listClusters,
   listEngines,
+  listPlugins,
   listProjects,
   listStorageClasses,
+  listTickets,
+  listWorkflows,
+  type ListTicketsData,
 } from '../api';
 import { client } from '../api/client.gen';
 import { keys, staleKeys } from './keys';
@@ -61,14 +72,27 @@ export function refreshAll() {
 
 export const useSession = () => useApi(keys.session, (signal) => getSession({ signal }), { staleTime: Infinity });
 
-export const useClusters = () => useApi(keys.clusters(), (signal) => listClusters({ signal }));
+export const useClusters = () => useApi(keys.clusterList, (signal) => listClusters({ signal }));
 
-export const usePermissions = (cluster?: string, project?: string) =>
-  useApi(keys.users('permissions', cluster, project), (signal) =>
-    getPermissions({ query: { cluster, project }, signal }),
-  );
+export const permissionsQuery = (cluster?: string, project?: string) =>
+  queryOptions({
+    queryKey: keys.users('permissions', cluster, project),
+    queryFn: async ({ signal }) => (await getPermissions({ query: { cluster, project }, signal })).data,
+  });
+
+export const usePermissions = (cluster?: string, project?: string) => useQuery(permissionsQuery(cluster, project));
 
 export const useProjects = () => useApi(keys.projects('list'), (signal) => listProjects({ signal }));
+
+export const useTickets = (query: ListTicketsData['query']) =>
+  useApi(keys.tickets('list', query), (signal) => listTickets({ query, signal }), {
+    placeholderData: keepPreviousData,
+  });
+
+/** The newest tickets that the user can approve or review now. */
+export const useAwaitingTickets = () => useTickets({ view: 'awaiting', limit: 5 });
+
+export const useWorkflows = () => useApi(keys.approvals('workflows'), (signal) => listWorkflows({ signal }));
 
 export const useEngines = (cluster: string) =>
   useApi(keys.engines(cluster), (signal) => listEngines({ path: { cluster }, signal }), { enabled: cluster !== '' });
@@ -79,6 +103,9 @@ export const useEngine = (cluster: string, engine: string, pluginVersion?: strin
     (signal) => getEngine({ path: { cluster, engine }, query: { pluginVersion }, signal }),
     { enabled: engine !== '' },
   );
+
+export const usePlugins = (cluster: string) =>
+  useApi(keys.plugins(cluster), (signal) => listPlugins({ path: { cluster }, signal }), { enabled: cluster !== '' });
 
 export const useStorageClasses = (cluster: string) =>
   useApi(keys.clusters(cluster, 'storage-classes'), (signal) => listStorageClasses({ path: { cluster }, signal }));

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Change } from '../api';
+import { requestLabel, toJustificationFields } from './approval';
 import { findObstacle } from './obstacle';
 import { buildFilter, matchesWords } from './filter';
 import { toList, toMap } from './form';
@@ -7,6 +8,7 @@ import { formatBytes, formatDuration, formatRelative } from './format';
 import { keys, staleKeys } from './keys';
 import { databasePath, safeNextPath } from './paths';
 import { fieldMessages, toApiError } from './problem';
+import { option, upmCommand } from './shellWords';
 
 describe('formatting', () => {
   test.each([
@@ -129,6 +131,30 @@ describe('a planned change', () => {
   });
 });
 
+describe('a change that needs approval', () => {
+  const needs = (approvals: number, emergencyAllowed: boolean) => ({
+    requirements: [{ rule: 'production', approvals, approvedBy: [] }],
+    emergencyAllowed,
+    warnings: [],
+  });
+  const emergency = { reason: ' ', emergency: true };
+
+  test('is an emergency only while that is allowed, and then needs a reason', () => {
+    const change: Change = { state: 'planned', summary: '', command: '', warnings: [], mayLoseData: false, plan: [] };
+    expect(findObstacle({ ...change, approval: needs(1, true) }, '', emergency)).toBe('approval.reasonMissing');
+    expect(toJustificationFields(needs(1, true), emergency).emergency).toBe(true);
+    expect(toJustificationFields(needs(1, false), emergency).emergency).toBeUndefined();
+    expect(requestLabel(needs(1, false), emergency)).toBe('approval.request');
+    expect(requestLabel(needs(0, false), emergency)).toBe('approval.schedule');
+  });
+});
+
+test("a command keeps a user's text as one word", () => {
+  expect(upmCommand('ticket', 'reject', 7, option('--digest', ' '), option('--comment', "it's $HOME; no"))).toBe(
+    `upm ticket reject 7 --comment 'it'\\''s $HOME; no'`,
+  );
+});
+
 describe('an event of the stream', () => {
   test('makes one database and the lists stale, but not another database', () => {
     const stale = staleKeys('unitsets/local/shop/orders');
@@ -138,6 +164,6 @@ describe('an event of the stream', () => {
   });
 
   test('of an unknown kind makes everything stale', () => {
-    expect(staleKeys('tickets/7')).toEqual(staleKeys('all'));
+    expect(staleKeys('invoices/7')).toEqual(staleKeys('all'));
   });
 });

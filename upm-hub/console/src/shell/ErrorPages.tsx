@@ -2,6 +2,7 @@ import { Button } from '@patternfly/react-core';
 import ExclamationCircleIcon from '@patternfly/react-icons/dist/esm/icons/exclamation-circle-icon';
 import LockIcon from '@patternfly/react-icons/dist/esm/icons/lock-icon';
 import SearchIcon from '@patternfly/react-icons/dist/esm/icons/search-icon';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { LinkButton } from '../shared/LinkButton';
 import { PageHeader } from '../shared/PageHeader';
@@ -25,11 +26,11 @@ export function NotFoundPage() {
 }
 
 /** @param needs the sentence that names the role that the page needs */
-export function ForbiddenPage({ title, needs }: { title: string; needs: string }) {
+export function ForbiddenPage({ title, needs, actions }: { title: string; needs: string; actions?: ReactNode }) {
   const { t } = useTranslation();
   return (
     <>
-      <PageHeader title={title} />
+      <PageHeader title={title} actions={actions} />
       <Section>
         <Empty
           title={t('problem.title.forbidden')}

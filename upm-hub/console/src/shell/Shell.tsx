@@ -41,8 +41,11 @@ function SignOutButton() {
 /** Starts each page at its top, for the eye and for the keyboard. Tabs within a page keep the focus. */
 function useFocusOnNewPage() {
   const main = useRef<HTMLElement>(null);
-  const segments = useLocation().pathname.split('/');
-  const page = segments.slice(0, segments[1] === 'users' ? 2 : 5).join('/');
+  const { pathname, search } = useLocation();
+  const segments = pathname.split('/');
+  const path = segments.slice(0, ['users', 'approvals'].includes(segments[1] ?? '') ? 2 : 5).join('/');
+  // Each workflow's form is a page of its own.
+  const page = path === '/tickets/new' ? `${path}/${new URLSearchParams(search).get('workflow')}` : path;
   const previous = useRef(page);
   useEffect(() => {
     if (previous.current === page) return;

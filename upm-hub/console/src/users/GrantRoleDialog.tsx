@@ -4,48 +4,49 @@ import { grantRole, type NewRoleBinding } from '../api';
 import { useAccess } from '../shared/access';
 import { ChangeDialog } from '../shared/ChangeDialog';
 import { ChoiceField } from '../shared/ChoiceField';
+import { ClusterField, useDefaultCluster } from '../shared/ClusterChoice';
+import { useClusterDenial } from '../shared/clusters';
 import { SelectField, TextField } from '../shared/Field';
 import { useForm } from '../shared/form';
-import { useClusters } from '../shared/queries';
+import { toOptions } from '../shared/Toolbar';
 import { useGroups, useUsers } from './queries';
 import { ROLES } from './roles';
 
-interface Props extends Partial<Pick<NewRoleBinding, 'subjectKind' | 'subject' | 'project'>> {
+interface Props extends Partial<Pick<NewRoleBinding, 'subjectKind' | 'subject' | 'cluster' | 'project'>> {
   onClose: () => void;
 }
 
-export function GrantRoleDialog({ subjectKind = 'user', subject = '', project: preferred, onClose }: Props) {
+/** Stands for the whole cluster. It can't be the name of a project. */
+const ALL_PROJECTS = '*';
+
+export function GrantRoleDialog({ subjectKind = 'user', subject = '', onClose, ...preferred }: Props) {
   const { t } = useTranslation();
   const listId = useId();
-  const { can, projectsWith } = useAccess();
-  const clusters = useClusters().data?.items ?? [];
   const known = { user: useUsers().data?.items, group: useGroups().data?.items };
-  const { values, bind } = useForm<Pick<NewRoleBinding, 'subjectKind' | 'subject' | 'role'> & { scope: string }>({
+  const { values, bind } = useForm<Omit<NewRoleBinding, 'project'> & { project: string }>({
     subjectKind,
     subject,
-    scope: '',
+    cluster: preferred.cluster ?? '',
+    project: preferred.project ?? '',
     role: 'viewer',
   });
-  // A scope is CLUSTER/PROJECT, or CLUSTER alone. The narrow ones come first, so that the default grants little.
+  const defaultCluster = useDefaultCluster();
+  const cluster = values.cluster || defaultCluster;
+  const { can, projectsWith } = useAccess(cluster || undefined);
+  const unreachable = useClusterDenial()(cluster);
+  // The projects come first, so that the default grants little.
   const scopes = [
-    ...projectsWith('grantRoles').map(({ cluster, name }) => ({
-      value: `${cluster}/${name}`,
-      label: clusters.length > 1 ? `${cluster} / ${name}` : name,
-    })),
-    ...(can('grantRoles') ? clusters : []).map(({ name }) => ({
-      value: name,
-      label: t('roles.wholeCluster', { cluster: name }),
-    })),
+    ...toOptions(projectsWith('grantRoles').flatMap((project) => (project.cluster === cluster ? project.name : []))),
+    ...(can('grantRoles') ? [{ value: ALL_PROJECTS, label: t('roles.wholeCluster', { cluster }) }] : []),
   ];
-  const scope =
-    values.scope || ((scopes.find(({ value }) => value.endsWith(`/${preferred}`)) ?? scopes[0])?.value ?? '');
-  const [cluster = '', project] = scope.split('/');
-  const body = { cluster, project, role: values.role, subjectKind: values.subjectKind, subject: values.subject.trim() };
+  const scope = (scopes.find(({ value }) => value === values.project) ?? scopes[0])?.value ?? '';
+  const project = scope === ALL_PROJECTS ? undefined : scope;
+  const body = { ...values, cluster, project, subject: values.subject.trim() };
   return (
     <ChangeDialog
       title={t('roles.grant')}
       submitLabel={t('roles.grant')}
-      incomplete={!scope && t('needs.grantRoles')}
+      incomplete={unreachable || (!scope && t('needs.grantRoles'))}
       request={(options) => grantRole({ body, ...options })}
       onClose={onClose}
     >
@@ -62,13 +63,8 @@ export function GrantRoleDialog({ subjectKind = 'user', subject = '', project: p
           required
           help={values.subjectKind === 'group' && t('roles.groupHelp')}
         />
-        <SelectField
-          {...bind('scope')}
-          name={['project', 'cluster']}
-          value={scope}
-          label={t('common.project')}
-          options={scopes}
-        />
+        <ClusterField {...bind('cluster')} value={cluster} />
+        <SelectField {...bind('project')} value={scope} label={t('common.project')} options={scopes} />
       </div>
       <datalist id={listId}>
         {known[values.subjectKind]?.map(({ name }) => (

@@ -3,16 +3,19 @@ import PlusIcon from '@patternfly/react-icons/dist/esm/icons/plus-icon';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { listRoleBindings, revokeRole, type RoleBinding } from '../api';
+import { UnreachableClusters } from '../databases/UnreachableClusters';
 import { useAccess } from '../shared/access';
 import { ActionButton } from '../shared/ActionButton';
 import { ChangeDialog } from '../shared/ChangeDialog';
+import { ClusterFilter } from '../shared/ClusterChoice';
+import { useClusterDenial, useJoinedClusters } from '../shared/clusters';
 import { DataTable } from '../shared/DataTable';
 import { matchesWords } from '../shared/filter';
 import { keys } from '../shared/keys';
 import { useApi } from '../shared/queries';
 import { Empty, QueryState } from '../shared/QueryState';
 import { Facts, Section } from '../shared/Section';
-import { FilterSelect, SearchBox, toOptions, useHasManyClusters, useUrlState } from '../shared/Toolbar';
+import { FilterSelect, SearchBox, toOptions, useUrlState } from '../shared/Toolbar';
 import { GrantRoleDialog } from './GrantRoleDialog';
 import { ROLES } from './roles';
 
@@ -20,22 +23,26 @@ export function RoleBindings() {
   const { t } = useTranslation();
   const { get, bind } = useUrlState();
   const { projectsWith } = useAccess();
-  const manyClusters = useHasManyClusters();
+  const clusters = useJoinedClusters();
+  const clusterDenial = useClusterDenial();
   const bindings = useApi(keys.users('role-bindings'), (signal) => listRoleBindings({ signal }));
   const [granting, setGranting] = useState(false);
   const [revoking, setRevoking] = useState<RoleBinding>();
   // A role in the whole cluster applies to every project.
   const rows =
     bindings.data?.items.filter(
-      ({ project, subject, role }) =>
+      ({ cluster, project, subject, role }) =>
+        (!get('cluster') || cluster === get('cluster')) &&
         (!get('project') || !project || project === get('project')) &&
         matchesWords(get('q'), subject, role, t(`roles.${role}`)),
     ) ?? [];
   return (
     <>
+      <UnreachableClusters clusters={clusters} />
       <Section>
         <div className="upm-toolbar">
           <SearchBox {...bind('q')} label={t('roles.search')} />
+          <ClusterFilter />
           <FilterSelect
             {...bind('project')}
             label={t('common.project')}
@@ -51,12 +58,12 @@ export function RoleBindings() {
             <DataTable
               label={t('users.tabs.roles')}
               rows={rows}
-              rowKey={({ id, subjectKind, subject }) => `${id}/${subjectKind}/${subject}`}
+              rowKey={({ cluster, id, subjectKind, subject }) => `${cluster}/${id}/${subjectKind}/${subject}`}
               columns={[
                 { title: t('common.name'), cell: ({ subject }) => <strong>{subject}</strong> },
                 { title: t('roles.kind'), cell: ({ subjectKind }) => t(`roles.kinds.${subjectKind}`) },
                 { title: t('roles.role'), cell: ({ role }) => t(`roles.${role}`) },
-                manyClusters && { title: t('common.cluster'), cell: ({ cluster }) => cluster },
+                clusters.length > 1 && { title: t('common.cluster'), cell: ({ cluster }) => cluster },
                 { title: t('common.project'), cell: ({ project }) => project ?? t('common.allProjects') },
                 {
                   title: t('common.actions'),
@@ -66,7 +73,7 @@ export function RoleBindings() {
                       variant="link"
                       size="sm"
                       isDanger
-                      disabledReason={!binding.removable && t('roles.notRemovable')}
+                      disabledReason={clusterDenial(binding.cluster) || (!binding.removable && t('roles.notRemovable'))}
                       onClick={() => setRevoking(binding)}
                     >
                       {t('common.revoke')}
@@ -81,7 +88,9 @@ export function RoleBindings() {
       <Section title={t('roles.legend')}>
         <Facts items={ROLES.map((role) => [t(`roles.${role}`), t(`roles.may.${role}`)])} />
       </Section>
-      {granting && <GrantRoleDialog project={get('project')} onClose={() => setGranting(false)} />}
+      {granting && (
+        <GrantRoleDialog cluster={get('cluster')} project={get('project')} onClose={() => setGranting(false)} />
+      )}
       {revoking && (
         <ChangeDialog
           title={t('roles.revoke', { name: revoking.subject })}

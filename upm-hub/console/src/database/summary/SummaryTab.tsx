@@ -13,6 +13,7 @@ import { CallProgress } from '../operations/CallProgress';
 import { Concerns } from './Concerns';
 import { ConnectionSection } from './ConnectionSection';
 import { isStarting } from './startup';
+import { OpenTickets } from './OpenTickets';
 import { StartupProgress } from './StartupProgress';
 import { TopologySection } from './TopologySection';
 import './summary.css';
@@ -39,6 +40,7 @@ export default function SummaryTab() {
           <RunningOperations />
         </>
       )}
+      <OpenTickets />
       <TopologySection />
       <div className="upm-db-columns">
         <ConnectionSection />

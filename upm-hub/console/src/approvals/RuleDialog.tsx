@@ -1,0 +1,148 @@
+import { useId } from 'react';
+import { useTranslation } from 'react-i18next';
+import { saveApprovalRule, type ApprovalRule, type TimeWindow } from '../api';
+import { CheckField, SelectField, TextField } from '../shared/Field';
+import { optional, useForm } from '../shared/form';
+import { FormDialog } from '../shared/FormDialog';
+import { LabelsField } from '../shared/Labels';
+import { weekdayName, WEEKDAYS } from '../shared/timeWindow';
+import { useGroups } from '../users/queries';
+import { ApplyCommand, ChecksField, useNameProblem } from './controls';
+import { toDraft, toSpec } from './ruleDraft';
+
+const APPROVAL_COUNTS = Array.from({ length: 11 }, (_, count) => String(count));
+
+function Suggestions({ id, values }: { id: string; values: string[] }) {
+  return (
+    <datalist id={id}>
+      {values.map((value) => (
+        <option key={value} value={value} />
+      ))}
+    </datalist>
+  );
+}
+
+interface WindowProps {
+  name: string;
+  label: string;
+  help: string;
+  value?: TimeWindow;
+  onChange: (window?: TimeWindow) => void;
+}
+
+/** An optional time of the week. */
+function WindowField({ name, label, help, value, onChange }: WindowProps) {
+  const { t, i18n } = useTranslation('approvals');
+  const zones = useId();
+  const initial = { from: '22:00', to: '04:00', timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone };
+  return (
+    <>
+      <CheckField
+        label={label}
+        help={help}
+        value={Boolean(value)}
+        onChange={(on) => onChange(on ? initial : undefined)}
+      />
+      {value && (
+        <div className="upm-stack" role="group" aria-label={label}>
+          <ChecksField
+            label={t('window.days')}
+            help={t('window.daysHelp')}
+            options={WEEKDAYS.map((day) => ({ value: day, label: weekdayName(day, i18n.language) }))}
+            value={value.days ?? []}
+            onChange={(days) => onChange({ ...value, days: days.length > 0 ? days : undefined })}
+          />
+          <div className="upm-fields">
+            <TextField
+              name={`${name}.from`}
+              label={t('window.from')}
+              placeholder="22:00"
+              required
+              value={value.from}
+              onChange={(from) => onChange({ ...value, from })}
+            />
+            <TextField
+              name={`${name}.to`}
+              label={t('window.to')}
+              placeholder="04:00"
+              help={t('window.toHelp')}
+              required
+              value={value.to}
+              onChange={(to) => onChange({ ...value, to })}
+            />
+            <TextField
+              name={`${name}.timeZone`}
+              label={t('create.timeZone')}
+              placeholder="UTC"
+              list={zones}
+              value={value.timeZone ?? ''}
+              onChange={(zone) => onChange({ ...value, timeZone: optional(zone) })}
+            />
+          </div>
+          <Suggestions id={zones} values={Intl.supportedValuesOf('timeZone')} />
+        </div>
+      )}
+    </>
+  );
+}
+
+export function RuleDialog({ rule, taken, onClose }: { rule?: ApprovalRule; taken: string[]; onClose: () => void }) {
+  const { t } = useTranslation('approvals');
+  const groupList = useId();
+  const groups = useGroups().data?.items ?? [];
+  const { values, bind, update } = useForm(toDraft(rule));
+  const name = values.name.trim();
+  const { error, incomplete } = useNameProblem(name, rule ? [] : taken);
+  return (
+    <FormDialog
+      title={rule ? t('rules.edit', { name }) : t('rules.add')}
+      size="large"
+      submitLabel={t('common.save')}
+      incomplete={incomplete}
+      request={(headers) => saveApprovalRule({ path: { id: name }, body: toSpec(values), headers })}
+      doneMessage={t('saved', { name })}
+      onClose={onClose}
+    >
+      <div className="upm-fields">
+        {!rule && <TextField {...bind('name')} name={['name', 'id']} label={t('common.name')} error={error} required />}
+        <TextField {...bind('description')} label={t('rules.about')} />
+      </div>
+      <fieldset className="upm-rule-part">
+        <legend>{t('rules.matches')}</legend>
+        <p className="upm-subtle">{t('rules.matchesHelp')}</p>
+        <div className="upm-fields">
+          <TextField {...bind('clusters')} label={t('nav.clusters')} help={t('rules.namesHelp')} />
+          <TextField {...bind('projects')} label={t('nav.projects')} help={t('rules.namesHelp')} />
+          <TextField {...bind('actions')} label={t('rules.actions')} help={t('rules.actionsHelp')} />
+        </div>
+        <div className="upm-grid">
+          <LabelsField {...bind('clusterLabels')} label={t('rules.clusterLabels')} help={t('rules.labelsHelp')} />
+          <LabelsField {...bind('projectLabels')} label={t('rules.projectLabels')} help={t('rules.labelsHelp')} />
+        </div>
+        <div className="upm-checks">
+          <CheckField {...bind('mayLoseData')} label={t('rules.mayLoseData')} />
+          <CheckField {...bind('replacesPods')} label={t('rules.replacesPods')} />
+        </div>
+        <WindowField {...bind('during')} label={t('rules.during')} help={t('rules.duringHelp')} />
+      </fieldset>
+      <fieldset className="upm-rule-part">
+        <legend>{t('rules.needs')}</legend>
+        <div className="upm-fields">
+          <SelectField
+            name="approvals"
+            label={t('rules.approvals')}
+            help={t('rules.approvalsHelp')}
+            options={APPROVAL_COUNTS}
+            value={String(values.approvals)}
+            onChange={(count) => update({ approvals: Number(count) })}
+          />
+          <TextField {...bind('group')} label={t('rules.group')} help={t('rules.groupHelp')} list={groupList} />
+        </div>
+        <Suggestions id={groupList} values={groups.map((group) => group.name)} />
+        <WindowField {...bind('window')} label={t('rules.window')} help={t('rules.windowHelp')} />
+        <CheckField {...bind('allowEmergency')} label={t('rules.allowEmergency')} help={t('approval.emergencyHelp')} />
+      </fieldset>
+      <ApplyCommand kind="rules" file={{ name, ...toSpec(values) }} />
+    </FormDialog>
+  );
+}

@@ -1,0 +1,32 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { changeProject, type Project } from '../api';
+import { ChangeDialog } from '../shared/ChangeDialog';
+import { CheckField } from '../shared/Field';
+import { toMap, useForm } from '../shared/form';
+import { LabelsField } from '../shared/Labels';
+
+export function ProjectSettingsDialog({ project, onClose }: { project: Project; onClose: () => void }) {
+  const { t } = useTranslation();
+  const [original] = useState({ protected: project.protected ?? false, labels: Object.entries(project.labels ?? {}) });
+  const { values, bind } = useForm(original);
+  // Only what the user changed is sent, so that a colleague's change of the other setting is kept.
+  const body = {
+    protected: values.protected === original.protected ? undefined : values.protected,
+    labels: values.labels === original.labels ? undefined : (toMap(values.labels) ?? {}),
+  };
+  return (
+    <ChangeDialog
+      title={t('projects.settingsOf', { name: project.name })}
+      submitLabel={t('common.save')}
+      incomplete={body.protected === undefined && !body.labels && t('projects.unchanged')}
+      request={(options) =>
+        changeProject({ path: { cluster: project.cluster, project: project.name }, body, ...options })
+      }
+      onClose={onClose}
+    >
+      <CheckField {...bind('protected')} label={t('projects.protect')} help={t('projects.protectHelp')} />
+      <LabelsField {...bind('labels')} help={t('projects.labelsHelp')} />
+    </ChangeDialog>
+  );
+}
