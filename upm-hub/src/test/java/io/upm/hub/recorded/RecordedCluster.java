@@ -44,6 +44,7 @@ public final class RecordedCluster implements AutoCloseable {
   private static final Duration HEARTBEAT = Duration.ofSeconds(3);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+  private final Path kubeconfig;
   private final DirectApiServer server;
   private final @Nullable FileChannel lock;
   private final List<ObjectNode> engines;
@@ -54,8 +55,9 @@ public final class RecordedCluster implements AutoCloseable {
 
   private RecordedCluster(String kubeconfig, @Nullable FileChannel lock)
       throws IOException, InterruptedException {
+    this.kubeconfig = Path.of(kubeconfig);
     this.lock = lock;
-    server = new DirectApiServer(Config.fromKubeconfig(Files.readString(Path.of(kubeconfig))));
+    server = new DirectApiServer(Config.fromKubeconfig(Files.readString(this.kubeconfig)));
     List<ObjectNode> recorded = new RecordedFiles().objects();
     engines = recorded.stream().filter(one -> one.path("kind").asText().equals("Engine")).toList();
     installation = new RecordedInstallation(server);
@@ -125,6 +127,11 @@ public final class RecordedCluster implements AutoCloseable {
   /** Undoes all changes to the recorded objects, and deletes those that were added. */
   public void reset() {
     objects.load();
+  }
+
+  /** Returns the file with the credentials of a cluster administrator. */
+  public Path kubeconfig() {
+    return kubeconfig;
   }
 
   public URI url() {
