@@ -39,6 +39,7 @@ import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.ProcessTerminal;
 import io.upm.cli.support.Terminal;
+import io.upm.cli.ticket.TicketCommand;
 import io.upm.view.ViewException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -81,6 +82,7 @@ import picocli.CommandLine.Command;
       ImportCommand.class,
       HubCommand.class,
       ClusterCommand.class,
+      TicketCommand.class,
       PluginCommand.class,
       AssembleCommand.class,
       ReportCommand.class,

@@ -1,38 +1,21 @@
 package io.upm.cli.command;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
-import java.io.StringReader;
+import io.upm.cli.support.YamlDocuments;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.Mark;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.nodes.Node;
-import org.yaml.snakeyaml.nodes.ScalarNode;
-import org.yaml.snakeyaml.nodes.Tag;
 
 /**
  * Parses the manifests of one file. As with kubectl, the syntax is YAML 1.1 or JSON, and values
  * keep their types: an unquoted 17.10 reaches the API server as a number.
  */
 final class ManifestFile {
-  private static final JsonMapper JSON =
-      JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
-
-  private final String file;
-  private final String text;
-  private final List<Manifest> found = new ArrayList<>();
+  private static final JsonMapper JSON = new JsonMapper();
 
   /**
    * One object of a file.
@@ -41,10 +24,7 @@ final class ManifestFile {
    */
   record Manifest(String place, GenericKubernetesResource object) {}
 
-  private ManifestFile(String file, String text) {
-    this.file = file;
-    this.text = text;
-  }
+  private ManifestFile() {}
 
   /**
    * Parses all objects; a {@code List} counts as its items.
@@ -52,130 +32,28 @@ final class ManifestFile {
    * @throws CliException with the file, the position and the cause of an error
    */
   static List<Manifest> read(String file, String text) {
-    var manifests = new ManifestFile(file, text);
-    manifests.asJson().ifPresentOrElse(json -> manifests.add(json, 0, 0), manifests::readYaml);
-    return manifests.found;
+    var found = new ArrayList<Manifest>();
+    new YamlDocuments(file, text, ExitCodes.FAILURE)
+        .forEach(document -> add(document.value(), document, found));
+    return found;
   }
 
-  /** JSON is tried first, because it may be indented with tabs. */
-  private Optional<JsonNode> asJson() {
-    try {
-      return Optional.of(JSON.readTree(text)).filter(JsonNode::isObject);
-    } catch (JsonProcessingException e) {
-      return Optional.empty();
-    }
-  }
-
-  private void readYaml() {
-    try {
-      for (Node document : new Yaml().composeAll(new StringReader(text))) {
-        Object value = new Values().of(document);
-        if (value != null) {
-          add(
-              JSON.valueToTree(value),
-              document.getStartMark().getLine(),
-              document.getEndMark().getLine());
-        }
-      }
-    } catch (MarkedYAMLException e) {
-      throw syntaxError(e);
-    } catch (YAMLException | IllegalArgumentException e) {
-      throw error(file, "invalid YAML: " + firstLine(e));
-    }
-  }
-
-  private CliException syntaxError(MarkedYAMLException e) {
-    Mark at = e.getProblemMark();
-    // The parser often notices a mistake only on the next line.
-    int from =
-        Math.min(
-            at.getLine() - 1,
-            e.getContextMark() == null ? at.getLine() : e.getContextMark().getLine());
-    return findPasteArtifact(from, at.getLine())
-        .orElseGet(
-            () -> error(position(at.getLine(), at.getColumn()), "invalid YAML: " + e.getProblem()));
-  }
-
-  private void add(JsonNode object, int firstLine, int lastLine) {
+  private static void add(JsonNode object, YamlDocuments.Document document, List<Manifest> found) {
     if (object.path("kind").asText().endsWith("List") && object.path("items").isArray()) {
-      object.path("items").forEach(item -> add(item, firstLine, lastLine));
+      object.path("items").forEach(item -> add(item, document, found));
       return;
     }
-    String place = "%s, line %d".formatted(file, firstLine + 1);
     for (String field : List.of("apiVersion", "kind", "metadata.name")) {
       JsonNode value = object.at("/" + field.replace('.', '/'));
       if (!value.isTextual() || value.asText().isBlank()) {
-        throw findPasteArtifact(firstLine, lastLine)
-            .orElseGet(() -> error(place, "%s is missing, or is not a string".formatted(field)));
+        throw document.invalid("%s is missing, or is not a string".formatted(field));
       }
     }
     try {
-      found.add(new Manifest(place, JSON.treeToValue(object, GenericKubernetesResource.class)));
+      found.add(new Manifest(document.place(), JSON.treeToValue(object, GenericKubernetesResource.class)));
     } catch (JsonProcessingException e) {
-      throw error(place, "metadata is invalid: " + e.getOriginalMessage());
-    }
-  }
-
-  /**
-   * Finds characters that copying from a web page or a chat leaves behind. Most of them are
-   * invisible.
-   */
-  private Optional<CliException> findPasteArtifact(int firstLine, int lastLine) {
-    List<String> lines = text.lines().toList();
-    for (int number = Math.max(0, firstLine);
-        number <= lastLine && number < lines.size();
-        number++) {
-      String line = lines.get(number);
-      int indent = line.length() - line.stripLeading().length();
-      int tab = line.substring(0, indent).indexOf('\t');
-      int space = line.split("[\"'#]", -1)[0].indexOf('\u00a0');
-      if (line.startsWith("```")) {
-        return Optional.of(
-            error(position(number, 0), "a Markdown fence (```) is not YAML; remove this line"));
-      } else if (tab >= 0) {
-        return Optional.of(
-            error(position(number, tab), "YAML doesn't allow tabs for indentation; use spaces"));
-      } else if (space >= 0) {
-        return Optional.of(
-            error(
-                position(number, space),
-                "this is a non-breaking space (U+00A0); replace it with a normal space"));
-      }
-    }
-    return Optional.empty();
-  }
-
-  private String position(int line, int column) {
-    return "%s, line %d, column %d".formatted(file, line + 1, column + 1);
-  }
-
-  private static CliException error(String place, String cause) {
-    return new CliException(ExitCodes.FAILURE, place + ": " + cause);
-  }
-
-  private static String firstLine(RuntimeException e) {
-    return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-  }
-
-  /**
-   * Builds maps, lists and scalars. As with kubectl, dates and times such as 12:30 stay strings.
-   */
-  private static final class Values extends SafeConstructor {
-    Values() {
-      super(new LoaderOptions());
-    }
-
-    @Nullable Object of(Node document) {
-      return constructDocument(document);
-    }
-
-    @Override
-    protected Object constructObject(Node node) {
-      if (node instanceof ScalarNode scalar
-          && (node.getTag().equals(Tag.TIMESTAMP) || scalar.getValue().contains(":"))) {
-        node.setTag(Tag.STR);
-      }
-      return super.constructObject(node);
+      throw new CliException(
+          ExitCodes.FAILURE, document.place() + ": metadata is invalid: " + e.getOriginalMessage());
     }
   }
 }

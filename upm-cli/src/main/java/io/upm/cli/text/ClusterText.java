@@ -36,8 +36,7 @@ public final class ClusterText {
               problems.addAll(
                   StatusText.wrap(field(cluster, "name") + ": ", text, HubText.width(options))));
     }
-    String text = HubText.join(table.lines(HubText.width(options)));
-    return problems.isEmpty() ? text : text + "\n" + HubText.join(problems);
+    return HubText.tableWithNotes(table, problems, options);
   }
 
   public static String joinToken(JsonNode token) {

@@ -46,6 +46,17 @@ public final class HubText {
     return array.valueStream().map(value -> Printable.line(value.asText())).toList();
   }
 
+  /** Returns a value as {@code --set} accepts it. The caller makes it printable. */
+  static String value(JsonNode value) {
+    return value.isTextual() ? value.asText() : value.toString();
+  }
+
+  /** Messages go below the table, where they are not truncated. */
+  static String tableWithNotes(Table table, List<String> notes, StatusText.Options options) {
+    String text = join(table.lines(width(options)));
+    return notes.isEmpty() ? text : text + "\n" + join(notes);
+  }
+
   static int width(StatusText.Options options) {
     return options.wide() ? Integer.MAX_VALUE : StatusText.WIDTH;
   }

@@ -1,6 +1,9 @@
 package io.upm.cli.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -23,6 +26,19 @@ public final class Printable {
   /** Returns a field of a reply on one line. It is empty if the field is absent. */
   public static String field(JsonNode object, String name) {
     return line(object.path(name).asText(""));
+  }
+
+  /** Returns a copy of a reply in which each string is one printable line. */
+  static JsonNode tree(JsonNode node) {
+    if (node.isArray()) {
+      return JsonNodeFactory.instance.arrayNode().addAll(node.valueStream().map(Printable::tree).toList());
+    }
+    if (node.isObject()) {
+      ObjectNode copy = JsonNodeFactory.instance.objectNode();
+      node.forEachEntry((name, value) -> copy.set(name, tree(value)));
+      return copy;
+    }
+    return node.isTextual() ? TextNode.valueOf(line(node.asText())) : node;
   }
 
   /** Returns the text's lines. The caller indents or marks them. */
