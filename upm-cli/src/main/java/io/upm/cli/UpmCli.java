@@ -38,6 +38,7 @@ import io.upm.cli.report.ReportCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.ProcessTerminal;
+import io.upm.cli.support.ProtectedProjectRefusal;
 import io.upm.cli.support.Terminal;
 import io.upm.cli.ticket.TicketCommand;
 import io.upm.view.ViewException;
@@ -188,7 +189,8 @@ public final class UpmCli implements Terminal.Source {
    */
   private static String describe(KubernetesClientException e) {
     if (e.getStatus() != null && e.getStatus().getMessage() != null) {
-      return "the cluster rejected the request: " + e.getStatus().getMessage();
+      return ProtectedProjectRefusal.messageOf(e)
+          .orElse("the cluster rejected the request: " + e.getStatus().getMessage());
     }
     Throwable cause = e;
     while (cause.getCause() != null) {

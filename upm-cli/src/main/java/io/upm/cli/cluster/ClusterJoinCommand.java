@@ -224,7 +224,7 @@ final class ClusterJoinCommand implements Callable<Integer> {
               .formatted(DurationText.format(timeout), secret.message());
     }
     // Once the hub has accepted the token, it may no longer accept the previous key.
-    if (previous.isPresent() && !secret.hasJoined()) {
+    if (previous.isPresent() && secret.hasToken()) {
       link.write(previous.get());
       cause += " The previous link to %s was restored.".formatted(previous.get().hub());
     } else if (!secret.isRefused()) {

@@ -7,11 +7,14 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.upm.cli.text.Printable;
 import java.net.URI;
 import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The Secret through which the tool and the link talk. The tool writes the hub's URL, its CA and a
- * join token. The link adds its private key, removes the token, and reports in annotations.
+ * join token. The link adds its private keys, removes the token, and reports in annotations. The
+ * tool never changes the keys, so a failed join can be undone.
  */
 record LinkSecret(Secret secret) {
   static final String NAME = "upm-link";
@@ -20,6 +23,7 @@ record LinkSecret(Secret secret) {
   private static final String HUB = "hub";
   private static final String TOKEN = "token";
   private static final String CA = "ca.crt";
+  private static final String KEY = "key";
 
   /** Returns a Secret that asks the link to join. */
   static LinkSecret joining(URI hub, String token, @Nullable String ca) {
@@ -31,9 +35,16 @@ record LinkSecret(Secret secret) {
     return new LinkSecret(secret.build());
   }
 
-  /** Returns the existing Secret with this one's data, and without the link's report. */
+  /**
+   * Returns the existing Secret with this one's URL, token and CA, and without the link's report.
+   */
   Secret replacing(Secret existing) {
-    Secret next = new SecretBuilder(existing).withData(secret.getData()).build();
+    Secret next = new SecretBuilder(existing).build();
+    var data = new LinkedHashMap<>(existing.getData());
+    for (String key : List.of(HUB, TOKEN, CA)) {
+      data.compute(key, (_, _) -> secret.getData().get(key));
+    }
+    next.setData(data);
     next.getMetadata().getAnnotations().keySet().removeIf(key -> key.startsWith(ANNOTATIONS));
     return next;
   }
@@ -43,15 +54,19 @@ record LinkSecret(Secret secret) {
         new String(Base64.getDecoder().decode(secret.getData().getOrDefault(HUB, "")), UTF_8));
   }
 
-  /** Whether the link has used its token. It works then, or will when the hub is reachable. */
+  /** Whether the link has a key that works, or will when its hub is reachable. */
   boolean hasJoined() {
-    return secret.getData().containsKey(HUB)
-        && !secret.getData().containsKey(TOKEN)
-        && !isRefused();
+    // A link whose new token was refused names its cluster while its previous key works.
+    return secret.getData().containsKey(KEY) && !(isRefused() && cluster().isEmpty());
+  }
+
+  /** Whether the Secret has a token that the hub has not accepted. */
+  boolean hasToken() {
+    return secret.getData().containsKey(TOKEN);
   }
 
   boolean isConnected() {
-    return hasJoined() && report("state").equals("Connected");
+    return !hasToken() && report("state").equals("Connected");
   }
 
   boolean isRefused() {

@@ -50,7 +50,9 @@ final class ManifestFile {
       }
     }
     try {
-      found.add(new Manifest(document.place(), JSON.treeToValue(object, GenericKubernetesResource.class)));
+      found.add(
+          new Manifest(
+              document.place(), JSON.treeToValue(object, GenericKubernetesResource.class)));
     } catch (JsonProcessingException e) {
       throw new CliException(
           ExitCodes.FAILURE, document.place() + ": metadata is invalid: " + e.getOriginalMessage());

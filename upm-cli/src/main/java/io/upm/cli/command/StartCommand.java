@@ -1,5 +1,6 @@
 package io.upm.cli.command;
 
+import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.ExitCodes;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -11,6 +12,7 @@ import picocli.CommandLine.Option;
     name = "start",
     description = {
       "Starts the stopped engine of a unit, or of all units of a UnitSet. It also ends hibernation."
+          + " If the UnitSet was stopped for a move to another cluster, it asks for confirmation."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
@@ -30,6 +32,8 @@ import picocli.CommandLine.Option;
 public final class StartCommand implements Callable<Integer> {
   @Mixin private final StartStopAction action = new StartStopAction();
 
+  @Mixin private final Confirmation confirmation = new Confirmation();
+
   @Option(
       names = "--accept-data-loss",
       description = {
@@ -40,6 +44,6 @@ public final class StartCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return acceptDataLoss ? action.startWithoutData() : action.setRunning(true);
+    return acceptDataLoss ? action.startWithoutData(confirmation) : action.start(confirmation);
   }
 }

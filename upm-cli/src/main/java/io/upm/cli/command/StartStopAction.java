@@ -4,10 +4,13 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.UnitSet;
 import io.upm.cli.support.ChangeSignal;
 import io.upm.cli.support.CliException;
+import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
+import io.upm.cli.text.Printable;
 import io.upm.view.DurationText;
+import io.upm.view.operation.MoveMark;
 import io.upm.view.operation.Patches;
 import io.upm.view.operation.Poller;
 import io.upm.view.operation.SetEdit;
@@ -39,37 +42,68 @@ final class StartStopAction {
   @SuppressWarnings("NullAway.Init") // required
   private String name;
 
-  /** Stops units one at a time with the primary last, or starts them with the primary first. */
-  int setRunning(boolean running) throws InterruptedException {
+  /** Stops units one at a time, with the primary last. */
+  int stop() throws InterruptedException {
+    try (KubernetesClient client = connection.open()) {
+      Target target = new TargetReader(client, connection.namespace(client)).find(name);
+      return setRunning(client, target, /* running= */ false);
+    }
+  }
+
+  /** Starts units, with the primary first. */
+  int start(Confirmation confirmation) throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       Target target = new TargetReader(client, connection.namespace(client)).find(name);
       if (target.hibernates()) {
-        if (!running) {
-          print("%s is hibernated already".formatted(target.setName()));
-          return ExitCodes.OK;
-        }
-        setHibernate(client, target, false);
+        requireHibernationCanChange(target);
       }
-      var order = new ArrayList<String>();
-      target.replicasFirst().forEach(unit -> order.add(unit.getMetadata().getName()));
-      if (running) {
-        Collections.reverse(order);
-      }
-      PrintWriter out = spec.commandLine().getOut();
-      out.printf(
-          "%s %s: %s%n",
-          running ? "starting" : "stopping", target.displayName(), String.join(", ", order));
-      out.flush();
-      // Units start together, because none of them needs to wait until another is ready.
-      List<List<String>> rounds =
-          running || !waiting.waits() ? List.of(order) : order.stream().map(List::of).toList();
-      for (List<String> round : rounds) {
-        if (!applyAndWait(client, target, round, running)) {
-          return ExitCodes.FAILURE;
-        }
-      }
-      return ExitCodes.OK;
+      endMove(client, target, confirmation);
+      return setRunning(client, target, /* running= */ true);
     }
+  }
+
+  /** The mark goes first, so that a move can't continue from a source that accepts writes again. */
+  private void endMove(KubernetesClient client, Target target, Confirmation confirmation) {
+    target
+        .set()
+        .flatMap(MoveMark::of)
+        .ifPresent(mark -> {
+          PrintWriter err = spec.commandLine().getErr();
+          err.println(Printable.line(mark.startWarning(target.setName())));
+          err.flush();
+          confirmation.require(target.setName());
+          new Patches(client, target.namespace()).removeMoveMark(target.setName());
+        });
+  }
+
+  private int setRunning(KubernetesClient client, Target target, boolean running)
+      throws InterruptedException {
+    if (target.hibernates()) {
+      if (!running) {
+        print("%s is hibernated already".formatted(target.setName()));
+        return ExitCodes.OK;
+      }
+      setHibernate(client, target, false);
+    }
+    var order = new ArrayList<String>();
+    target.replicasFirst().forEach(unit -> order.add(unit.getMetadata().getName()));
+    if (running) {
+      Collections.reverse(order);
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    out.printf(
+        "%s %s: %s%n",
+        running ? "starting" : "stopping", target.displayName(), String.join(", ", order));
+    out.flush();
+    // Units start together, because none of them needs to wait until another is ready.
+    List<List<String>> rounds =
+        running || !waiting.waits() ? List.of(order) : order.stream().map(List::of).toList();
+    for (List<String> round : rounds) {
+      if (!applyAndWait(client, target, round, running)) {
+        return ExitCodes.FAILURE;
+      }
+    }
+    return ExitCodes.OK;
   }
 
   /** Has the runtime shut the set down and delete its Pods. */
@@ -92,6 +126,11 @@ final class StartStopAction {
   }
 
   private static void setHibernate(KubernetesClient client, Target target, boolean hibernate) {
+    requireHibernationCanChange(target);
+    new Patches(client, target.namespace()).setHibernate(target.name(), hibernate);
+  }
+
+  private static void requireHibernationCanChange(Target target) {
     UnitSet set =
         target
             .set()
@@ -112,7 +151,6 @@ final class StartStopAction {
           "%1$s is paused, so its hibernation can't change. Resume it first: upm resume %1$s -n %2$s"
               .formatted(target.name(), target.namespace()));
     }
-    new Patches(client, target.namespace()).setHibernate(target.name(), hibernate);
   }
 
   private void print(String line) {
@@ -122,10 +160,11 @@ final class StartStopAction {
   }
 
   /** Starts the units that have an empty volume and are waiting for their lost data. */
-  int startWithoutData() throws InterruptedException {
+  int startWithoutData(Confirmation confirmation) throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       Target target = new TargetReader(client, connection.namespace(client)).find(name);
       SortedMap<String, String> lost = StartStopProgress.unitsWithLostData(target);
+      endMove(client, target, confirmation);
       PrintWriter out = spec.commandLine().getOut();
       out.printf("starting without the lost data: %s%n", String.join(", ", lost.keySet()));
       out.flush();

@@ -35,6 +35,6 @@ public final class StopCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return hibernate ? action.hibernate() : action.setRunning(false);
+    return hibernate ? action.hibernate() : action.stop();
   }
 }

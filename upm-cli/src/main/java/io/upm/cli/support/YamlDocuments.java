@@ -73,7 +73,8 @@ public final class YamlDocuments {
    * @throws CliException with the file, the position and the cause of a syntax error
    */
   public void forEach(Consumer<Document> action) {
-    asJson().ifPresentOrElse(json -> action.accept(new Document(json, 0, 0)), () -> readYaml(action));
+    asJson()
+        .ifPresentOrElse(json -> action.accept(new Document(json, 0, 0)), () -> readYaml(action));
   }
 
   /** JSON is tried first, because it may be indented with tabs. */
@@ -90,10 +91,11 @@ public final class YamlDocuments {
       for (Node document : new Yaml().composeAll(new StringReader(text))) {
         Object value = new Values().of(document);
         if (value != null) {
-          action.accept(new Document(
-              JSON.valueToTree(value),
-              document.getStartMark().getLine(),
-              document.getEndMark().getLine()));
+          action.accept(
+              new Document(
+                  JSON.valueToTree(value),
+                  document.getStartMark().getLine(),
+                  document.getEndMark().getLine()));
         }
       }
     } catch (MarkedYAMLException e) {

@@ -31,7 +31,9 @@ public final class Printable {
   /** Returns a copy of a reply in which each string is one printable line. */
   static JsonNode tree(JsonNode node) {
     if (node.isArray()) {
-      return JsonNodeFactory.instance.arrayNode().addAll(node.valueStream().map(Printable::tree).toList());
+      return JsonNodeFactory.instance
+          .arrayNode()
+          .addAll(node.valueStream().map(Printable::tree).toList());
     }
     if (node.isObject()) {
       ObjectNode copy = JsonNodeFactory.instance.objectNode();

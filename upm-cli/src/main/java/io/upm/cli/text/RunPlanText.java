@@ -26,7 +26,8 @@ public final class RunPlanText {
 
   /** Renders the reply to a dry run. */
   public static String preview(JsonNode preview, StatusText.Options options) {
-    var lines = new ArrayList<>(List.of(options.style().bold(field(preview.path("plan"), "summary")), ""));
+    var lines =
+        new ArrayList<>(List.of(options.style().bold(field(preview.path("plan"), "summary")), ""));
     lines.addAll(plan(preview.path("plan"), options));
     return withNeeds(lines, preview, options);
   }
@@ -39,9 +40,12 @@ public final class RunPlanText {
     return withNeeds(text.lines, change, options);
   }
 
-  private static String withNeeds(List<String> lines, JsonNode preview, StatusText.Options options) {
+  private static String withNeeds(
+      List<String> lines, JsonNode preview, StatusText.Options options) {
     List<String> needs =
-        preview.has("approval") ? needs(preview.path("approval"), options) : List.of("It needs no approval.");
+        preview.has("approval")
+            ? needs(preview.path("approval"), options)
+            : List.of("It needs no approval.");
     return HubText.join(lines) + "\n" + HubText.join(needs);
   }
 
@@ -64,7 +68,8 @@ public final class RunPlanText {
     text.lines.add("Needs:");
     approval.path("requirements").forEach(text::addRequirement);
     if (approval.has("nextWindow")) {
-      text.lines.add("  The next window opens at %s.".formatted(HubText.time(approval.path("nextWindow"))));
+      text.lines.add(
+          "  The next window opens at %s.".formatted(HubText.time(approval.path("nextWindow"))));
     }
     if (!approval.path("emergencyAllowed").asBoolean()) {
       text.lines.add("  It can't run as an emergency change.");
@@ -116,7 +121,9 @@ public final class RunPlanText {
       List<String> approvers = HubText.strings(requirement.path("approvedBy"));
       needs.add(
           approvals(requirement)
-              + (approvers.isEmpty() ? "" : " (approved by %s)".formatted(String.join(", ", approvers))));
+              + (approvers.isEmpty()
+                  ? ""
+                  : " (approved by %s)".formatted(String.join(", ", approvers))));
     }
     if (requirement.has("window")) {
       needs.add("a start in the window " + window(requirement.path("window")));

@@ -14,7 +14,9 @@ public final class TicketSettingsText {
   private TicketSettingsText() {}
 
   public static String workflows(List<JsonNode> workflows, StatusText.Options options) {
-    var table = new Table(Column.of("NAME"), Column.of("ORIGIN"), Column.flexible("TITLE"), Column.of("NOTES"));
+    var table =
+        new Table(
+            Column.of("NAME"), Column.of("ORIGIN"), Column.flexible("TITLE"), Column.of("NOTES"));
     for (JsonNode workflow : workflows) {
       table.row(
           field(workflow, "name"),
@@ -29,7 +31,10 @@ public final class TicketSettingsText {
   public static String workflow(JsonNode workflow, StatusText.Options options) {
     int width = HubText.width(options);
     var lines = new ArrayList<String>();
-    lines.add(options.style().bold("%s: %s".formatted(field(workflow, "name"), field(workflow, "title"))));
+    lines.add(
+        options
+            .style()
+            .bold("%s: %s".formatted(field(workflow, "name"), field(workflow, "title"))));
     lines.addAll(StatusText.wrap("", field(workflow, "description"), width));
     lines.addAll(List.of("", "Parameters:"));
     addParameters(lines, "", workflow.path("schema"), width);
@@ -70,7 +75,8 @@ public final class TicketSettingsText {
                   "  %s ".formatted(name),
                   "(%s)".formatted(String.join("; ", facts(property, required.contains(key)))),
                   width));
-          String description = field(property, property.has("description") ? "description" : "title");
+          String description =
+              field(property, property.has("description") ? "description" : "title");
           if (!description.isEmpty()) {
             lines.addAll(StatusText.wrap("      ", description, width));
           }
@@ -105,9 +111,12 @@ public final class TicketSettingsText {
       var entries = new LinkedHashMap<String, String>();
       entries.put("Purpose:", field(rule, "description"));
       entries.put("Matches:", conditions(rule));
-      entries.put("Needs:", rule.path("approvals").asInt() == 0 ? "no approval" : RunPlanText.approvals(rule));
+      entries.put(
+          "Needs:",
+          rule.path("approvals").asInt() == 0 ? "no approval" : RunPlanText.approvals(rule));
       entries.put("Window:", rule.has("window") ? RunPlanText.window(rule.path("window")) : "");
-      entries.put("Emergency:", rule.path("allowEmergency").asBoolean(true) ? "allowed" : "not allowed");
+      entries.put(
+          "Emergency:", rule.path("allowEmergency").asBoolean(true) ? "allowed" : "not allowed");
       entries.values().removeIf(String::isEmpty);
       entries.forEach((label, text) ->
           lines.addAll(StatusText.wrap("  %-11s".formatted(label), text, HubText.width(options))));
@@ -160,11 +169,15 @@ public final class TicketSettingsText {
           events.isEmpty() ? "all" : String.join(",", events),
           field(webhook, "pending"),
           last.has("time")
-              ? "%s %s ago".formatted(failed ? "failed" : "succeeded", HubText.age(last.path("time"), options.now()))
+              ? "%s %s ago"
+                  .formatted(
+                      failed ? "failed" : "succeeded",
+                      HubText.age(last.path("time"), options.now()))
               : "");
       if (failed) {
         failures.addAll(
-            StatusText.wrap(field(webhook, "name") + ": ", field(last, "message"), HubText.width(options)));
+            StatusText.wrap(
+                field(webhook, "name") + ": ", field(last, "message"), HubText.width(options)));
       }
     }
     return HubText.tableWithNotes(table, failures, options);

@@ -108,7 +108,10 @@ public final class TicketText {
   }
 
   private void addRequest() {
-    lines.add(options.style().bold("Ticket %s: %s".formatted(field(ticket, "number"), field(ticket, "title"))));
+    lines.add(
+        options
+            .style()
+            .bold("Ticket %s: %s".formatted(field(ticket, "number"), field(ticket, "title"))));
     lines.add("");
     addField("State", "%s. %s".formatted(state(ticket), field(ticket, "message")));
     addField(
@@ -135,7 +138,8 @@ public final class TicketText {
     addSection(
         "The plan has changed:",
         Printable.lines(ticket.path("planDiff").asText("")).stream()
-            .map(line -> line.startsWith("+") ? options.style().good(line) : options.style().bad(line))
+            .map(line ->
+                line.startsWith("+") ? options.style().good(line) : options.style().bad(line))
             .toList());
     if (ticket.has("approval")) {
       addSection(RunPlanText.needs(ticket.path("approval"), options));
@@ -171,7 +175,8 @@ public final class TicketText {
       return "";
     }
     Optional<Instant> ended = HubText.instant(step.path("ended"));
-    String duration = DurationText.format(Duration.between(started.get(), ended.orElse(options.now())));
+    String duration =
+        DurationText.format(Duration.between(started.get(), ended.orElse(options.now())));
     if (ended.isPresent()) {
       return duration;
     }
@@ -206,7 +211,9 @@ public final class TicketText {
     String number = field(ticket, "number");
     var commands = new ArrayList<String>();
     if (!ticket.path("canDecide").asBoolean()) {
-      Optional.of(field(ticket, "whyNotDecide")).filter(why -> !why.isEmpty()).ifPresent(commands::add);
+      Optional.of(field(ticket, "whyNotDecide"))
+          .filter(why -> !why.isEmpty())
+          .ifPresent(commands::add);
     } else if (ticket.path("awaitsReview").asBoolean()) {
       commands.add("To review it, run: upm ticket review " + number);
     } else {
@@ -220,7 +227,8 @@ public final class TicketText {
   }
 
   private static String state(JsonNode ticket) {
-    return ticket.at("/run/cancelling").asBoolean() && ticket.path("state").asText().equals("running")
+    return ticket.at("/run/cancelling").asBoolean()
+            && ticket.path("state").asText().equals("running")
         ? "being cancelled"
         : words(field(ticket, "state"));
   }

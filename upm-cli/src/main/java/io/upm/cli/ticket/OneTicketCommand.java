@@ -50,7 +50,8 @@ abstract class OneTicketCommand extends HubClientCommand {
   }
 
   /** Waits until the run has ended, and prints its steps. */
-  final JsonNode awaitEnd(HubClient hub, JsonNode ticket, TicketWait wait) throws InterruptedException {
+  final JsonNode awaitEnd(HubClient hub, JsonNode ticket, TicketWait wait)
+      throws InterruptedException {
     JsonNode last = wait.awaitEnd(hub, ticket, progress());
     print(format.render(last, options -> TicketText.progress(last, options)));
     return last;

@@ -28,10 +28,14 @@ abstract class ProjectProtection extends HubClientCommand {
   @Option(
       names = "--cluster",
       paramLabel = "NAME",
-      description = "The project's cluster. It is required if several clusters have such a project.")
+      description =
+          "The project's cluster. It is required if several clusters have such a project.")
   private @Nullable String cluster;
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Why the change is needed, if it needs approval.")
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "Why the change is needed, if it needs approval.")
   private @Nullable String reason;
 
   @Option(names = "--dry-run", description = "Only shows the change and what it needs.")
@@ -54,7 +58,8 @@ abstract class ProjectProtection extends HubClientCommand {
     note("");
     String text = preview.path("confirmation").textValue();
     if (text == null) {
-      confirmation.requireYes(preview.has("approval") ? "Request this change?" : "Make this change?");
+      confirmation.requireYes(
+          preview.has("approval") ? "Request this change?" : "Make this change?");
     } else {
       confirmation.require(Printable.line(text));
     }
@@ -109,7 +114,8 @@ abstract class ProjectProtection extends HubClientCommand {
   /** {@code upm ticket protect}. */
   @Command(
       name = "protect",
-      description = "Protects a project. Its cluster then refuses changes that don't come from an approved ticket.",
+      description =
+          "Protects a project. Its cluster then refuses changes that don't come from an approved ticket.",
       footer = "  upm ticket protect shop --cluster east")
   static final class Protect extends ProjectProtection {
     @Override

@@ -11,6 +11,7 @@ import io.upm.cli.support.CliException;
 import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.InputFiles;
+import io.upm.cli.support.YamlDocuments;
 import io.upm.cli.text.Printable;
 import io.upm.cli.text.StatusText;
 import java.util.ArrayList;
@@ -49,7 +50,8 @@ final class SettingCommands {
     @Override
     protected int run(HubClient hub) {
       List<JsonNode> all = kind.list(hub);
-      Optional<JsonNode> named = Optional.ofNullable(name).flatMap(one -> TicketSetting.find(all, one));
+      Optional<JsonNode> named =
+          Optional.ofNullable(name).flatMap(one -> TicketSetting.find(all, one));
       if (named.isPresent()) {
         print(format.render(named.get(), options -> renderOne(named.get(), options)));
       } else if (name != null && !name.equals("list")) {
@@ -140,7 +142,8 @@ final class SettingCommands {
     @Override
     protected int run(HubClient hub) {
       String found = Printable.field(kind.require(hub, name), "name");
-      confirmation.requireYes("Delete %s %s?".formatted(kind.label().toLowerCase(Locale.ROOT), found));
+      confirmation.requireYes(
+          "Delete %s %s?".formatted(kind.label().toLowerCase(Locale.ROOT), found));
       hub.send(kind.delete(found));
       print("%s %s was deleted.".formatted(kind.label(), found));
       return ExitCodes.OK;

@@ -24,7 +24,9 @@ final class StartTime implements ITypeConverter<Instant> {
     String upper = text.strip().toUpperCase(Locale.ROOT);
     Matcher delay = DELAY.matcher(upper);
     if (delay.matches()) {
-      Duration duration = Duration.parse((delay.group(2).equals("D") ? "P" : "PT") + delay.group(1) + delay.group(2));
+      Duration duration =
+          Duration.parse(
+              (delay.group(2).equals("D") ? "P" : "PT") + delay.group(1) + delay.group(2));
       return now.plus(duration).truncatedTo(ChronoUnit.SECONDS);
     }
     String iso =

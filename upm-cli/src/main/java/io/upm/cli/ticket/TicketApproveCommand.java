@@ -27,7 +27,10 @@ import picocli.CommandLine.Option;
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_HUB
     },
-    footer = {"  upm ticket approve 12", "  upm ticket approve 12 --digest \"$digest\" --comment CHG-4711"})
+    footer = {
+      "  upm ticket approve 12",
+      "  upm ticket approve 12 --digest \"$digest\" --comment CHG-4711"
+    })
 final class TicketApproveCommand extends OneTicketCommand {
   @Option(
       names = "--digest",
@@ -35,7 +38,10 @@ final class TicketApproveCommand extends OneTicketCommand {
       description = "Approves without asking, but only if the plan has this digest.")
   private @Nullable String digest;
 
-  @Option(names = {"-m", "--comment"}, paramLabel = "TEXT", description = "A comment.")
+  @Option(
+      names = {"-m", "--comment"},
+      paramLabel = "TEXT",
+      description = "A comment.")
   private @Nullable String comment;
 
   @Option(names = "--wait", description = TicketWait.HELP_WAIT)
@@ -47,7 +53,8 @@ final class TicketApproveCommand extends OneTicketCommand {
   @Override
   protected int run(HubClient hub) throws InterruptedException {
     JsonNode ticket =
-        decide(hub, "approve", digest == null ? showAndConfirm(fetch(hub)) : digest.strip(), comment);
+        decide(
+            hub, "approve", digest == null ? showAndConfirm(fetch(hub)) : digest.strip(), comment);
     String done = "You have approved ticket %d.".formatted(number);
     if (!waits) {
       return report(done, ticket);

@@ -27,7 +27,9 @@ final class TicketCommentCommand extends OneTicketCommand {
   protected int run(HubClient hub) {
     String given = String.join(" ", words);
     String text =
-        given.equals(InputFiles.STANDARD_INPUT) ? InputFiles.read("TEXT", given, terminal()) : given;
+        given.equals(InputFiles.STANDARD_INPUT)
+            ? InputFiles.read("TEXT", given, terminal())
+            : given;
     JsonNode ticket =
         hub.send(HubRequest.post("/tickets/%s/comments", number).body(Map.of("text", text)));
     print(format.render(ticket, _ -> "Your comment was added to ticket %d.".formatted(number)));

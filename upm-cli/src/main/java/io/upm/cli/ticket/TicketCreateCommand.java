@@ -49,16 +49,21 @@ final class TicketCreateCommand extends HubClientCommand {
   @Option(
       names = "--set",
       paramLabel = "NAME=VALUE",
-      description = "A parameter. A list is a,b or JSON. A dot selects a field of an object. Can be repeated.")
+      description =
+          "A parameter. A list is a,b or JSON. A dot selects a field of an object. Can be repeated.")
   private List<String> values = List.of();
 
   @Option(
       names = "--set-file",
       paramLabel = "NAME=FILE",
-      description = "A parameter whose value is in a file, or - for standard input. Passwords need this.")
+      description =
+          "A parameter whose value is in a file, or - for standard input. Passwords need this.")
   private List<String> valueFiles = List.of();
 
-  @Option(names = "--title", paramLabel = "TEXT", description = "The ticket's title. Default: the plan's summary.")
+  @Option(
+      names = "--title",
+      paramLabel = "TEXT",
+      description = "The ticket's title. Default: the plan's summary.")
   private @Nullable String title;
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Why the change is needed.")
@@ -66,14 +71,16 @@ final class TicketCreateCommand extends HubClientCommand {
 
   @Option(
       names = "--emergency",
-      description = "Runs without waiting for approval or a window. It needs --reason, and a second user reviews it afterwards.")
+      description =
+          "Runs without waiting for approval or a window. It needs --reason, and a second user reviews it afterwards.")
   private boolean emergency;
 
   @Option(
       names = "--not-before",
       paramLabel = "TIME",
       converter = StartTime.class,
-      description = "The earliest start: a time with its zone, such as 2027-03-01T22:00Z, or a delay such as 2h.")
+      description =
+          "The earliest start: a time with its zone, such as 2027-03-01T22:00Z, or a delay such as 2h.")
   private @Nullable Instant notBefore;
 
   @Option(names = "--dry-run", description = "Only shows the plan and what it needs.")
@@ -122,7 +129,8 @@ final class TicketCreateCommand extends HubClientCommand {
     Assignments.flat(valueFiles)
         .forEach((name, file) ->
             parameters.set(
-                name, InputFiles.read("--set-file", file, terminal()).replaceFirst("\\r?\\n\\z", "")));
+                name,
+                InputFiles.read("--set-file", file, terminal()).replaceFirst("\\r?\\n\\z", "")));
     ObjectNode request = JsonNodeFactory.instance.objectNode();
     request.put("workflow", definition.path("name").asText());
     request.set("parameters", parameters.complete());
@@ -139,7 +147,8 @@ final class TicketCreateCommand extends HubClientCommand {
     } else if (emergency) {
       confirmation.requireYes("Run this change now, without approval?");
     } else {
-      confirmation.requireYes(preview.has("approval") ? "Request this change?" : "Run this change?");
+      confirmation.requireYes(
+          preview.has("approval") ? "Request this change?" : "Run this change?");
     }
     return text;
   }

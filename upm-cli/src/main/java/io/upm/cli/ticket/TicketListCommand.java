@@ -21,7 +21,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "list",
     description = "Lists the tickets that you may see, newest first.",
-    footer = {"  upm ticket list --view awaiting", "  upm ticket list --project shop --name orders"})
+    footer = {
+      "  upm ticket list --view awaiting",
+      "  upm ticket list --project shop --name orders"
+    })
 final class TicketListCommand extends HubClientCommand {
   /** The hub's selections of tickets. */
   enum View {

@@ -11,11 +11,16 @@ import picocli.CommandLine.Option;
     description = "Rejects a ticket that awaits approval, which ends it.",
     footer = "  upm ticket reject 12 --comment \"Not during the sale.\"")
 final class TicketRejectCommand extends OneTicketCommand {
-  @Option(names = {"-m", "--comment"}, required = true, paramLabel = "TEXT", description = "Why you reject it.")
+  @Option(
+      names = {"-m", "--comment"},
+      required = true,
+      paramLabel = "TEXT",
+      description = "Why you reject it.")
   private @Nullable String comment;
 
   @Override
   protected int run(HubClient hub) {
-    return report("You have rejected ticket %d.".formatted(number), decide(hub, "reject", null, comment));
+    return report(
+        "You have rejected ticket %d.".formatted(number), decide(hub, "reject", null, comment));
   }
 }

@@ -10,7 +10,8 @@ import picocli.CommandLine.Option;
 /** {@code upm ticket retry}. */
 @Command(
     name = "retry",
-    description = "Continues a failed run at the step that failed. Completed steps are not repeated.",
+    description =
+        "Continues a failed run at the step that failed. Completed steps are not repeated.",
     exitCodeList = {
       ExitCodes.HELP_OK,
       TicketWait.HELP_NOT_DONE,

@@ -14,11 +14,15 @@ import picocli.CommandLine.Option;
     },
     footer = "  upm ticket review 12 --comment \"The restart was necessary.\"")
 final class TicketReviewCommand extends OneTicketCommand {
-  @Option(names = {"-m", "--comment"}, paramLabel = "TEXT", description = "A comment.")
+  @Option(
+      names = {"-m", "--comment"},
+      paramLabel = "TEXT",
+      description = "A comment.")
   private @Nullable String comment;
 
   @Override
   protected int run(HubClient hub) {
-    return report("You have reviewed ticket %d.".formatted(number), decide(hub, "review", null, comment));
+    return report(
+        "You have reviewed ticket %d.".formatted(number), decide(hub, "review", null, comment));
   }
 }

@@ -9,7 +9,8 @@ import picocli.CommandLine.Command;
 /** {@code upm ticket show}. */
 @Command(
     name = "show",
-    description = "Shows a ticket: its plan, approvals, steps and history, and what it is waiting for.",
+    description =
+        "Shows a ticket: its plan, approvals, steps and history, and what it is waiting for.",
     footer = "  upm ticket show 12")
 final class TicketShowCommand extends OneTicketCommand {
   @Override

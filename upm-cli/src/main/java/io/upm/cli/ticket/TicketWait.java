@@ -27,7 +27,8 @@ final class TicketWait {
       names = "--timeout",
       paramLabel = "TIME",
       converter = DurationConverter.class,
-      description = "How long to wait, such as 90s. Default: 1h. The ticket continues after a timeout.")
+      description =
+          "How long to wait, such as 90s. Default: 1h. The ticket continues after a timeout.")
   private Duration timeout = Duration.ofHours(1);
 
   static boolean hasEnded(JsonNode ticket) {

@@ -8,7 +8,8 @@ import picocli.CommandLine.Mixin;
 /** {@code upm ticket wait}. */
 @Command(
     name = "wait",
-    description = "Waits until a ticket has ended, and shows progress. It keeps waiting while the hub restarts.",
+    description =
+        "Waits until a ticket has ended, and shows progress. It keeps waiting while the hub restarts.",
     exitCodeList = {
       "0:the ticket is done",
       "1:failed, rejected, cancelled, expired, or not ended within --timeout",

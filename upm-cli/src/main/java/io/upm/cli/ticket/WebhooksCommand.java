@@ -75,7 +75,10 @@ final class WebhooksCommand extends SettingCommands.Listing {
   }
 
   /** {@code upm ticket webhooks delete}. */
-  @Command(name = "delete", description = "Deletes a webhook.", footer = "  upm ticket webhooks delete chat")
+  @Command(
+      name = "delete",
+      description = "Deletes a webhook.",
+      footer = "  upm ticket webhooks delete chat")
   static final class Delete extends SettingCommands.Deleting {
     Delete() {
       super(TicketSetting.WEBHOOK);

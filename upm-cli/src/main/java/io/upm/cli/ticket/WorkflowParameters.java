@@ -56,7 +56,8 @@ final class WorkflowParameters {
         || property
             .path("properties")
             .propertyStream()
-            .anyMatch(field -> text.contains('"' + field.getKey() + '"') && hasSecret(field.getValue(), text));
+            .anyMatch(field ->
+                text.contains('"' + field.getKey() + '"') && hasSecret(field.getValue(), text));
   }
 
   /** Sets a value, and returns its schema. */
@@ -66,11 +67,14 @@ final class WorkflowParameters {
     String rest = name;
     while (true) {
       // The key of a map may have dots, as a label's does.
-      boolean isMap = !parentSchema.has("properties") && isObject(parentSchema) && parentSchema != schema;
+      boolean isMap =
+          !parentSchema.has("properties") && isObject(parentSchema) && parentSchema != schema;
       String[] parts = isMap ? new String[] {rest} : rest.split("\\.", 2);
       String key = isMap ? rest : fieldName(parentSchema, parts[0], name);
       JsonNode property =
-          isMap ? parentSchema.path("additionalProperties") : parentSchema.path("properties").path(key);
+          isMap
+              ? parentSchema.path("additionalProperties")
+              : parentSchema.path("properties").path(key);
       if (parts.length == 1) {
         parent.set(key, convert(name, text, property));
         return property;
@@ -92,7 +96,8 @@ final class WorkflowParameters {
             .path("required")
             .valueStream()
             .map(JsonNode::asText)
-            .filter(name -> !values.has(name) && !schema.path("properties").path(name).has("default"))
+            .filter(
+                name -> !values.has(name) && !schema.path("properties").path(name).has("default"))
             .toList();
     if (!missing.isEmpty()) {
       throw usage(
@@ -108,7 +113,8 @@ final class WorkflowParameters {
 
   /** Finds a field whatever its case, and also as {@code new-name} for {@code newName}. */
   private String fieldName(JsonNode parentSchema, String typed, String name) {
-    List<String> known = parentSchema.path("properties").propertyStream().map(Map.Entry::getKey).toList();
+    List<String> known =
+        parentSchema.path("properties").propertyStream().map(Map.Entry::getKey).toList();
     if (known.contains(typed)) {
       return typed;
     }
@@ -118,7 +124,12 @@ final class WorkflowParameters {
         .orElseThrow(() ->
             usage(
                 "workflow %s has no parameter \"%s\".%s"
-                    .formatted(workflow, name, known.isEmpty() ? "" : " Use one of: %s.".formatted(String.join(", ", known)))));
+                    .formatted(
+                        workflow,
+                        name,
+                        known.isEmpty()
+                            ? ""
+                            : " Use one of: %s.".formatted(String.join(", ", known)))));
   }
 
   private JsonNode convert(String name, String text, JsonNode property) {
@@ -134,7 +145,11 @@ final class WorkflowParameters {
         yield JSON.getNodeFactory().numberNode(Long.parseLong(plain));
       }
       case "number" -> {
-        require(plain.matches("[+-]?(\\d{1,18}(\\.\\d{0,18})?|\\.\\d{1,18})"), name, plain, "a number such as 1.5");
+        require(
+            plain.matches("[+-]?(\\d{1,18}(\\.\\d{0,18})?|\\.\\d{1,18})"),
+            name,
+            plain,
+            "a number such as 1.5");
         yield DecimalNode.valueOf(new BigDecimal(plain));
       }
       case "boolean" -> {
@@ -174,6 +189,7 @@ final class WorkflowParameters {
   private CliException usage(String message) {
     return new CliException(
         ExitCodes.USAGE,
-        Printable.line("%s For details, run: upm ticket workflows %s".formatted(message, workflow)));
+        Printable.line(
+            "%s For details, run: upm ticket workflows %s".formatted(message, workflow)));
   }
 }
