@@ -4,25 +4,50 @@ import io.upm.hub.api.ApiRoutes;
 import io.upm.hub.fleet.ChangeExecutor;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.FleetServices;
+import io.upm.hub.workflows.Runs;
 import io.upm.hub.workflows.WorkflowFeatures;
 
 /** The entry to this package. It starts and stops the workflows, too. */
 public final class TicketFeatures implements AutoCloseable {
+  static final String TICKETS_KEY = "tickets";
+  static final String APPROVALS_KEY = "approvals";
+
+  private final FleetServices services;
+  private final ChangeExecutor executor;
   private final WorkflowFeatures workflows;
+  private final WebhookSender sender;
+  private final WebhookDispatcher dispatcher;
 
   public TicketFeatures(FleetServices services, ChangeExecutor executor) {
+    this.services = services;
+    this.executor = executor;
     this.workflows = new WorkflowFeatures(services);
+    this.sender = new WebhookSender(services.database(), services.clock());
+    this.dispatcher = new WebhookDispatcher(services.database(), services.feed(), services.clock(), sender);
   }
 
-  public void addTo(ApiRoutes api, ClusterRoutes routes) {}
+  public void addTo(ApiRoutes api, ClusterRoutes routes) {
+    var history = new TicketHistory(services.publicUrl());
+    workflows.addTo(api, routes, new TicketSupervisor(services, history));
+    Runs runs = workflows.runs();
+    var requests = new TicketRequests(services, runs, history);
+    executor.consult(requests);
+    new TicketRoutes(services, runs, requests, new TicketActions(services, runs, history)).addTo(api);
+    var settings = new ApprovalSettings(services);
+    new RuleRoutes(services, settings).addTo(api);
+    new WebhookRoutes(services, settings, sender).addTo(api);
+  }
 
   /** Starts to carry out runs and to deliver webhooks on this replica. */
   public void startWork() {
     workflows.startWork();
+    dispatcher.start();
   }
 
   @Override
   public void close() {
     workflows.close();
+    dispatcher.close();
+    sender.close();
   }
 }

@@ -1,0 +1,126 @@
+package io.upm.hub.tickets;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.RequestFields;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says which changes need which approvals. An empty or absent condition holds for every change.
+ *
+ * @param during compared with the time of the request
+ * @param group null if the owners of the targets approve
+ * @param window in which the change may start
+ */
+record ApprovalRule(
+    String name,
+    @Nullable String description,
+    Map<String, String> clusterLabels,
+    Map<String, String> projectLabels,
+    List<String> clusters,
+    List<String> projects,
+    List<String> actions,
+    boolean mayLoseData,
+    boolean replacesPods,
+    @Nullable TimeWindow during,
+    int approvals,
+    @Nullable String group,
+    @Nullable TimeWindow window,
+    boolean allowEmergency) {
+  private static final int MAX_APPROVALS = 10;
+  private static final int MAX_NAMES = 100;
+  private static final int MAX_DESCRIPTION_LENGTH = 500;
+  private static final String NAME = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?";
+
+  /** The kinds of changes to clusters, so that a misspelled action doesn't silently match nothing. */
+  private static final List<String> SUBJECTS =
+      List.of("backup", "backup-schedule", "backup-store", "database", "database-user", "operation", "parameters", "plugin", "project", "role", "unitset");
+
+  /** Reads the schema {@code ApprovalRuleSpec}. */
+  static ApprovalRule read(String name, JsonNode body) {
+    RequestFields fields =
+        RequestFields.of(body, "")
+            .only("description", "clusterLabels", "projectLabels", "clusters", "projects", "actions", "mayLoseData", "replacesPods", "during", "approvals", "group", "window", "allowEmergency");
+    var rule =
+        new ApprovalRule(
+            name,
+            fields.text("description", MAX_DESCRIPTION_LENGTH).orElse(null),
+            fields.labels("clusterLabels"),
+            fields.labels("projectLabels"),
+            readNames(fields, "clusters", NAME, "names of clusters"),
+            readNames(fields, "projects", NAME, "names of projects"),
+            readNames(
+                fields,
+                "actions",
+                "\\*|(%s)\\.(\\*|[-a-z0-9_.]{1,100}\\*?)".formatted(String.join("|", SUBJECTS)),
+                "actions such as unitset.delete or operation.*, which start with one of " + String.join(", ", SUBJECTS)),
+            fields.flag("mayLoseData").orElse(false),
+            fields.flag("replacesPods").orElse(false),
+            TimeWindow.read(fields, "during").orElse(null),
+            fields.integer("approvals", 0, MAX_APPROVALS).orElseThrow(() -> fields.missing("approvals")),
+            fields.text("group").map(ApprovalRule::parseGroup).orElse(null),
+            TimeWindow.read(fields, "window").orElse(null),
+            fields.flag("allowEmergency").orElse(true));
+    if (rule.approvals() == 0 && rule.window() == null) {
+      throw ApiProblem.invalid(
+          "approvals", "A rule with 0 approvals and no window has no effect. Ask for an approval, or set a window.");
+    }
+    return rule;
+  }
+
+  private static List<String> readNames(RequestFields fields, String field, String pattern, String allowed) {
+    List<String> names =
+        fields.texts(field).stream().map(name -> name.toLowerCase(Locale.ROOT)).distinct().toList();
+    if (names.size() > MAX_NAMES) {
+      throw ApiProblem.invalid(field, "It has %d items. Use at most %d.".formatted(names.size(), MAX_NAMES));
+    }
+    for (String name : names) {
+      if (!name.matches(pattern)) {
+        throw ApiProblem.notAllowed(field, name, allowed);
+      }
+    }
+    return names;
+  }
+
+  private static String parseGroup(String text) {
+    String group = text.toLowerCase(Locale.ROOT);
+    if (!group.matches("[a-z0-9][a-z0-9._-]{0,62}|oidc:[ -~]{1,200}")) {
+      throw ApiProblem.notAllowed("group", text, "a group of the hub, such as dba or oidc:dba");
+    }
+    return group;
+  }
+
+  /**
+   * Returns whether this rule applies to a change. If it selects a project by labels, it also
+   * guards those labels, whatever its other conditions are.
+   */
+  boolean matches(ChangeFacts change, TargetLabels labels, Instant requested) {
+    return selects(change.target(), labels)
+        && ((change.relabelsProject() && !projectLabels.isEmpty()) || covers(change, requested));
+  }
+
+  private boolean selects(TicketTarget target, TargetLabels labels) {
+    return (clusters.isEmpty() || clusters.contains(target.cluster()))
+        && (projects.isEmpty() || projects.contains(target.project()))
+        && labels.cluster().entrySet().containsAll(clusterLabels.entrySet())
+        && labels.project().entrySet().containsAll(projectLabels.entrySet());
+  }
+
+  private boolean covers(ChangeFacts change, Instant requested) {
+    String action = change.action().toLowerCase(Locale.ROOT);
+    return (actions.isEmpty() || actions.stream().anyMatch(pattern -> fits(action, pattern)))
+        && (!mayLoseData || change.mayLoseData())
+        && (!replacesPods || change.replacesPods())
+        && (during == null || during.contains(requested));
+  }
+
+  private static boolean fits(String action, String pattern) {
+    return pattern.endsWith("*")
+        ? action.startsWith(pattern.substring(0, pattern.length() - 1))
+        : action.equals(pattern);
+  }
+}

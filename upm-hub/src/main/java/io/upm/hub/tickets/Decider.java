@@ -1,0 +1,10 @@
+package io.upm.hub.tickets;
+
+import io.upm.hub.api.AccountDirectory.Account;
+
+/** An enabled account, with the rights that it has now in all targets of one ticket. */
+record Decider(Account account, boolean seesTargets, boolean ownsTargets) {
+  Ticket.User user() {
+    return Ticket.User.of(account);
+  }
+}
