@@ -190,7 +190,8 @@ public final class ChangeExecutor {
       }
       if (write.kind().endsWith("RoleBinding")) {
         change.cluster().cluster().reviews().expire();
-        feed.publish("all", _ -> true);
+        feed.publishStoreChange("roles");
+        feed.publishStoreChange("all");
       }
     }
     return created;

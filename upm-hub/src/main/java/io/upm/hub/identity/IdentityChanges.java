@@ -127,10 +127,7 @@ final class IdentityChanges {
   }
 
   private void publish(Collection<String> affected) {
-    feed.publish(
-        "users",
-        caller ->
-            affected.contains(caller.name()) || access.allows(caller, HubPermission.MANAGE_USERS));
+    feed.publishStoreChange("users", HubPermission.MANAGE_USERS, affected);
   }
 
   private static Caller visitor(String name, String address) {

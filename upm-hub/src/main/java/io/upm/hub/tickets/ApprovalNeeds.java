@@ -13,17 +13,28 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nextWindow null while all windows are open
  */
-record ApprovalNeeds(List<Item> requirements, boolean emergencyAllowed, @Nullable Instant nextWindow, List<String> warnings) {
+record ApprovalNeeds(
+    List<Item> requirements,
+    boolean emergencyAllowed,
+    @Nullable Instant nextWindow,
+    List<String> warnings) {
   /** The schema {@code ApprovalRequirement}. */
-  record Item(String rule, int approvals, @Nullable String group, List<String> approvedBy, @Nullable TimeWindow window) {}
+  record Item(
+      String rule,
+      int approvals,
+      @Nullable String group,
+      List<String> approvedBy,
+      @Nullable TimeWindow window) {}
 
   /** Returns nothing if the ticket needs nothing. */
-  static Optional<ApprovalNeeds> of(TicketStanding standing, TicketAccess access, AccountDirectory accounts) {
+  static Optional<ApprovalNeeds> of(
+      TicketStanding standing, TicketAccess access, AccountDirectory accounts) {
     Ticket ticket = standing.ticket();
     if (standing.requirements().isEmpty() && !ticket.request().emergency()) {
       return Optional.empty();
     }
-    boolean awaitsWindow = ticket.waits() && !standing.runsAsEmergency() && !standing.windows().isEmpty();
+    boolean awaitsWindow =
+        ticket.waits() && !standing.runsAsEmergency() && !standing.windows().isEmpty();
     var warnings = new ArrayList<String>();
     if (awaitsWindow && standing.nextStart().isEmpty()) {
       warnings.add(standing.describeDisjointWindows());
@@ -34,10 +45,19 @@ record ApprovalNeeds(List<Item> requirements, boolean emergencyAllowed, @Nullabl
     return Optional.of(
         new ApprovalNeeds(
             standing.requirements().stream()
-                .map(one -> new Item(one.rule(), one.approvals(), one.group(), approvedBy(standing, one), one.window()))
+                .map(one ->
+                    new Item(
+                        one.rule(),
+                        one.approvals(),
+                        one.group(),
+                        approvedBy(standing, one),
+                        one.window()))
                 .toList(),
             standing.forbiddingEmergency().isEmpty(),
-            standing.nextStart().filter(start -> awaitsWindow && start.isAfter(standing.now())).orElse(null),
+            standing
+                .nextStart()
+                .filter(start -> awaitsWindow && start.isAfter(standing.now()))
+                .orElse(null),
             warnings));
   }
 
@@ -49,11 +69,15 @@ record ApprovalNeeds(List<Item> requirements, boolean emergencyAllowed, @Nullabl
         : standing.ticket().decisions().approvals().stream().map(Ticket.User::name).toList();
   }
 
-  private static List<String> missingDeciders(TicketStanding standing, TicketAccess access, List<Account> accounts) {
+  private static List<String> missingDeciders(
+      TicketStanding standing, TicketAccess access, List<Account> accounts) {
     if (!standing.awaitsApproval()) {
-      return standing.approverRoles().stream().anyMatch(one -> countCandidates(standing, access, accounts, one, 1) > 0)
+      return standing.approverRoles().stream()
+              .anyMatch(one -> countCandidates(standing, access, accounts, one, 1) > 0)
           ? List.of()
-          : List.of("No other user can review this emergency change, so its ticket stays open. " + remedy(standing.approverRoles().getFirst()));
+          : List.of(
+              "No other user can review this emergency change, so its ticket stays open. "
+                  + remedy(standing.approverRoles().getFirst()));
     }
     var warnings = new ArrayList<String>();
     for (Requirement requirement : standing.unmet()) {
@@ -66,7 +90,9 @@ record ApprovalNeeds(List<Item> requirements, boolean emergencyAllowed, @Nullabl
                     requirement.rule(),
                     missing,
                     missing == 1 ? "approval" : "approvals",
-                    found == 0 ? "no other user" : "only %d other %s".formatted(found, found == 1 ? "user" : "users"),
+                    found == 0
+                        ? "no other user"
+                        : "only %d other %s".formatted(found, found == 1 ? "user" : "users"),
                     remedy(requirement),
                     standing.ticket().number() == 0
                         ? "Do that before you request the change."
@@ -78,10 +104,16 @@ record ApprovalNeeds(List<Item> requirements, boolean emergencyAllowed, @Nullabl
 
   /** The group is checked first, because the other rights cost requests to the cluster. */
   private static long countCandidates(
-      TicketStanding standing, TicketAccess access, List<Account> accounts, Requirement requirement, int limit) {
+      TicketStanding standing,
+      TicketAccess access,
+      List<Account> accounts,
+      Requirement requirement,
+      int limit) {
     return accounts.stream()
-        .filter(account -> requirement.group() == null || account.caller().groups().contains(requirement.group()))
-        .filter(account -> standing.couldStillDecide(access.deciderFor(standing.ticket(), account), requirement))
+        .filter(account ->
+            requirement.group() == null || account.caller().groups().contains(requirement.group()))
+        .filter(account ->
+            standing.couldStillDecide(access.deciderFor(standing.ticket(), account), requirement))
         .limit(limit)
         .count();
   }
@@ -89,6 +121,7 @@ record ApprovalNeeds(List<Item> requirements, boolean emergencyAllowed, @Nullabl
   private static String remedy(Requirement requirement) {
     return requirement.group() == null
         ? "An administrator can grant another user the role owner in all targets."
-        : "An administrator can add users to group %s, and grant them the role viewer in all targets.".formatted(requirement.group());
+        : "An administrator can add users to group %s, and grant them the role viewer in all targets."
+            .formatted(requirement.group());
   }
 }

@@ -36,15 +36,42 @@ record ApprovalRule(
   private static final int MAX_DESCRIPTION_LENGTH = 500;
   private static final String NAME = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?";
 
-  /** The kinds of changes to clusters, so that a misspelled action doesn't silently match nothing. */
-  private static final List<String> SUBJECTS =
-      List.of("backup", "backup-schedule", "backup-store", "database", "database-user", "operation", "parameters", "plugin", "project", "role", "unitset");
+  /**
+   * The kinds of changes to clusters, so that a misspelled action doesn't silently match nothing.
+   */
+  static final List<String> SUBJECTS =
+      List.of(
+          "backup",
+          "backup-policy",
+          "backup-store",
+          "database",
+          "database-user",
+          "move",
+          "operation",
+          "parameters",
+          "plugin",
+          "project",
+          "role",
+          "unitset");
 
   /** Reads the schema {@code ApprovalRuleSpec}. */
   static ApprovalRule read(String name, JsonNode body) {
     RequestFields fields =
         RequestFields.of(body, "")
-            .only("description", "clusterLabels", "projectLabels", "clusters", "projects", "actions", "mayLoseData", "replacesPods", "during", "approvals", "group", "window", "allowEmergency");
+            .only(
+                "description",
+                "clusterLabels",
+                "projectLabels",
+                "clusters",
+                "projects",
+                "actions",
+                "mayLoseData",
+                "replacesPods",
+                "during",
+                "approvals",
+                "group",
+                "window",
+                "allowEmergency");
     var rule =
         new ApprovalRule(
             name,
@@ -57,26 +84,32 @@ record ApprovalRule(
                 fields,
                 "actions",
                 "\\*|(%s)\\.(\\*|[-a-z0-9_.]{1,100}\\*?)".formatted(String.join("|", SUBJECTS)),
-                "actions such as unitset.delete or operation.*, which start with one of " + String.join(", ", SUBJECTS)),
+                "actions such as unitset.delete or operation.*, which start with one of "
+                    + String.join(", ", SUBJECTS)),
             fields.flag("mayLoseData").orElse(false),
             fields.flag("replacesPods").orElse(false),
             TimeWindow.read(fields, "during").orElse(null),
-            fields.integer("approvals", 0, MAX_APPROVALS).orElseThrow(() -> fields.missing("approvals")),
+            fields
+                .integer("approvals", 0, MAX_APPROVALS)
+                .orElseThrow(() -> fields.missing("approvals")),
             fields.text("group").map(ApprovalRule::parseGroup).orElse(null),
             TimeWindow.read(fields, "window").orElse(null),
             fields.flag("allowEmergency").orElse(true));
     if (rule.approvals() == 0 && rule.window() == null) {
       throw ApiProblem.invalid(
-          "approvals", "A rule with 0 approvals and no window has no effect. Ask for an approval, or set a window.");
+          "approvals",
+          "A rule with 0 approvals and no window has no effect. Ask for an approval, or set a window.");
     }
     return rule;
   }
 
-  private static List<String> readNames(RequestFields fields, String field, String pattern, String allowed) {
+  private static List<String> readNames(
+      RequestFields fields, String field, String pattern, String allowed) {
     List<String> names =
         fields.texts(field).stream().map(name -> name.toLowerCase(Locale.ROOT)).distinct().toList();
     if (names.size() > MAX_NAMES) {
-      throw ApiProblem.invalid(field, "It has %d items. Use at most %d.".formatted(names.size(), MAX_NAMES));
+      throw ApiProblem.invalid(
+          field, "It has %d items. Use at most %d.".formatted(names.size(), MAX_NAMES));
     }
     for (String name : names) {
       if (!name.matches(pattern)) {

@@ -23,22 +23,31 @@ record ApprovalSettings(FleetServices services) {
   String authorize(ApiCall call, String action) {
     String name = call.path("id").strip().toLowerCase(Locale.ROOT);
     if (!services.fleet().allows(call.caller(), HubPermission.MANAGE_APPROVALS)) {
-      audited(call, Intent.inHub(action, ShortText.cut(name, 63), "Manage approval rules and webhooks.", ""), () -> {
-        requireManager(call);
-        return true;
-      });
+      audited(
+          call,
+          Intent.inHub(action, ShortText.cut(name, 63), "Manage approval rules and webhooks.", ""),
+          () -> {
+            requireManager(call);
+            return true;
+          });
     }
     if (!NAME.matcher(name).matches()) {
-      throw ApiProblem.notAllowed("id", name, "up to 63 letters, digits, dots, dashes and underscores, with a letter or digit at both ends");
+      throw ApiProblem.notAllowed(
+          "id",
+          name,
+          "up to 63 letters, digits, dots, dashes and underscores, with a letter or digit at both ends");
     }
     return name;
   }
 
   void change(ApiCall call, Intent intent, Consumer<Handle> transaction) {
-    audited(call, intent, () -> {
-      services.database().change(transaction);
-      return true;
-    });
+    audited(
+        call,
+        intent,
+        () -> {
+          services.database().change(transaction);
+          return true;
+        });
   }
 
   <T> T audited(ApiCall call, Intent intent, Supplier<T> change) {

@@ -16,12 +16,19 @@ import org.jspecify.annotations.Nullable;
  * @param group null if the owners of the targets approve
  */
 record Requirement(
-    String rule, int approvals, @Nullable String group, @Nullable TimeWindow window, boolean allowEmergency) {
+    String rule,
+    int approvals,
+    @Nullable String group,
+    @Nullable TimeWindow window,
+    boolean allowEmergency) {
   static final String PROTECTED_PROJECT = "protected-project";
 
   /** Returns what the rules, and the protection of projects, ask of these changes. */
   static List<Requirement> of(
-      List<ApprovalRule> rules, List<ChangeFacts> changes, Function<TicketTarget, TargetLabels> labelsOf, Instant requested) {
+      List<ApprovalRule> rules,
+      List<ChangeFacts> changes,
+      Function<TicketTarget, TargetLabels> labelsOf,
+      Instant requested) {
     var requirements = new ArrayList<Requirement>();
     for (ChangeFacts change : changes) {
       TargetLabels labels = labelsOf.apply(change.target());
@@ -31,29 +38,43 @@ record Requirement(
           rules.stream()
               .filter(rule -> rule.matches(change, labels, requested))
               .map(rule ->
-                  new Requirement(rule.name(), rule.approvals(), rule.group(), rule.window(), rule.allowEmergency() && mayBeUrgent))
+                  new Requirement(
+                      rule.name(),
+                      rule.approvals(),
+                      rule.group(),
+                      rule.window(),
+                      rule.allowEmergency() && mayBeUrgent))
               .toList();
       requirements.addAll(matched);
-      if (ProjectLabels.isProtected(labels.project()) && matched.stream().allMatch(one -> one.approvals() == 0)) {
+      if (ProjectLabels.isProtected(labels.project())
+          && matched.stream().allMatch(one -> one.approvals() == 0)) {
         requirements.add(new Requirement(PROTECTED_PROJECT, 1, null, null, mayBeUrgent));
       }
     }
     return union(requirements, List.of());
   }
 
-  /** Returns what satisfies both lists. Two versions of a rule stay apart unless they can be merged. */
+  /**
+   * Returns what satisfies both lists. Two versions of a rule stay apart unless they can be merged.
+   */
   static List<Requirement> union(List<Requirement> first, List<Requirement> second) {
     var merged = new LinkedHashMap<List<?>, Requirement>();
     Stream.concat(first.stream(), second.stream())
         .forEach(one ->
             merged.merge(
-                List.of(one.rule, Optional.ofNullable(one.group), Optional.ofNullable(one.window)), one, Requirement::stricter));
+                List.of(one.rule, Optional.ofNullable(one.group), Optional.ofNullable(one.window)),
+                one,
+                Requirement::stricter));
     return List.copyOf(merged.values());
   }
 
   private Requirement stricter(Requirement other) {
     return new Requirement(
-        rule, Math.max(approvals, other.approvals), group, window, allowEmergency && other.allowEmergency);
+        rule,
+        Math.max(approvals, other.approvals),
+        group,
+        window,
+        allowEmergency && other.allowEmergency);
   }
 
   /** Returns who may approve, for a message. */

@@ -26,17 +26,24 @@ record RuleRoutes(FleetServices services, ApprovalSettings settings) {
   private ApiReply save(ApiCall call) {
     String name = settings.authorize(call, "approval-rule.save");
     if (name.equals(Requirement.PROTECTED_PROJECT)) {
-      throw ApiProblem.notAllowed("id", name, "another name, because this one stands for the protection of projects");
+      throw ApiProblem.notAllowed(
+          "id", name, "another name, because this one stands for the protection of projects");
     }
     ApprovalRule rule = ApprovalRule.read(name, call.body());
-    String diff = find(name).map(old -> "- " + StoredJson.write(old) + "\n").orElse("") + "+ " + StoredJson.write(rule);
+    String diff =
+        find(name).map(old -> "- " + StoredJson.write(old) + "\n").orElse("")
+            + "+ "
+            + StoredJson.write(rule);
     settings.change(
         call,
-        Intent.inHub("approval-rule.save", name, "Save the approval rule %s.".formatted(name), diff),
+        Intent.inHub(
+            "approval-rule.save", name, "Save the approval rule %s.".formatted(name), diff),
         transaction -> {
           RuleTable.save(transaction, rule);
           if (RuleTable.all(transaction).size() > MAX_RULES) {
-            throw ApiProblem.conflict("The hub has %d approval rules, which is the limit. Delete one first.".formatted(MAX_RULES));
+            throw ApiProblem.conflict(
+                "The hub has %d approval rules, which is the limit. Delete one first."
+                    .formatted(MAX_RULES));
           }
         });
     services.feed().publishStoreChange(TicketFeatures.TICKETS_KEY);
@@ -48,13 +55,19 @@ record RuleRoutes(FleetServices services, ApprovalSettings settings) {
     ApprovalRule rule = find(name).orElseThrow(() -> ApiProblem.notFound("Approval rule", name));
     settings.change(
         call,
-        Intent.inHub("approval-rule.delete", name, "Delete the approval rule %s.".formatted(name), "- " + StoredJson.write(rule)),
+        Intent.inHub(
+            "approval-rule.delete",
+            name,
+            "Delete the approval rule %s.".formatted(name),
+            "- " + StoredJson.write(rule)),
         transaction -> RuleTable.delete(transaction, name));
     services.feed().publishStoreChange(TicketFeatures.TICKETS_KEY);
     return ApiReply.noContent();
   }
 
   private Optional<ApprovalRule> find(String name) {
-    return services.database().read(RuleTable::all).stream().filter(rule -> rule.name().equals(name)).findFirst();
+    return services.database().read(RuleTable::all).stream()
+        .filter(rule -> rule.name().equals(name))
+        .findFirst();
   }
 }

@@ -16,8 +16,11 @@ final class RuleTable {
 
   static void save(Handle handle, ApprovalRule rule) {
     String document = StoredJson.write(rule);
-    if (handle.execute("UPDATE approval_rules SET document = ? WHERE rule_name = ?", document, rule.name()) == 0) {
-      handle.execute("INSERT INTO approval_rules (rule_name, document) VALUES (?, ?)", rule.name(), document);
+    if (handle.execute(
+            "UPDATE approval_rules SET document = ? WHERE rule_name = ?", document, rule.name())
+        == 0) {
+      handle.execute(
+          "INSERT INTO approval_rules (rule_name, document) VALUES (?, ?)", rule.name(), document);
     }
   }
 

@@ -31,21 +31,32 @@ record Ticket(long number, Request request, Scope scope, Decisions decisions, St
 
   /** What never changes. */
   record Request(
-      String title, String workflow, User requester, String reason, boolean emergency, @Nullable Instant notBefore, Instant created) {}
+      String title,
+      String workflow,
+      User requester,
+      String reason,
+      boolean emergency,
+      @Nullable Instant notBefore,
+      Instant created) {}
 
   /**
    * What an approval is for.
    *
    * @param requirements those that matched when this plan or an earlier one was made
    */
-  record Scope(String digest, int stage, List<ChangeFacts> changes, List<Requirement> requirements) {}
+  record Scope(
+      String digest, int stage, List<ChangeFacts> changes, List<Requirement> requirements) {}
 
   /**
    * @param approvals of the current scope
    * @param retriedBy they have restarted the change, so they can no longer decide on it
    * @param rejection who has rejected it, and why
    */
-  record Decisions(List<User> approvals, List<User> retriedBy, boolean awaitsReview, @Nullable String rejection) {
+  record Decisions(
+      List<User> approvals,
+      List<User> retriedBy,
+      boolean awaitsReview,
+      @Nullable String rejection) {
     private Decisions withApprovals(List<User> users) {
       return new Decisions(users, retriedBy, awaitsReview, rejection);
     }
@@ -56,7 +67,12 @@ record Ticket(long number, Request request, Scope scope, Decisions decisions, St
    *
    * @param cancelledBy who has asked to cancel it
    */
-  record Status(RunState state, String message, Instant updated, Instant expires, TicketEvent.@Nullable Actor cancelledBy) {}
+  record Status(
+      RunState state,
+      String message,
+      Instant updated,
+      Instant expires,
+      TicketEvent.@Nullable Actor cancelledBy) {}
 
   static Ticket draft(Request request, Scope scope) {
     Instant start = Objects.requireNonNullElse(request.notBefore(), request.created());
@@ -65,7 +81,12 @@ record Ticket(long number, Request request, Scope scope, Decisions decisions, St
         request,
         scope,
         new Decisions(List.of(), List.of(), request.emergency(), null),
-        new Status(RunState.REQUESTED, "The run is about to check its approvals.", request.created(), start.plus(LIFETIME), null));
+        new Status(
+            RunState.REQUESTED,
+            "The run is about to check its approvals.",
+            request.created(),
+            start.plus(LIFETIME),
+            null));
   }
 
   List<TicketTarget> targets() {
@@ -90,18 +111,30 @@ record Ticket(long number, Request request, Scope scope, Decisions decisions, St
   }
 
   Ticket rejected(String message) {
-    return with(new Decisions(decisions.approvals(), decisions.retriedBy(), decisions.awaitsReview(), message));
+    return with(
+        new Decisions(
+            decisions.approvals(), decisions.retriedBy(), decisions.awaitsReview(), message));
   }
 
   Ticket reviewed() {
-    return with(new Decisions(decisions.approvals(), decisions.retriedBy(), /* awaitsReview= */ false, decisions.rejection()));
+    return with(
+        new Decisions(
+            decisions.approvals(),
+            decisions.retriedBy(),
+            /* awaitsReview= */ false,
+            decisions.rejection()));
   }
 
   /** An emergency change that runs again needs another review. */
   Ticket retriedBy(User user, Instant now) {
     boolean stale = !now.plus(LIFETIME).minus(RETRY_PERIOD).isBefore(status.expires());
     Ticket retried =
-        with(new Decisions(stale ? List.of() : decisions.approvals(), including(decisions.retriedBy(), user), request.emergency(), decisions.rejection()));
+        with(
+            new Decisions(
+                stale ? List.of() : decisions.approvals(),
+                including(decisions.retriedBy(), user),
+                request.emergency(),
+                decisions.rejection()));
     return stale ? retried.waitingFrom(now) : retried;
   }
 
@@ -112,19 +145,25 @@ record Ticket(long number, Request request, Scope scope, Decisions decisions, St
 
   Ticket inState(RunState state, String message, Instant now) {
     Ticket changed = with(new Status(state, message, now, status.expires(), status.cancelledBy()));
-    return state == RunState.RUNNING && status.state() != state ? changed.waitingFrom(now) : changed;
+    return state == RunState.RUNNING && status.state() != state
+        ? changed.waitingFrom(now)
+        : changed;
   }
 
   Ticket cancelledBy(TicketEvent.Actor actor) {
-    return with(new Status(status.state(), status.message(), status.updated(), status.expires(), actor));
+    return with(
+        new Status(status.state(), status.message(), status.updated(), status.expires(), actor));
   }
 
   Ticket updatedAt(Instant now) {
-    return with(new Status(status.state(), status.message(), now, status.expires(), status.cancelledBy()));
+    return with(
+        new Status(status.state(), status.message(), now, status.expires(), status.cancelledBy()));
   }
 
   private Ticket waitingFrom(Instant now) {
-    return with(new Status(status.state(), status.message(), now, now.plus(LIFETIME), status.cancelledBy()));
+    return with(
+        new Status(
+            status.state(), status.message(), now, now.plus(LIFETIME), status.cancelledBy()));
   }
 
   private Ticket with(Decisions next) {

@@ -50,7 +50,9 @@ final class TicketAccess {
   private TicketAccess(FleetServices services, Duration timeout) {
     this.services = services;
     this.timeout = timeout;
-    this.clusters = services.fleet().all().stream().collect(Collectors.toMap(FleetCluster::name, cluster -> cluster));
+    this.clusters =
+        services.fleet().all().stream()
+            .collect(Collectors.toMap(FleetCluster::name, cluster -> cluster));
   }
 
   static TicketAccess forTicket(FleetServices services) {
@@ -63,7 +65,8 @@ final class TicketAccess {
 
   Account accountOf(Caller caller) {
     return find(caller.name())
-        .orElseThrow(() -> new ApiProblem(Reason.UNAUTHENTICATED, "Your account was disabled or deleted."));
+        .orElseThrow(
+            () -> new ApiProblem(Reason.UNAUTHENTICATED, "Your account was disabled or deleted."));
   }
 
   private Optional<Account> find(String name) {
@@ -94,7 +97,8 @@ final class TicketAccess {
     return new TicketStanding(
         ticket,
         ticket.staysOpen() || ticket.status().state() == RunState.FAILED
-            ? Requirement.union(stored, requirementsOf(ticket.scope().changes(), ticket.request().created()))
+            ? Requirement.union(
+                stored, requirementsOf(ticket.scope().changes(), ticket.request().created()))
             : stored,
         ticket.decisions().approvals().stream()
             .flatMap(user -> find(user.name()).stream())
@@ -105,7 +109,8 @@ final class TicketAccess {
 
   Decider deciderFor(Ticket ticket, Account account) {
     boolean sees = mayInAll(account.caller(), HubPermission.VIEW, ticket);
-    return new Decider(account, sees, sees && mayInAll(account.caller(), HubPermission.OWN, ticket));
+    return new Decider(
+        account, sees, sees && mayInAll(account.caller(), HubPermission.OWN, ticket));
   }
 
   /** Returns a registered cluster of the ticket whose labels and rights can't be checked now. */
@@ -126,7 +131,9 @@ final class TicketAccess {
     Map<String, Set<String>> projects =
         places.stream()
             .map(place -> place.split("/", 2))
-            .collect(Collectors.groupingBy(parts -> parts[0], Collectors.mapping(parts -> parts[1], Collectors.toSet())));
+            .collect(
+                Collectors.groupingBy(
+                    parts -> parts[0], Collectors.mapping(parts -> parts[1], Collectors.toSet())));
     return ClusterFleet.inParallel(
             projects.entrySet(),
             entry ->
@@ -142,21 +149,26 @@ final class TicketAccess {
         .allMatch(target ->
             answers.computeIfAbsent(
                 new Question(caller, permission, target.place()),
-                _ -> !projectsWith(caller, permission, target.cluster(), Set.of(target.project())).isEmpty()));
+                _ ->
+                    !projectsWith(caller, permission, target.cluster(), Set.of(target.project()))
+                        .isEmpty()));
   }
 
   /** The tickets of a removed cluster belong to those who manage clusters. */
-  private Set<String> projectsWith(Caller caller, HubPermission permission, String clusterName, Set<String> projects) {
+  private Set<String> projectsWith(
+      Caller caller, HubPermission permission, String clusterName, Set<String> projects) {
     FleetCluster cluster = clusters.get(clusterName);
     if (cluster == null) {
       return askInTime(
           services.fleet().local(),
-          reviews -> reviews.allows(caller, HubPermission.MANAGE_CLUSTERS, "") ? projects : Set.of());
+          reviews ->
+              reviews.allows(caller, HubPermission.MANAGE_CLUSTERS, "") ? projects : Set.of());
     }
     return askInTime(cluster, reviews -> reviews.projectsWith(caller, permission, projects));
   }
 
-  private Set<String> askInTime(FleetCluster cluster, Function<AccessReviews, Set<String>> question) {
+  private Set<String> askInTime(
+      FleetCluster cluster, Function<AccessReviews, Set<String>> question) {
     if (silentClusters.contains(cluster.name())) {
       return Set.of();
     }

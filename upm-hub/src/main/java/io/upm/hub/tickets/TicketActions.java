@@ -10,11 +10,13 @@ import io.upm.hub.fleet.FleetServices;
 import io.upm.hub.workflows.RunState;
 import io.upm.hub.workflows.Runs;
 import java.util.List;
-import java.util.Map;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
-/** Carries out what users do to an existing ticket. Each action is audited, also if it is refused. */
+/**
+ * Carries out what users do to an existing ticket. Each action is audited, also if it is refused.
+ */
 record TicketActions(FleetServices services, Runs runs, TicketHistory history) {
   private static final int MAX_COMMENT_LENGTH = 4000;
   private static final int MAX_COMMENTS = 200;
@@ -23,22 +25,41 @@ record TicketActions(FleetServices services, Runs runs, TicketHistory history) {
   private static final int MAX_ATTEMPTS = 20;
 
   private static final Map<String, String> SUMMARIES =
-      Map.of("approve", "Approve", "reject", "Reject", "review", "Review", "comment", "Comment on", "cancel", "Cancel", "retry", "Retry");
+      Map.of(
+          "approve",
+          "Approve",
+          "reject",
+          "Reject",
+          "review",
+          "Review",
+          "comment",
+          "Comment on",
+          "cancel",
+          "Cancel",
+          "retry",
+          "Retry");
 
-  private record NewDecision(TicketStanding.Decision kind, Optional<String> digest, String comment) {
+  private record NewDecision(
+      TicketStanding.Decision kind, Optional<String> digest, String comment) {
     static NewDecision read(ApiCall call) {
       RequestFields fields = call.fields("decision", "digest", "comment");
-      String choice = fields.choice("decision", List.of("approve", "reject", "review")).orElseThrow(() -> fields.missing("decision"));
+      String choice =
+          fields
+              .choice("decision", List.of("approve", "reject", "review"))
+              .orElseThrow(() -> fields.missing("decision"));
       var decision =
           new NewDecision(
               TicketStanding.Decision.valueOf(choice.toUpperCase(Locale.ROOT)),
               fields.text("digest", MAX_COMMENT_LENGTH),
               ShortText.masked(fields.text("comment", MAX_COMMENT_LENGTH).orElse("")));
       if (decision.kind == TicketStanding.Decision.APPROVE && decision.digest.isEmpty()) {
-        throw ApiProblem.invalid("digest", "An approval needs the digest of the plan that you have read. It is the ticket's plan.digest.");
+        throw ApiProblem.invalid(
+            "digest",
+            "An approval needs the digest of the plan that you have read. It is the ticket's plan.digest.");
       }
       if (decision.kind == TicketStanding.Decision.REJECT && decision.comment.isEmpty()) {
-        throw ApiProblem.invalid("comment", "A rejection needs a comment that tells the requester why.");
+        throw ApiProblem.invalid(
+            "comment", "A rejection needs a comment that tells the requester why.");
       }
       return decision;
     }
@@ -50,12 +71,15 @@ record TicketActions(FleetServices services, Runs runs, TicketHistory history) {
         call,
         viewed,
         decision.kind().name().toLowerCase(Locale.ROOT),
-        "digest: %s\ncomment: %s".formatted(decision.digest().orElse(viewed.ticket().scope().digest()), decision.comment()),
+        "digest: %s\ncomment: %s"
+            .formatted(
+                decision.digest().orElse(viewed.ticket().scope().digest()), decision.comment()),
         () -> {
           ViewedTicket current = viewed;
           for (int attempt = 1; !tryToDecide(call.caller(), current, decision); attempt++) {
             if (attempt == MAX_ATTEMPTS) {
-              throw ApiProblem.conflict("The ticket keeps changing, so your decision was not recorded. Try again.");
+              throw ApiProblem.conflict(
+                  "The ticket keeps changing, so your decision was not recorded. Try again.");
             }
             current = ViewedTicket.of(services, call.caller(), viewed.number());
           }
@@ -75,7 +99,10 @@ record TicketActions(FleetServices services, Runs runs, TicketHistory history) {
         .ifPresent(refusal -> {
           throw refusal;
         });
-    if (decision.digest().filter(digest -> !digest.equalsIgnoreCase(checked.scope().digest())).isPresent()) {
+    if (decision
+        .digest()
+        .filter(digest -> !digest.equalsIgnoreCase(checked.scope().digest()))
+        .isPresent()) {
       throw ApiProblem.conflict(
           "The digest is not that of the current plan of ticket %d, so your decision was not recorded. Read the plan again, and send its digest."
               .formatted(checked.number()));
@@ -85,13 +112,18 @@ record TicketActions(FleetServices services, Runs runs, TicketHistory history) {
         .write(transaction -> {
           TicketTable.Stored locked = TicketTable.lock(transaction, checked.number());
           Ticket ticket = locked.ticket();
-          if (!ticket.scope().equals(checked.scope()) || !ticket.decisions().equals(checked.decisions()) || ticket.waits() != checked.waits()) {
+          if (!ticket.scope().equals(checked.scope())
+              || !ticket.decisions().equals(checked.decisions())
+              || ticket.waits() != checked.waits()) {
             return false;
           }
           Ticket decided =
               switch (decision.kind()) {
                 case APPROVE -> ticket.approvedBy(viewed.viewer().user());
-                case REJECT -> ticket.rejected("%s has rejected it: %s".formatted(caller.name(), ShortText.cut(decision.comment(), 500)));
+                case REJECT ->
+                    ticket.rejected(
+                        "%s has rejected it: %s"
+                            .formatted(caller.name(), ShortText.cut(decision.comment(), 500)));
                 case REVIEW -> ticket.reviewed();
               };
           TicketEvent.Type type =
@@ -107,7 +139,9 @@ record TicketActions(FleetServices services, Runs runs, TicketHistory history) {
 
   void comment(ApiCall call, ViewedTicket viewed) {
     RequestFields fields = call.fields("text");
-    String text = ShortText.masked(fields.text("text", MAX_COMMENT_LENGTH).orElseThrow(() -> fields.missing("text")));
+    String text =
+        ShortText.masked(
+            fields.text("text", MAX_COMMENT_LENGTH).orElseThrow(() -> fields.missing("text")));
     audited(
         call,
         viewed,
@@ -117,9 +151,14 @@ record TicketActions(FleetServices services, Runs runs, TicketHistory history) {
             services
                 .database()
                 .change(transaction -> {
-                  history.append(transaction, viewed.number(), eventBy(call.caller(), TicketEvent.Type.COMMENTED, text));
+                  history.append(
+                      transaction,
+                      viewed.number(),
+                      eventBy(call.caller(), TicketEvent.Type.COMMENTED, text));
                   if (TicketTable.countComments(transaction, viewed.number()) > MAX_COMMENTS) {
-                    throw ApiProblem.conflict("Ticket %d has %d comments, which is the limit.".formatted(viewed.number(), MAX_COMMENTS));
+                    throw ApiProblem.conflict(
+                        "Ticket %d has %d comments, which is the limit."
+                            .formatted(viewed.number(), MAX_COMMENTS));
                   }
                 }));
   }
@@ -137,7 +176,8 @@ record TicketActions(FleetServices services, Runs runs, TicketHistory history) {
               .change(transaction -> {
                 Ticket ticket = TicketTable.lock(transaction, viewed.number()).ticket();
                 if (!ticket.status().state().hasEnded()) {
-                  TicketTable.update(transaction, ticket.cancelledBy(TicketEvent.Actor.of(call.caller())));
+                  TicketTable.update(
+                      transaction, ticket.cancelledBy(TicketEvent.Actor.of(call.caller())));
                 }
               });
           runs.cancel(viewed.number(), call.caller());
@@ -158,10 +198,16 @@ record TicketActions(FleetServices services, Runs runs, TicketHistory history) {
               .change(transaction -> {
                 TicketTable.Stored locked = TicketTable.lock(transaction, viewed.number());
                 if (locked.ticket().status().state() != RunState.FAILED) {
-                  throw ApiProblem.conflict("Ticket %d has not failed, so it can't be retried.".formatted(viewed.number()));
+                  throw ApiProblem.conflict(
+                      "Ticket %d has not failed, so it can't be retried."
+                          .formatted(viewed.number()));
                 }
                 TicketEvent event = eventBy(call.caller(), TicketEvent.Type.RETRIED, "");
-                history.record(transaction, locked, locked.ticket().retriedBy(viewed.viewer().user(), event.time()), event);
+                history.record(
+                    transaction,
+                    locked,
+                    locked.ticket().retriedBy(viewed.viewer().user(), event.time()),
+                    event);
               });
           runs.retry(viewed.number(), call.caller());
         });
@@ -171,7 +217,8 @@ record TicketActions(FleetServices services, Runs runs, TicketHistory history) {
     if (!viewed.mayControl()) {
       throw new ApiProblem(
           Reason.FORBIDDEN,
-          "Only the requester, or an owner of all targets, can %s ticket %d.".formatted(verb, viewed.number()));
+          "Only the requester, or an owner of all targets, can %s ticket %d."
+              .formatted(verb, viewed.number()));
     }
   }
 
@@ -179,15 +226,24 @@ record TicketActions(FleetServices services, Runs runs, TicketHistory history) {
     return TicketEvent.of(type, services.clock().instant(), TicketEvent.Actor.of(caller), text);
   }
 
-  private void audited(ApiCall call, ViewedTicket viewed, String verb, String diff, Runnable action) {
+  private void audited(
+      ApiCall call, ViewedTicket viewed, String verb, String diff, Runnable action) {
     TicketTarget target = viewed.ticket().targets().getFirst();
-    String summary = "%s ticket %d: %s".formatted(SUMMARIES.get(verb), viewed.number(), viewed.ticket().request().title());
+    String summary =
+        "%s ticket %d: %s"
+            .formatted(SUMMARIES.get(verb), viewed.number(), viewed.ticket().request().title());
     var _ =
         services
             .audit()
             .record(
                 call.caller(),
-                new Intent("ticket." + verb, target.cluster(), target.project(), "ticket-" + viewed.number(), summary, diff),
+                new Intent(
+                    "ticket." + verb,
+                    target.cluster(),
+                    target.project(),
+                    "ticket-" + viewed.number(),
+                    summary,
+                    diff),
                 () -> {
                   action.run();
                   return true;

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param user null for what the hub did, as is {@code via}
  */
-record TicketEvent(Type type, Instant time, @Nullable String user, @Nullable String via, String text) {
+record TicketEvent(
+    Type type, Instant time, @Nullable String user, @Nullable String via, String text) {
   /** Who did something, and with which session or token. */
   record Actor(String user, String via) {
     static Actor of(Caller caller) {

@@ -23,7 +23,8 @@ public final class TicketFeatures implements AutoCloseable {
     this.executor = executor;
     this.workflows = new WorkflowFeatures(services);
     this.sender = new WebhookSender(services.database(), services.clock());
-    this.dispatcher = new WebhookDispatcher(services.database(), services.feed(), services.clock(), sender);
+    this.dispatcher =
+        new WebhookDispatcher(services.database(), services.feed(), services.clock(), sender);
   }
 
   public void addTo(ApiRoutes api, ClusterRoutes routes) {
@@ -32,7 +33,8 @@ public final class TicketFeatures implements AutoCloseable {
     Runs runs = workflows.runs();
     var requests = new TicketRequests(services, runs, history);
     executor.consult(requests);
-    new TicketRoutes(services, runs, requests, new TicketActions(services, runs, history)).addTo(api);
+    new TicketRoutes(services, runs, requests, new TicketActions(services, runs, history))
+        .addTo(api);
     var settings = new ApprovalSettings(services);
     new RuleRoutes(services, settings).addTo(api);
     new WebhookRoutes(services, settings, sender).addTo(api);

@@ -4,7 +4,9 @@ import java.net.URI;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
-/** Stores a change of a ticket with its event, and queues that for the webhooks, in one transaction. */
+/**
+ * Stores a change of a ticket with its event, and queues that for the webhooks, in one transaction.
+ */
 record TicketHistory(Optional<URI> publicUrl) {
   /**
    * @param locked by this transaction, anew for each event

@@ -25,14 +25,16 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** Creates tickets: for a workflow that a user requests, and for a change that needs approval. */
-record TicketRequests(FleetServices services, Runs runs, TicketHistory history) implements ChangeApprovals {
+record TicketRequests(FleetServices services, Runs runs, TicketHistory history)
+    implements ChangeApprovals {
   private static final int MAX_TITLE_LENGTH = 200;
   private static final int MAX_REASON_LENGTH = 2000;
   private static final int MAX_OPEN_PER_USER = 200;
   private static final Duration MAX_DELAY = Duration.ofDays(90);
 
   /** What the user says about a request. */
-  private record Details(Optional<String> title, String reason, boolean emergency, Optional<Instant> notBefore) {
+  private record Details(
+      Optional<String> title, String reason, boolean emergency, Optional<Instant> notBefore) {
     static Details read(RequestFields fields) {
       return new Details(
           fields.text("title", MAX_TITLE_LENGTH),
@@ -43,7 +45,11 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history) 
 
     static Details ofQuery(ApiCall call) {
       return read(
-          RequestFields.of(HubJson.object().put("reason", call.query("reason").orElse("")).put("emergency", call.flag("emergency")), ""));
+          RequestFields.of(
+              HubJson.object()
+                  .put("reason", call.query("reason").orElse(""))
+                  .put("emergency", call.flag("emergency")),
+              ""));
     }
   }
 
@@ -70,24 +76,42 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history) 
     TicketAccess access = TicketAccess.forTicket(services);
     Instant now = services.clock().instant();
     var target = new TicketTarget(change.cluster().name(), change.project(), change.object());
-    List<ChangeFacts> mildest = List.of(new ChangeFacts(change.action(), target, change.mayLoseData(), /* replacesPods= */ false));
-    List<ChangeFacts> worst = List.of(new ChangeFacts(change.action(), target, change.mayLoseData(), /* replacesPods= */ true));
-    // Only the runtime's plan shows whether Pods are replaced, so it is asked for only if that matters.
+    List<ChangeFacts> mildest =
+        List.of(
+            new ChangeFacts(
+                change.action(), target, change.mayLoseData(), /* replacesPods= */ false));
+    List<ChangeFacts> worst =
+        List.of(
+            new ChangeFacts(
+                change.action(), target, change.mayLoseData(), /* replacesPods= */ true));
+    // Only the runtime's plan shows whether Pods are replaced, so it is asked for only if that
+    // matters.
     List<ChangeFacts> changes =
-        access.requirementsOf(mildest, now).equals(access.requirementsOf(worst, now)) ? mildest : ChangeFacts.of(runs.plan(run));
+        access.requirementsOf(mildest, now).equals(access.requirementsOf(worst, now))
+            ? mildest
+            : ChangeFacts.of(runs.plan(run));
     List<Requirement> requirements = access.requirementsOf(changes, now);
     if (requirements.isEmpty()) {
       return Optional.empty();
     }
     var draft =
         Ticket.draft(
-            new Ticket.Request(change.summary(), run.workflow(), Ticket.User.of(access.accountOf(run.requester())), "", /* emergency= */ false, null, now),
+            new Ticket.Request(
+                change.summary(),
+                run.workflow(),
+                Ticket.User.of(access.accountOf(run.requester())),
+                "",
+                /* emergency= */ false,
+                null,
+                now),
             new Ticket.Scope("", 0, changes, requirements));
     return Optional.of(
         new Diversion() {
           @Override
           public JsonNode needs() {
-            return HubJson.MAPPER.valueToTree(ApprovalNeeds.of(access.standingOf(draft), access, services.accounts()).orElseThrow());
+            return HubJson.MAPPER.valueToTree(
+                ApprovalNeeds.of(access.standingOf(draft), access, services.accounts())
+                    .orElseThrow());
           }
 
           @Override
@@ -111,7 +135,9 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history) 
     String workflow = fields.requiredText("workflow").toLowerCase(Locale.ROOT);
     if (workflow.equals(RunRequest.CHANGE)) {
       throw ApiProblem.invalid(
-          "workflow", "Only the hub requests %s. Send the change to its own route, which creates a ticket if it needs one.".formatted(workflow));
+          "workflow",
+          "Only the hub requests %s. Send the change to its own route, which creates a ticket if it needs one."
+              .formatted(workflow));
     }
     return new RunRequest(workflow, fields.object("parameters").tree(), call.caller());
   }
@@ -120,10 +146,14 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history) 
     Instant now = services.clock().instant();
     Optional<Instant> notBefore = details.notBefore().filter(now::isBefore);
     if (notBefore.filter(now.plus(MAX_DELAY)::isBefore).isPresent()) {
-      throw ApiProblem.notAllowed("notBefore", notBefore.orElseThrow().toString(), "a time within the next %d days".formatted(MAX_DELAY.toDays()));
+      throw ApiProblem.notAllowed(
+          "notBefore",
+          notBefore.orElseThrow().toString(),
+          "a time within the next %d days".formatted(MAX_DELAY.toDays()));
     }
     if (notBefore.isPresent() && details.emergency()) {
-      throw ApiProblem.invalid("notBefore", "An emergency change runs at once. Omit notBefore or emergency.");
+      throw ApiProblem.invalid(
+          "notBefore", "An emergency change runs at once. Omit notBefore or emergency.");
     }
     List<ChangeFacts> changes = ChangeFacts.of(plan);
     String title = ShortText.oneLine(ShortText.masked(details.title().orElse(plan.summary())));
@@ -141,10 +171,12 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history) 
 
   private long start(RunRequest request, Details details, Optional<String> confirmed) {
     if (details.emergency() && details.reason().isEmpty()) {
-      throw ApiProblem.invalid("reason", "An emergency change needs a reason, which its reviewer will read.");
+      throw ApiProblem.invalid(
+          "reason", "An emergency change needs a reason, which its reviewer will read.");
     }
     RunPlan plan = planAuditingDenial(request);
-    Optional.ofNullable(plan.confirmation()).ifPresent(expected -> ChangeExecutor.requireConfirmation(expected, confirmed));
+    Optional.ofNullable(plan.confirmation())
+        .ifPresent(expected -> ChangeExecutor.requireConfirmation(expected, confirmed));
     TicketAccess access = TicketAccess.forTicket(services);
     Ticket draft = draft(access, request, plan, details);
     TicketStanding standing = access.standingOf(draft);
@@ -156,7 +188,10 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history) 
                 intentOf(draft, plan),
                 () -> {
                   requireStartable(standing);
-                  return runs.start(request, plan, transaction -> insert(transaction, draft, plan, request.requester()));
+                  return runs.start(
+                      request,
+                      plan,
+                      transaction -> insert(transaction, draft, plan, request.requester()));
                 });
     services.feed().publishStoreChange(TicketFeatures.TICKETS_KEY);
     return number;
@@ -173,7 +208,11 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history) 
           .audit()
           .record(
               request.requester(),
-              Intent.inHub("ticket.create", request.workflow(), "Request a run of workflow %s.".formatted(request.workflow()), ""),
+              Intent.inHub(
+                  "ticket.create",
+                  request.workflow(),
+                  "Request a run of workflow %s.".formatted(request.workflow()),
+                  ""),
               () -> {
                 throw problem;
               });
@@ -188,13 +227,18 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history) 
           .ifPresent(requirement -> {
             throw new ApiProblem(
                 Reason.FORBIDDEN,
-                "Rule %s allows no emergency for this change. Request it without emergency.".formatted(requirement.rule()));
+                "Rule %s allows no emergency for this change. Request it without emergency."
+                    .formatted(requirement.rule()));
           });
     } else if (standing.nextStart().isEmpty()) {
       throw ApiProblem.conflict(standing.describeDisjointWindows());
-    } else if (services.database().read(handle -> TicketTable.countOpenOf(handle, request.requester())) >= MAX_OPEN_PER_USER) {
+    } else if (services
+            .database()
+            .read(handle -> TicketTable.countOpenOf(handle, request.requester()))
+        >= MAX_OPEN_PER_USER) {
       throw ApiProblem.conflict(
-          "You have %d open tickets, which is the limit. Cancel one, or wait until one has ended.".formatted(MAX_OPEN_PER_USER));
+          "You have %d open tickets, which is the limit. Cancel one, or wait until one has ended."
+              .formatted(MAX_OPEN_PER_USER));
     }
   }
 
@@ -202,9 +246,15 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history) 
     long number = TicketTable.insert(transaction, draft, plan);
     Ticket.Request request = draft.request();
     var actor = TicketEvent.Actor.of(requester);
-    history.append(transaction, number, TicketEvent.of(TicketEvent.Type.REQUESTED, request.created(), actor, request.reason()));
+    history.append(
+        transaction,
+        number,
+        TicketEvent.of(TicketEvent.Type.REQUESTED, request.created(), actor, request.reason()));
     if (request.emergency()) {
-      history.append(transaction, number, TicketEvent.of(TicketEvent.Type.EMERGENCY, request.created(), actor, request.reason()));
+      history.append(
+          transaction,
+          number,
+          TicketEvent.of(TicketEvent.Type.EMERGENCY, request.created(), actor, request.reason()));
     }
     return number;
   }
@@ -217,7 +267,8 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history) 
         target.cluster(),
         target.project(),
         target.object(),
-        (request.emergency() ? "Request an emergency change: " : "Request a change: ") + request.title(),
+        (request.emergency() ? "Request an emergency change: " : "Request a change: ")
+            + request.title(),
         "reason: %s\ndigest: %s\n%s".formatted(request.reason(), plan.digest(), plan.text()));
   }
 }

@@ -15,15 +15,16 @@ import io.upm.hub.workflows.RunView;
 import io.upm.hub.workflows.Runs;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The routes of tickets and their runs. */
-record TicketRoutes(FleetServices services, Runs runs, TicketRequests requests, TicketActions actions) {
+record TicketRoutes(
+    FleetServices services, Runs runs, TicketRequests requests, TicketActions actions) {
   /** The list of awaited decisions looks at this many of the newest open tickets. */
   private static final int MAX_OPEN_TICKETS = 5000;
 
@@ -90,7 +91,8 @@ record TicketRoutes(FleetServices services, Runs runs, TicketRequests requests, 
   private ApiReply create(ApiCall call) {
     return call.dryRun()
         ? ApiReply.ok(requests.preview(call))
-        : ApiReply.accepted(detailOf(ViewedTicket.of(services, call.caller(), requests.create(call))));
+        : ApiReply.accepted(
+            detailOf(ViewedTicket.of(services, call.caller(), requests.create(call))));
   }
 
   private ApiReply changeTicket(ApiCall call, BiConsumer<ApiCall, ViewedTicket> action) {
@@ -105,14 +107,17 @@ record TicketRoutes(FleetServices services, Runs runs, TicketRequests requests, 
   }
 
   private RunView runOf(ViewedTicket viewed) {
-    return runs.find(viewed.number()).orElseThrow(() -> ApiProblem.notFound("Run", String.valueOf(viewed.number())));
+    return runs.find(viewed.number())
+        .orElseThrow(() -> ApiProblem.notFound("Run", String.valueOf(viewed.number())));
   }
 
   private Detail detailOf(ViewedTicket viewed) {
     Ticket ticket = viewed.ticket();
     TicketStanding standing = viewed.standing();
-    Optional<ApiProblem> refusal = standing.awaited().flatMap(decision -> standing.whyNot(decision, viewed.viewer()));
-    TicketTable.StoredPlan plan = services.database().read(handle -> TicketTable.planOf(handle, ticket.number()));
+    Optional<ApiProblem> refusal =
+        standing.awaited().flatMap(decision -> standing.whyNot(decision, viewed.viewer()));
+    TicketTable.StoredPlan plan =
+        services.database().read(handle -> TicketTable.planOf(handle, ticket.number()));
     RunView run = runOf(viewed);
     RunState state = ticket.status().state();
     return new Detail(
@@ -132,12 +137,16 @@ record TicketRoutes(FleetServices services, Runs runs, TicketRequests requests, 
 
   private ApiReply list(ApiCall call) {
     String view =
-        call.query("view").map(text -> RequestFields.parseChoice("view", text, List.of("awaiting", "mine", "open", "all"))).orElse("all");
+        call.query("view")
+            .map(text ->
+                RequestFields.parseChoice("view", text, List.of("awaiting", "mine", "open", "all")))
+            .orElse("all");
     int limit = call.limit();
     long before = call.query("cursor").map(TicketRoutes::parseCursor).orElse(Long.MAX_VALUE);
     TicketAccess access = TicketAccess.forList(services);
     Account account = access.accountOf(call.caller());
-    Set<String> viewable = access.viewable(account.caller(), services.database().read(TicketSearch::places));
+    Set<String> viewable =
+        access.viewable(account.caller(), services.database().read(TicketSearch::places));
     Supplier<TicketSearch> visible = () -> new TicketSearch().visibleTo(account.id(), viewable);
 
     Set<Long> awaiting =
@@ -149,14 +158,19 @@ record TicketRoutes(FleetServices services, Runs runs, TicketRequests requests, 
     List<Ticket> found =
         switch (view) {
           case "awaiting" ->
-              newest(search.open(), MAX_OPEN_TICKETS).stream().filter(ticket -> awaiting.contains(ticket.number())).toList();
+              newest(search.open(), MAX_OPEN_TICKETS).stream()
+                  .filter(ticket -> awaiting.contains(ticket.number()))
+                  .toList();
           case "mine" -> newest(search.requestedBy(account.id()), limit + 1);
           case "open" -> newest(search.open(), limit + 1);
           default -> newest(search, limit + 1);
         };
     return ApiReply.ok(
         new Page(
-            found.stream().limit(limit).map(ticket -> Summary.of(ticket, awaiting.contains(ticket.number()))).toList(),
+            found.stream()
+                .limit(limit)
+                .map(ticket -> Summary.of(ticket, awaiting.contains(ticket.number())))
+                .toList(),
             awaiting.size(),
             found.size() > limit ? String.valueOf(found.get(limit - 1).number()) : null));
   }
@@ -167,7 +181,10 @@ record TicketRoutes(FleetServices services, Runs runs, TicketRequests requests, 
 
   private static boolean canDecide(TicketAccess access, Ticket ticket, Account account) {
     TicketStanding standing = access.standingOf(ticket);
-    return standing.awaited().filter(decision -> standing.whyNot(decision, access.deciderFor(ticket, account)).isEmpty()).isPresent();
+    return standing
+        .awaited()
+        .filter(decision -> standing.whyNot(decision, access.deciderFor(ticket, account)).isEmpty())
+        .isPresent();
   }
 
   private static long parseCursor(String text) {

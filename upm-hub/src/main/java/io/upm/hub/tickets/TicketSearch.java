@@ -20,13 +20,17 @@ final class TicketSearch {
   private final List<String> conditions = new ArrayList<>();
   private final List<Object> arguments = new ArrayList<>();
 
-  /** Returns every {@code CLUSTER/PROJECT} that has tickets. Each costs one look-up in the index. */
+  /**
+   * Returns every {@code CLUSTER/PROJECT} that has tickets. Each costs one look-up in the index.
+   */
   static List<String> places(Handle handle) {
     var places = new ArrayList<String>();
     while (true) {
       Optional<String> next =
           handle
-              .select("SELECT place FROM ticket_targets WHERE place > ? ORDER BY place LIMIT 1", places.isEmpty() ? "" : places.getLast())
+              .select(
+                  "SELECT place FROM ticket_targets WHERE place > ? ORDER BY place LIMIT 1",
+                  places.isEmpty() ? "" : places.getLast())
               .mapTo(String.class)
               .findOne();
       if (next.isEmpty()) {
@@ -66,19 +70,28 @@ final class TicketSearch {
     var target = new TreeMap<String, String>();
     Map.of("cluster", "cluster_name", "project", "project_name", "name", "object_name")
         .forEach((parameter, column) ->
-            call.query(parameter).ifPresent(value -> target.put("g." + column + " = ?", value.toLowerCase(Locale.ROOT))));
+            call.query(parameter)
+                .ifPresent(
+                    value -> target.put("g." + column + " = ?", value.toLowerCase(Locale.ROOT))));
     if (!target.isEmpty()) {
       where(
-          "t.id IN (SELECT g.ticket_id FROM ticket_targets g WHERE %s)".formatted(String.join(" AND ", target.keySet())),
+          "t.id IN (SELECT g.ticket_id FROM ticket_targets g WHERE %s)"
+              .formatted(String.join(" AND ", target.keySet())),
           List.copyOf(target.values()));
     }
     var filter = ListFilter.of(call, FILTER_COLUMNS.keySet().toArray(String[]::new));
     filter
         .terms()
-        .forEach((key, values) -> where("t.%s IN (%s)".formatted(FILTER_COLUMNS.get(key), placeholders(values.size())), values));
+        .forEach((key, values) ->
+            where(
+                "t.%s IN (%s)".formatted(FILTER_COLUMNS.get(key), placeholders(values.size())),
+                values));
     filter
         .words()
-        .forEach(word -> where("t.search_text LIKE ? ESCAPE '!'", List.of("%" + word.replaceAll("[!%_]", "!$0") + "%")));
+        .forEach(word ->
+            where(
+                "t.search_text LIKE ? ESCAPE '!'",
+                List.of("%" + word.replaceAll("[!%_]", "!$0") + "%")));
     return this;
   }
 

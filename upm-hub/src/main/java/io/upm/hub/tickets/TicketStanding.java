@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param requirements the ticket's own, and those that match now
  * @param approvers the enabled accounts that have the names in the ticket's approvals
  */
-record TicketStanding(Ticket ticket, List<Requirement> requirements, List<Decider> approvers, Instant now) {
+record TicketStanding(
+    Ticket ticket, List<Requirement> requirements, List<Decider> approvers, Instant now) {
   /** What a user can decide. */
   enum Decision {
     APPROVE,
@@ -75,11 +76,15 @@ record TicketStanding(Ticket ticket, List<Requirement> requirements, List<Decide
   /** Returns when the run can start once it is approved; nothing if the ticket expires before. */
   Optional<Instant> nextStart() {
     Instant notBefore = Objects.requireNonNullElse(ticket.request().notBefore(), now);
-    return TimeWindow.nextOpenTogether(windows(), notBefore.isAfter(now) ? notBefore : now, ticket.status().expires());
+    return TimeWindow.nextOpenTogether(
+        windows(), notBefore.isAfter(now) ? notBefore : now, ticket.status().expires());
   }
 
   List<TimeWindow> windows() {
-    return requirements.stream().flatMap(one -> Stream.ofNullable(one.window())).distinct().toList();
+    return requirements.stream()
+        .flatMap(one -> Stream.ofNullable(one.window()))
+        .distinct()
+        .toList();
   }
 
   String describeDisjointWindows() {
@@ -98,31 +103,44 @@ record TicketStanding(Ticket ticket, List<Requirement> requirements, List<Decide
       return new Verdict(Verdict.Kind.REJECTED, rejection, null);
     }
     if (runsAsEmergency()) {
-      return new Verdict(Verdict.Kind.PROCEED, "This emergency change is reviewed afterwards.", null);
+      return new Verdict(
+          Verdict.Kind.PROCEED, "This emergency change is reviewed afterwards.", null);
     }
     if (!now.isBefore(expires)) {
       return new Verdict(
           Verdict.Kind.EXPIRED,
-          "The ticket expired at %s while it was waiting. Request the change again.".formatted(toSeconds(expires)),
+          "The ticket expired at %s while it was waiting. Request the change again."
+              .formatted(toSeconds(expires)),
           null);
     }
     if (!unmet().isEmpty()) {
-      return new Verdict(Verdict.Kind.AWAIT_APPROVAL, "The ticket needs %s.".formatted(describeUnmet()), expires);
+      return new Verdict(
+          Verdict.Kind.AWAIT_APPROVAL, "The ticket needs %s.".formatted(describeUnmet()), expires);
     }
     return nextStart()
         .map(this::verdictForStart)
-        .orElseGet(() -> new Verdict(Verdict.Kind.AWAIT_WINDOW, describeDisjointWindows(), expires));
+        .orElseGet(
+            () -> new Verdict(Verdict.Kind.AWAIT_WINDOW, describeDisjointWindows(), expires));
   }
 
   private Verdict verdictForStart(Instant start) {
     if (start.isAfter(now)) {
-      String why = windows().isEmpty() ? "as requested" : "in the maintenance window (%s)".formatted(describeWindows());
-      return new Verdict(Verdict.Kind.AWAIT_WINDOW, "The run starts at %s, %s.".formatted(toSeconds(start), why), start);
+      String why =
+          windows().isEmpty()
+              ? "as requested"
+              : "in the maintenance window (%s)".formatted(describeWindows());
+      return new Verdict(
+          Verdict.Kind.AWAIT_WINDOW,
+          "The run starts at %s, %s.".formatted(toSeconds(start), why),
+          start);
     }
-    List<String> names = requirements.stream().flatMap(one -> approvedBy(one).stream()).distinct().toList();
+    List<String> names =
+        requirements.stream().flatMap(one -> approvedBy(one).stream()).distinct().toList();
     return new Verdict(
         Verdict.Kind.PROCEED,
-        names.isEmpty() ? "No rule asks for an approval." : "It was approved by %s.".formatted(String.join(", ", names)),
+        names.isEmpty()
+            ? "No rule asks for an approval."
+            : "It was approved by %s.".formatted(String.join(", ", names)),
         null);
   }
 
@@ -131,7 +149,9 @@ record TicketStanding(Ticket ticket, List<Requirement> requirements, List<Decide
         .map(one ->
             "%s by %s (rule %s)"
                 .formatted(
-                    missingApprovals(one) == 1 ? "1 approval" : missingApprovals(one) + " approvals, each",
+                    missingApprovals(one) == 1
+                        ? "1 approval"
+                        : missingApprovals(one) + " approvals, each",
                     one.describeApprover(),
                     one.rule()))
         .collect(Collectors.joining(", and "));
@@ -147,11 +167,16 @@ record TicketStanding(Ticket ticket, List<Requirement> requirements, List<Decide
       return Optional.of(
           ApiProblem.conflict(
               "Ticket %d awaits no %s. %s"
-                  .formatted(ticket.number(), decision == Decision.REVIEW ? "review" : "approval", ticket.status().message())));
+                  .formatted(
+                      ticket.number(),
+                      decision == Decision.REVIEW ? "review" : "approval",
+                      ticket.status().message())));
     }
     if (decision == Decision.APPROVE && ticket.decisions().approvals().contains(decider.user())) {
       return Optional.of(
-          ApiProblem.conflict("You have already approved this plan. The ticket still needs %s.".formatted(describeUnmet())));
+          ApiProblem.conflict(
+              "You have already approved this plan. The ticket still needs %s."
+                  .formatted(describeUnmet())));
     }
     List<Requirement> candidates = decision == Decision.APPROVE ? unmet() : approverRoles();
     return candidates.stream().anyMatch(one -> qualifies(decider, one))
@@ -166,7 +191,10 @@ record TicketStanding(Ticket ticket, List<Requirement> requirements, List<Decide
         && !ticket.decisions().approvals().contains(decider.user());
   }
 
-  /** Returns the requirements whose approvers may reject or review. The owners do if none asks for any. */
+  /**
+   * Returns the requirements whose approvers may reject or review. The owners do if none asks for
+   * any.
+   */
   List<Requirement> approverRoles() {
     List<Requirement> asking = requirements.stream().filter(one -> one.approvals() > 0).toList();
     return asking.isEmpty()
@@ -184,7 +212,8 @@ record TicketStanding(Ticket ticket, List<Requirement> requirements, List<Decide
 
   private Optional<String> whyNotIndependent(Decider decider) {
     Ticket.User requester = ticket.request().requester();
-    if (requester.id().equals(decider.user().id()) || requester.name().equalsIgnoreCase(decider.user().name())) {
+    if (requester.id().equals(decider.user().id())
+        || requester.name().equalsIgnoreCase(decider.user().name())) {
       return Optional.of("You have requested this change, so another user must decide on it.");
     }
     if (decider.account().provisioned().isAfter(ticket.request().created())) {
@@ -206,7 +235,11 @@ record TicketStanding(Ticket ticket, List<Requirement> requirements, List<Decide
 
   private boolean joinedLater(Decider decider, @Nullable String group) {
     return group != null
-        && decider.account().joined().getOrDefault(group, Instant.EPOCH).isAfter(ticket.request().created());
+        && decider
+            .account()
+            .joined()
+            .getOrDefault(group, Instant.EPOCH)
+            .isAfter(ticket.request().created());
   }
 
   private String describeMissingRole(Decider decider, List<Requirement> candidates) {
@@ -218,7 +251,11 @@ record TicketStanding(Ticket ticket, List<Requirement> requirements, List<Decide
                 .formatted(one.group()))
         .orElseGet(() ->
             "Only %s can decide on this change."
-                .formatted(candidates.stream().map(Requirement::describeApprover).distinct().collect(Collectors.joining(" or "))));
+                .formatted(
+                    candidates.stream()
+                        .map(Requirement::describeApprover)
+                        .distinct()
+                        .collect(Collectors.joining(" or "))));
   }
 
   private static ApiProblem forbidden(String detail) {

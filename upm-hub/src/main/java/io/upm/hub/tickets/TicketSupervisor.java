@@ -20,7 +20,8 @@ record TicketSupervisor(FleetServices services, TicketHistory history) implement
 
   @Override
   public Verdict verdict(long number, int stage) {
-    Ticket ticket = services.database().read(handle -> TicketTable.find(handle, number)).orElseThrow().ticket();
+    Ticket ticket =
+        services.database().read(handle -> TicketTable.find(handle, number)).orElseThrow().ticket();
     TicketAccess access = TicketAccess.forTicket(services);
     // Labels are read after this check, so they are not those from before an outage.
     Optional<String> outage = access.unreachableClusterOf(ticket);
@@ -31,13 +32,16 @@ record TicketSupervisor(FleetServices services, TicketHistory history) implement
     }
     Instant soon = standing.now().plus(RECHECK_OF_OUTAGE);
     if (stage != ticket.scope().stage()) {
-      return new Verdict(Verdict.Kind.AWAIT_APPROVAL, "This step needs decisions of its own.", soon);
+      return new Verdict(
+          Verdict.Kind.AWAIT_APPROVAL, "This step needs decisions of its own.", soon);
     }
     return outage
         .or(() -> access.unreachableClusterOf(ticket))
         .map(cluster ->
             new Verdict(
-                verdict.kind() == Verdict.Kind.AWAIT_APPROVAL ? verdict.kind() : Verdict.Kind.AWAIT_WINDOW,
+                verdict.kind() == Verdict.Kind.AWAIT_APPROVAL
+                    ? verdict.kind()
+                    : Verdict.Kind.AWAIT_WINDOW,
                 "Cluster %s is unreachable, so the approvals can't be checked. The ticket waits for it until it expires, or until you cancel it."
                     .formatted(cluster),
                 soon))
@@ -56,20 +60,34 @@ record TicketSupervisor(FleetServices services, TicketHistory history) implement
     List<ChangeFacts> changes = ChangeFacts.of(plan);
     List<Requirement> matching =
         Requirement.of(
-            RuleTable.all(transaction), changes, TicketAccess.forTicket(services)::labelsOf, locked.ticket().request().created());
+            RuleTable.all(transaction),
+            changes,
+            TicketAccess.forTicket(services)::labelsOf,
+            locked.ticket().request().created());
     Ticket ticket =
         locked
             .ticket()
-            .replanned(new Ticket.Scope(plan.digest(), stage, changes, Requirement.union(before.requirements(), matching)), now);
+            .replanned(
+                new Ticket.Scope(
+                    plan.digest(),
+                    stage,
+                    changes,
+                    Requirement.union(before.requirements(), matching)),
+                now);
     if (!samePlan) {
       String previous = TicketTable.planOf(transaction, number).plan().text();
-      TicketTable.replacePlan(transaction, ticket, new TicketTable.StoredPlan(plan, diff(previous, plan.text())));
+      TicketTable.replacePlan(
+          transaction, ticket, new TicketTable.StoredPlan(plan, diff(previous, plan.text())));
     }
     String text =
         samePlan
             ? "The run has reached a further approval step. Earlier approvals don't count for it."
             : "The plan has changed, so earlier approvals no longer count.";
-    history.record(transaction, locked, ticket, TicketEvent.of(TicketEvent.Type.PLAN_CHANGED, now, null, text));
+    history.record(
+        transaction,
+        locked,
+        ticket,
+        TicketEvent.of(TicketEvent.Type.PLAN_CHANGED, now, null, text));
   }
 
   /** Returns the removed lines, and then the added ones. A line counts as often as it occurs. */
@@ -93,9 +111,12 @@ record TicketSupervisor(FleetServices services, TicketHistory history) implement
     Ticket ticket = locked.ticket().inState(state, message, now);
     eventOf(state)
         .filter(_ -> state != before.state())
-        .map(type -> TicketEvent.of(type, now, state == RunState.CANCELLED ? before.cancelledBy() : null, message))
+        .map(type ->
+            TicketEvent.of(
+                type, now, state == RunState.CANCELLED ? before.cancelledBy() : null, message))
         .ifPresentOrElse(
-            event -> history.record(transaction, locked, ticket, event), () -> TicketTable.update(transaction, ticket));
+            event -> history.record(transaction, locked, ticket, event),
+            () -> TicketTable.update(transaction, ticket));
   }
 
   /** The decision has already recorded a rejection. */
@@ -112,6 +133,9 @@ record TicketSupervisor(FleetServices services, TicketHistory history) implement
 
   @Override
   public void notify(Handle transaction, long number, String message) {
-    history.append(transaction, number, TicketEvent.of(TicketEvent.Type.NOTIFIED, services.clock().instant(), null, message));
+    history.append(
+        transaction,
+        number,
+        TicketEvent.of(TicketEvent.Type.NOTIFIED, services.clock().instant(), null, message));
   }
 }

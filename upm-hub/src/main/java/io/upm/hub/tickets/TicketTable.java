@@ -27,7 +27,9 @@ final class TicketTable {
   /** Stores a draft with the next number, and returns that. */
   static long insert(Handle handle, Ticket draft, RunPlan plan) {
     handle.execute("UPDATE ticket_counter SET last_ticket = last_ticket + 1 WHERE id = 1");
-    Ticket ticket = draft.numbered(handle.select("SELECT last_ticket FROM ticket_counter").mapTo(Long.class).one());
+    Ticket ticket =
+        draft.numbered(
+            handle.select("SELECT last_ticket FROM ticket_counter").mapTo(Long.class).one());
     Ticket.Request request = ticket.request();
     handle.execute(
         """
@@ -41,9 +43,13 @@ final class TicketTable {
         stateName(ticket),
         searchText(ticket));
     handle.execute(
-        "INSERT INTO ticket_documents (ticket_id, revision, document) VALUES (?, 0, ?)", ticket.number(), StoredJson.write(ticket));
+        "INSERT INTO ticket_documents (ticket_id, revision, document) VALUES (?, 0, ?)",
+        ticket.number(),
+        StoredJson.write(ticket));
     handle.execute(
-        "INSERT INTO ticket_plans (ticket_id, plan_json, plan_diff) VALUES (?, ?, '')", ticket.number(), StoredJson.write(plan));
+        "INSERT INTO ticket_plans (ticket_id, plan_json, plan_diff) VALUES (?, ?, '')",
+        ticket.number(),
+        StoredJson.write(plan));
     insertTargets(handle, ticket);
     return ticket.number();
   }
@@ -51,32 +57,47 @@ final class TicketTable {
   static Optional<Stored> find(Handle handle, long number) {
     return handle
         .select("SELECT document, revision FROM ticket_documents WHERE ticket_id = ?", number)
-        .map((row, _) -> new Stored(StoredJson.read(row.getString(1), Ticket.class), row.getLong(2)))
+        .map(
+            (row, _) -> new Stored(StoredJson.read(row.getString(1), Ticket.class), row.getLong(2)))
         .findOne();
   }
 
-  /** Increments the revision, which locks the ticket until the end of the transaction, and reads it. */
+  /**
+   * Increments the revision, which locks the ticket until the end of the transaction, and reads it.
+   */
   static Stored lock(Handle handle, long number) {
-    handle.execute("UPDATE ticket_documents SET revision = revision + 1 WHERE ticket_id = ?", number);
-    return find(handle, number).orElseThrow(() -> ApiProblem.notFound("Ticket", String.valueOf(number)));
+    handle.execute(
+        "UPDATE ticket_documents SET revision = revision + 1 WHERE ticket_id = ?", number);
+    return find(handle, number)
+        .orElseThrow(() -> ApiProblem.notFound("Ticket", String.valueOf(number)));
   }
 
   static void update(Handle handle, Ticket ticket) {
-    handle.execute("UPDATE ticket_documents SET document = ? WHERE ticket_id = ?", StoredJson.write(ticket), ticket.number());
     handle.execute(
-        "UPDATE tickets SET state_name = ?, is_open = ? WHERE id = ?", stateName(ticket), ticket.staysOpen() ? 1 : 0, ticket.number());
+        "UPDATE ticket_documents SET document = ? WHERE ticket_id = ?",
+        StoredJson.write(ticket),
+        ticket.number());
+    handle.execute(
+        "UPDATE tickets SET state_name = ?, is_open = ? WHERE id = ?",
+        stateName(ticket),
+        ticket.staysOpen() ? 1 : 0,
+        ticket.number());
   }
 
   static StoredPlan planOf(Handle handle, long number) {
     return handle
         .select("SELECT plan_json, plan_diff FROM ticket_plans WHERE ticket_id = ?", number)
-        .map((row, _) -> new StoredPlan(StoredJson.read(row.getString(1), RunPlan.class), row.getString(2)))
+        .map((row, _) ->
+            new StoredPlan(StoredJson.read(row.getString(1), RunPlan.class), row.getString(2)))
         .one();
   }
 
   static void replacePlan(Handle handle, Ticket ticket, StoredPlan plan) {
     handle.execute(
-        "UPDATE ticket_plans SET plan_json = ?, plan_diff = ? WHERE ticket_id = ?", StoredJson.write(plan.plan()), plan.diff(), ticket.number());
+        "UPDATE ticket_plans SET plan_json = ?, plan_diff = ? WHERE ticket_id = ?",
+        StoredJson.write(plan.plan()),
+        plan.diff(),
+        ticket.number());
     handle.execute("DELETE FROM ticket_targets WHERE ticket_id = ?", ticket.number());
     insertTargets(handle, ticket);
   }
@@ -111,14 +132,18 @@ final class TicketTable {
 
   static int countComments(Handle handle, long number) {
     return handle
-        .select("SELECT COUNT(*) FROM ticket_events WHERE ticket_id = ? AND event_type = ?", number, TicketEvent.Type.COMMENTED.id())
+        .select(
+            "SELECT COUNT(*) FROM ticket_events WHERE ticket_id = ? AND event_type = ?",
+            number,
+            TicketEvent.Type.COMMENTED.id())
         .mapTo(Integer.class)
         .one();
   }
 
   static int countOpenOf(Handle handle, Ticket.User requester) {
     return handle
-        .select("SELECT COUNT(*) FROM tickets WHERE is_open = 1 AND requester_id = ?", requester.id())
+        .select(
+            "SELECT COUNT(*) FROM tickets WHERE is_open = 1 AND requester_id = ?", requester.id())
         .mapTo(Integer.class)
         .one();
   }
@@ -143,7 +168,11 @@ final class TicketTable {
     Ticket.Request request = ticket.request();
     String text =
         Stream.concat(
-                Stream.of("#" + ticket.number(), request.title(), request.workflow(), request.requester().name()),
+                Stream.of(
+                    "#" + ticket.number(),
+                    request.title(),
+                    request.workflow(),
+                    request.requester().name()),
                 ticket.targets().stream().map(target -> target.place() + "/" + target.object()))
             .collect(Collectors.joining(" "))
             .toLowerCase(Locale.ROOT);

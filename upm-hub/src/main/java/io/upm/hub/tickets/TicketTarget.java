@@ -1,6 +1,5 @@
 package io.upm.hub.tickets;
 
-
 /**
  * What a ticket changes.
  *

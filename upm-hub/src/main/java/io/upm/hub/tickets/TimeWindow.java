@@ -28,7 +28,8 @@ import java.util.stream.Stream;
 record TimeWindow(List<String> days, String from, String to, String timeZone) {
   static final List<String> DAYS = List.of("mon", "tue", "wed", "thu", "fri", "sat", "sun");
 
-  private static final Pattern TIME = Pattern.compile("([01]?\\d|2[0-3]|24(?!:?(?!00)\\d\\d))(?::?([0-5]\\d))?");
+  private static final Pattern TIME =
+      Pattern.compile("([01]?\\d|2[0-3]|24(?!:?(?!00)\\d\\d))(?::?([0-5]\\d))?");
 
   /** Returns nothing if the field is absent. */
   static Optional<TimeWindow> read(RequestFields parent, String field) {
@@ -43,7 +44,10 @@ record TimeWindow(List<String> days, String from, String to, String timeZone) {
             days.isEmpty() ? DAYS : DAYS.stream().filter(days::contains).toList(),
             readTime(fields, "from"),
             readTime(fields, "to"),
-            fields.text("timeZone").map(zone -> parseZone(fields.path("timeZone"), zone)).orElse("UTC")));
+            fields
+                .text("timeZone")
+                .map(zone -> parseZone(fields.path("timeZone"), zone))
+                .orElse("UTC")));
   }
 
   private static String parseDay(String field, String text) {
@@ -106,7 +110,8 @@ record TimeWindow(List<String> days, String from, String to, String timeZone) {
   }
 
   /** Returns the first moment from {@code earliest} and before {@code limit} when all are open. */
-  static Optional<Instant> nextOpenTogether(List<TimeWindow> windows, Instant earliest, Instant limit) {
+  static Optional<Instant> nextOpenTogether(
+      List<TimeWindow> windows, Instant earliest, Instant limit) {
     Instant candidate = earliest;
     while (candidate.isBefore(limit)) {
       Instant latest = candidate;

@@ -26,7 +26,8 @@ record ViewedTicket(TicketTable.Stored stored, Decider viewer, TicketAccess acce
     return services
         .database()
         .read(handle -> TicketTable.find(handle, number))
-        .map(stored -> new ViewedTicket(stored, access.deciderFor(stored.ticket(), account), access))
+        .map(
+            stored -> new ViewedTicket(stored, access.deciderFor(stored.ticket(), account), access))
         .filter(viewed -> viewed.isOwn() || viewed.viewer().seesTargets())
         .orElseThrow(() -> ApiProblem.notFound("Ticket", String.valueOf(number)));
   }

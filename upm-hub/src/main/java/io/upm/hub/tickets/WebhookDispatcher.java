@@ -38,7 +38,8 @@ final class WebhookDispatcher implements AutoCloseable {
   private final Set<String> busy = ConcurrentHashMap.newKeySet();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-  WebhookDispatcher(HubDatabase database, ChangeFeed feed, InstantSource clock, WebhookSender sender) {
+  WebhookDispatcher(
+      HubDatabase database, ChangeFeed feed, InstantSource clock, WebhookSender sender) {
     this.database = database;
     this.feed = feed;
     this.clock = clock;
@@ -69,7 +70,9 @@ final class WebhookDispatcher implements AutoCloseable {
     }
   }
 
-  /** Delivers a webhook's events until one fails, none is left, or another replica has the lease. */
+  /**
+   * Delivers a webhook's events until one fails, none is left, or another replica has the lease.
+   */
   void deliverPending(String name) {
     boolean delivered = true;
     while (delivered && !threads.isShutdown()) {
@@ -79,11 +82,14 @@ final class WebhookDispatcher implements AutoCloseable {
 
   private boolean deliverOldest(String name) {
     String lease = StoreKeys.newId(clock.instant());
-    if (!database.write(handle -> WebhookTable.claim(handle, name, lease, clock.instant(), LEASE))) {
+    if (!database.write(
+        handle -> WebhookTable.claim(handle, name, lease, clock.instant(), LEASE))) {
       return false;
     }
-    Optional<WebhookTable.Webhook> webhook = database.read(handle -> WebhookTable.find(handle, name));
-    Optional<WebhookTable.Queued> queued = database.read(handle -> WebhookTable.oldest(handle, name));
+    Optional<WebhookTable.Webhook> webhook =
+        database.read(handle -> WebhookTable.find(handle, name));
+    Optional<WebhookTable.Queued> queued =
+        database.read(handle -> WebhookTable.oldest(handle, name));
     if (webhook.isEmpty() || queued.isEmpty()) {
       database.change(handle -> WebhookTable.release(handle, name, lease));
       return false;
@@ -98,7 +104,11 @@ final class WebhookDispatcher implements AutoCloseable {
     return delivery.succeeded();
   }
 
-  private void recordAttempt(Handle handle, WebhookTable.Webhook webhook, WebhookTable.Queued queued, WebhookTable.Delivery delivery) {
+  private void recordAttempt(
+      Handle handle,
+      WebhookTable.Webhook webhook,
+      WebhookTable.Queued queued,
+      WebhookTable.Delivery delivery) {
     String name = webhook.name();
     Instant now = clock.instant();
     WebhookTable.setLastDelivery(handle, name, delivery);
@@ -111,7 +121,12 @@ final class WebhookDispatcher implements AutoCloseable {
     WebhookTable.setBackOff(handle, name, failures, now.plus(backOff(failures)));
     int dropped = WebhookTable.removeQueuedBefore(handle, name, now.minus(MAX_AGE));
     if (dropped > 0) {
-      LOG.warn("Webhook {} has lost {} events that were older than {} hours: {}", name, dropped, MAX_AGE.toHours(), delivery.message());
+      LOG.warn(
+          "Webhook {} has lost {} events that were older than {} hours: {}",
+          name,
+          dropped,
+          MAX_AGE.toHours(),
+          delivery.message());
     }
   }
 

@@ -43,11 +43,17 @@ record WebhookEvent(String id, String body) {
   }
 
   static WebhookEvent test(String user, Instant now) {
-    return finish(start("test", now, escape("%s has sent this test event from the UPM hub.".formatted(user))).put("user", user));
+    return finish(
+        start("test", now, escape("%s has sent this test event from the UPM hub.".formatted(user)))
+            .put("user", user));
   }
 
   private static ObjectNode start(String type, Instant time, String text) {
-    return HubJson.object().put("id", StoreKeys.newId(time)).put("type", type).put("time", time.toString()).put("text", text);
+    return HubJson.object()
+        .put("id", StoreKeys.newId(time))
+        .put("type", type)
+        .put("time", time.toString())
+        .put("text", text);
   }
 
   private static WebhookEvent finish(ObjectNode body) {
@@ -57,8 +63,15 @@ record WebhookEvent(String id, String body) {
   private static String chatText(Ticket ticket, TicketEvent event, Optional<String> url) {
     String headline =
         "Ticket %d %s%s: %s"
-            .formatted(ticket.number(), event.type().predicate(), event.user() == null ? "" : " by " + event.user(), ticket.request().title());
-    return Stream.of(escape(headline), escape(ShortText.cut(event.text(), MAX_DETAIL_LENGTH)), url.orElse(""))
+            .formatted(
+                ticket.number(),
+                event.type().predicate(),
+                event.user() == null ? "" : " by " + event.user(),
+                ticket.request().title());
+    return Stream.of(
+            escape(headline),
+            escape(ShortText.cut(event.text(), MAX_DETAIL_LENGTH)),
+            url.orElse(""))
         .filter(line -> !line.isEmpty())
         .collect(Collectors.joining("\n"));
   }

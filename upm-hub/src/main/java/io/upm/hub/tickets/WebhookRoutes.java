@@ -21,7 +21,12 @@ record WebhookRoutes(FleetServices services, ApprovalSettings settings, WebhookS
   private static final int MAX_KEY_LENGTH = 256;
 
   private record View(
-      String name, String origin, boolean signed, List<String> events, int pending, WebhookTable.@Nullable Delivery lastDelivery) {
+      String name,
+      String origin,
+      boolean signed,
+      List<String> events,
+      int pending,
+      WebhookTable.@Nullable Delivery lastDelivery) {
     static View of(Handle handle, WebhookTable.Webhook webhook) {
       return new View(
           webhook.name(),
@@ -43,7 +48,12 @@ record WebhookRoutes(FleetServices services, ApprovalSettings settings, WebhookS
   private ApiReply list(ApiCall call) {
     settings.requireManager(call);
     return ApiReply.items(
-        services.database().read(handle -> WebhookTable.all(handle).stream().map(webhook -> View.of(handle, webhook)).toList()));
+        services
+            .database()
+            .read(handle ->
+                WebhookTable.all(handle).stream()
+                    .map(webhook -> View.of(handle, webhook))
+                    .toList()));
   }
 
   private ApiReply save(ApiCall call) {
@@ -52,28 +62,41 @@ record WebhookRoutes(FleetServices services, ApprovalSettings settings, WebhookS
     Optional<URI> url = fields.text("url").map(WebhookUrls::parse);
     Optional<String> key = readKey(fields);
     List<String> events =
-        fields.texts("events").stream().map(text -> RequestFields.parseChoice("events", text, TicketEvent.Type.ids())).distinct().toList();
+        fields.texts("events").stream()
+            .map(text -> RequestFields.parseChoice("events", text, TicketEvent.Type.ids()))
+            .distinct()
+            .toList();
     Optional<WebhookTable.Webhook> old = find(name);
     var secrets = services.database().secrets();
     var webhook =
         new WebhookTable.Webhook(
             name,
-            url.map(WebhookUrls::originOf).or(() -> old.map(WebhookTable.Webhook::origin)).orElseThrow(() -> fields.missing("url")),
-            url.map(URI::toString).map(secrets::seal).orElseGet(() -> old.orElseThrow().sealedUrl()),
+            url.map(WebhookUrls::originOf)
+                .or(() -> old.map(WebhookTable.Webhook::origin))
+                .orElseThrow(() -> fields.missing("url")),
+            url.map(URI::toString)
+                .map(secrets::seal)
+                .orElseGet(() -> old.orElseThrow().sealedUrl()),
             key.map(secrets::seal).or(() -> old.map(WebhookTable.Webhook::sealedKey)).orElse(null),
             events,
             0,
             old.map(WebhookTable.Webhook::lastDelivery).orElse(null));
     String diff =
         "origin: %s\nurl: %s\nkey: %s\nevents: %s"
-            .formatted(webhook.origin(), url.isPresent() ? "set" : "unchanged", key.isPresent() ? "set" : "unchanged", events.isEmpty() ? "all" : events);
+            .formatted(
+                webhook.origin(),
+                url.isPresent() ? "set" : "unchanged",
+                key.isPresent() ? "set" : "unchanged",
+                events.isEmpty() ? "all" : events);
     settings.change(
         call,
         Intent.inHub("webhook.save", name, "Save the webhook %s.".formatted(name), diff),
         transaction -> {
           WebhookTable.save(transaction, webhook);
           if (WebhookTable.all(transaction).size() > MAX_WEBHOOKS) {
-            throw ApiProblem.conflict("The hub has %d webhooks, which is the limit. Delete one first.".formatted(MAX_WEBHOOKS));
+            throw ApiProblem.conflict(
+                "The hub has %d webhooks, which is the limit. Delete one first."
+                    .formatted(MAX_WEBHOOKS));
           }
         });
     return ApiReply.ok(services.database().read(handle -> View.of(handle, webhook)));
@@ -81,8 +104,10 @@ record WebhookRoutes(FleetServices services, ApprovalSettings settings, WebhookS
 
   private static Optional<String> readKey(RequestFields fields) {
     Optional<String> key = fields.text("secret");
-    if (key.filter(text -> text.length() < MIN_KEY_LENGTH || text.length() > MAX_KEY_LENGTH).isPresent()) {
-      throw ApiProblem.invalid("secret", "Use %d to %d characters.".formatted(MIN_KEY_LENGTH, MAX_KEY_LENGTH));
+    if (key.filter(text -> text.length() < MIN_KEY_LENGTH || text.length() > MAX_KEY_LENGTH)
+        .isPresent()) {
+      throw ApiProblem.invalid(
+          "secret", "Use %d to %d characters.".formatted(MIN_KEY_LENGTH, MAX_KEY_LENGTH));
     }
     return key;
   }
@@ -92,7 +117,11 @@ record WebhookRoutes(FleetServices services, ApprovalSettings settings, WebhookS
     String name = webhook.name();
     settings.change(
         call,
-        Intent.inHub("webhook.delete", name, "Delete the webhook %s with its undelivered events.".formatted(name), "origin: " + webhook.origin()),
+        Intent.inHub(
+            "webhook.delete",
+            name,
+            "Delete the webhook %s with its undelivered events.".formatted(name),
+            "origin: " + webhook.origin()),
         transaction -> WebhookTable.delete(transaction, name));
     return ApiReply.noContent();
   }
@@ -104,9 +133,12 @@ record WebhookRoutes(FleetServices services, ApprovalSettings settings, WebhookS
     return ApiReply.ok(
         settings.audited(
             call,
-            Intent.inHub("webhook.test", name, "Send a test event to the webhook %s.".formatted(name), ""),
+            Intent.inHub(
+                "webhook.test", name, "Send a test event to the webhook %s.".formatted(name), ""),
             () -> {
-              WebhookTable.Delivery delivery = sender.send(webhook, WebhookEvent.test(call.caller().name(), services.clock().instant()));
+              WebhookTable.Delivery delivery =
+                  sender.send(
+                      webhook, WebhookEvent.test(call.caller().name(), services.clock().instant()));
               services
                   .database()
                   .change(handle -> {

@@ -50,11 +50,13 @@ final class WebhookSender implements AutoCloseable {
       Thread.currentThread().interrupt();
       failure = Optional.of("The hub stopped during the delivery.");
     }
-    return new WebhookTable.Delivery(now, failure.isEmpty(), failure.orElse("The receiver has accepted the event."));
+    return new WebhookTable.Delivery(
+        now, failure.isEmpty(), failure.orElse("The receiver has accepted the event."));
   }
 
   /** Returns why the delivery has failed. */
-  private Optional<String> post(WebhookTable.Webhook webhook, WebhookEvent event, Instant now) throws InterruptedException {
+  private Optional<String> post(WebhookTable.Webhook webhook, WebhookEvent event, Instant now)
+      throws InterruptedException {
     URI url = URI.create(database.secrets().open(webhook.sealedUrl()));
     String timestamp = String.valueOf(now.getEpochSecond());
     HttpRequest.Builder request =
@@ -65,7 +67,9 @@ final class WebhookSender implements AutoCloseable {
             .header("UPM-Timestamp", timestamp)
             .POST(HttpRequest.BodyPublishers.ofString(event.body()));
     if (webhook.sealedKey() != null) {
-      request.header("UPM-Signature", sign(database.secrets().open(webhook.sealedKey()), timestamp, event.body()));
+      request.header(
+          "UPM-Signature",
+          sign(database.secrets().open(webhook.sealedKey()), timestamp, event.body()));
     }
     // One deadline covers the name's look-up, the connection, and a body that never ends.
     var exchange = new FutureTask<>(() -> exchange(request.build()));
@@ -73,7 +77,8 @@ final class WebhookSender implements AutoCloseable {
     try {
       return exchange.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (TimeoutException e) {
-      return Optional.of("%s did not answer within %d s.".formatted(webhook.origin(), TIMEOUT.toSeconds()));
+      return Optional.of(
+          "%s did not answer within %d s.".formatted(webhook.origin(), TIMEOUT.toSeconds()));
     } catch (ExecutionException e) {
       return Optional.of(describe(e.getCause(), webhook.origin()));
     } finally {
@@ -90,16 +95,26 @@ final class WebhookSender implements AutoCloseable {
     int status = client().send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
     return switch (status / 100) {
       case 2 -> Optional.empty();
-      case 3 -> Optional.of("The receiver answered with status %d. The hub follows no redirect, so save the final URL.".formatted(status));
-      default -> Optional.of("The receiver answered with status %d. Check its log, and the webhook's URL.".formatted(status));
+      case 3 ->
+          Optional.of(
+              "The receiver answered with status %d. The hub follows no redirect, so save the final URL."
+                  .formatted(status));
+      default ->
+          Optional.of(
+              "The receiver answered with status %d. Check its log, and the webhook's URL."
+                  .formatted(status));
     };
   }
 
   private static String describe(@Nullable Throwable cause, String origin) {
     return switch (cause) {
-      case UnknownHostException _ -> "The host of %s can't be resolved. Check the webhook's URL.".formatted(origin);
-      case SSLException _ -> "The TLS handshake with %s has failed. Check that the hub trusts its certificate.".formatted(origin);
-      case null, default -> "The connection to %s has failed. Check that the hub can reach it.".formatted(origin);
+      case UnknownHostException _ ->
+          "The host of %s can't be resolved. Check the webhook's URL.".formatted(origin);
+      case SSLException _ ->
+          "The TLS handshake with %s has failed. Check that the hub trusts its certificate."
+              .formatted(origin);
+      case null, default ->
+          "The connection to %s has failed. Check that the hub can reach it.".formatted(origin);
     };
   }
 
@@ -107,7 +122,9 @@ final class WebhookSender implements AutoCloseable {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
       mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
-      return "sha256=" + HexFormat.of().formatHex(mac.doFinal((timestamp + "." + body).getBytes(StandardCharsets.UTF_8)));
+      return "sha256="
+          + HexFormat.of()
+              .formatHex(mac.doFinal((timestamp + "." + body).getBytes(StandardCharsets.UTF_8)));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }

@@ -19,7 +19,13 @@ final class WebhookTable {
    * @param failures of the latest attempts in a row
    */
   record Webhook(
-      String name, String origin, String sealedUrl, @Nullable String sealedKey, List<String> events, int failures, @Nullable Delivery lastDelivery) {}
+      String name,
+      String origin,
+      String sealedUrl,
+      @Nullable String sealedKey,
+      List<String> events,
+      int failures,
+      @Nullable Delivery lastDelivery) {}
 
   /** The schema {@code WebhookDelivery}. */
   record Delivery(Instant time, boolean succeeded, String message) {}
@@ -38,9 +44,14 @@ final class WebhookTable {
                 row.getString("url_origin"),
                 row.getString("sealed_url"),
                 row.getString("sealed_key"),
-                Pattern.compile(",").splitAsStream(row.getString("event_types")).filter(type -> !type.isEmpty()).toList(),
+                Pattern.compile(",")
+                    .splitAsStream(row.getString("event_types"))
+                    .filter(type -> !type.isEmpty())
+                    .toList(),
                 row.getInt("failures"),
-                Optional.ofNullable(row.getString("last_delivery")).map(json -> StoredJson.read(json, Delivery.class)).orElse(null)))
+                Optional.ofNullable(row.getString("last_delivery"))
+                    .map(json -> StoredJson.read(json, Delivery.class))
+                    .orElse(null)))
         .list();
   }
 
@@ -50,7 +61,13 @@ final class WebhookTable {
 
   /** A webhook that is replaced keeps its outbox, and is tried again at once. */
   static void save(Handle handle, Webhook webhook) {
-    Object[] values = {webhook.origin(), webhook.sealedUrl(), webhook.sealedKey(), String.join(",", webhook.events()), webhook.name()};
+    Object[] values = {
+      webhook.origin(),
+      webhook.sealedUrl(),
+      webhook.sealedKey(),
+      String.join(",", webhook.events()),
+      webhook.name()
+    };
     String update =
         """
         UPDATE webhooks SET url_origin = ?, sealed_url = ?, sealed_key = ?, event_types = ?, failures = 0, retry_at = 0
@@ -70,13 +87,19 @@ final class WebhookTable {
     handle.execute("DELETE FROM webhooks WHERE webhook_name = ?", name);
   }
 
-  /** Locks the webhooks in the order of their names, so that two transactions can't deadlock. */
+  /** Queues an event for each webhook that has subscribed to its type. */
   static void enqueue(Handle transaction, TicketEvent cause, WebhookEvent event) {
     for (Webhook webhook : all(transaction)) {
       String name = webhook.name();
       if ((webhook.events().isEmpty() || webhook.events().contains(cause.type().id()))
-          && transaction.execute("UPDATE webhooks SET last_seq = last_seq + 1 WHERE webhook_name = ?", name) == 1) {
-        long sequence = transaction.select("SELECT last_seq FROM webhooks WHERE webhook_name = ?", name).mapTo(Long.class).one();
+          && transaction.execute(
+                  "UPDATE webhooks SET last_seq = last_seq + 1 WHERE webhook_name = ?", name)
+              == 1) {
+        long sequence =
+            transaction
+                .select("SELECT last_seq FROM webhooks WHERE webhook_name = ?", name)
+                .mapTo(Long.class)
+                .one();
         transaction.execute(
             "INSERT INTO webhook_outbox (webhook_name, seq, event_id, queued_at, body) VALUES (?, ?, ?, ?, ?)",
             name,
@@ -90,7 +113,10 @@ final class WebhookTable {
   }
 
   static int countPending(Handle handle, String name) {
-    return handle.select("SELECT COUNT(*) FROM webhook_outbox WHERE webhook_name = ?", name).mapTo(Integer.class).one();
+    return handle
+        .select("SELECT COUNT(*) FROM webhook_outbox WHERE webhook_name = ?", name)
+        .mapTo(Integer.class)
+        .one();
   }
 
   /** Returns the webhooks that have events, and neither a lease nor a back-off. */
@@ -121,30 +147,51 @@ final class WebhookTable {
 
   /** Ends a lease, and returns whether it was still held. */
   static boolean release(Handle handle, String name, String lease) {
-    return handle.execute("UPDATE webhooks SET lease_id = '', lease_until = 0 WHERE webhook_name = ? AND lease_id = ?", name, lease) == 1;
+    return handle.execute(
+            "UPDATE webhooks SET lease_id = '', lease_until = 0 WHERE webhook_name = ? AND lease_id = ?",
+            name,
+            lease)
+        == 1;
   }
 
   static Optional<Queued> oldest(Handle handle, String name) {
     return handle
-        .select("SELECT seq, queued_at, event_id, body FROM webhook_outbox WHERE webhook_name = ? ORDER BY seq LIMIT 1", name)
-        .map((row, _) -> new Queued(row.getLong(1), Instant.ofEpochMilli(row.getLong(2)), new WebhookEvent(row.getString(3), row.getString(4))))
+        .select(
+            "SELECT seq, queued_at, event_id, body FROM webhook_outbox WHERE webhook_name = ? ORDER BY seq LIMIT 1",
+            name)
+        .map((row, _) ->
+            new Queued(
+                row.getLong(1),
+                Instant.ofEpochMilli(row.getLong(2)),
+                new WebhookEvent(row.getString(3), row.getString(4))))
         .findOne();
   }
 
   static void removeUpTo(Handle handle, String name, long sequence) {
-    handle.execute("DELETE FROM webhook_outbox WHERE webhook_name = ? AND seq <= ?", name, sequence);
+    handle.execute(
+        "DELETE FROM webhook_outbox WHERE webhook_name = ? AND seq <= ?", name, sequence);
   }
 
   /** Returns how many events were removed. */
   static int removeQueuedBefore(Handle handle, String name, Instant time) {
-    return handle.execute("DELETE FROM webhook_outbox WHERE webhook_name = ? AND queued_at < ?", name, time.toEpochMilli());
+    return handle.execute(
+        "DELETE FROM webhook_outbox WHERE webhook_name = ? AND queued_at < ?",
+        name,
+        time.toEpochMilli());
   }
 
   static void setLastDelivery(Handle handle, String name, Delivery delivery) {
-    handle.execute("UPDATE webhooks SET last_delivery = ? WHERE webhook_name = ?", StoredJson.write(delivery), name);
+    handle.execute(
+        "UPDATE webhooks SET last_delivery = ? WHERE webhook_name = ?",
+        StoredJson.write(delivery),
+        name);
   }
 
   static void setBackOff(Handle handle, String name, int failures, Instant retry) {
-    handle.execute("UPDATE webhooks SET failures = ?, retry_at = ? WHERE webhook_name = ?", failures, retry.toEpochMilli(), name);
+    handle.execute(
+        "UPDATE webhooks SET failures = ?, retry_at = ? WHERE webhook_name = ?",
+        failures,
+        retry.toEpochMilli(),
+        name);
   }
 }

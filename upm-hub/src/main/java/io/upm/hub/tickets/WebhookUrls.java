@@ -55,7 +55,8 @@ final class WebhookUrls {
   }
 
   static String describeRefusal(String host) {
-    return "%s is a link-local, multicast or metadata address, to which the hub posts nothing. Use another host.".formatted(host);
+    return "%s is a link-local, multicast or metadata address, to which the hub posts nothing. Use another host."
+        .formatted(host);
   }
 
   private static Optional<InetAddress> literalOf(String host) {
@@ -68,6 +69,8 @@ final class WebhookUrls {
 
   private static ApiProblem notHttp() {
     return ApiProblem.invalid(
-        "url", "Use an http:// or https:// URL of at most %d characters, without a user name or password.".formatted(MAX_LENGTH));
+        "url",
+        "Use an http:// or https:// URL of at most %d characters, without a user name or password."
+            .formatted(MAX_LENGTH));
   }
 }
