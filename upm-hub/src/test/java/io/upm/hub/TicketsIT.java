@@ -386,7 +386,13 @@ class TicketsIT extends WithTickets {
       assertThat(receiver.received().toString() + ticket(number)).doesNotContain("very-secret-99");
       assertThat(admin.get("/audit").text() + admin.get("/webhooks").text())
           .doesNotContain("very-secret-99", "secret-path", "signing key");
-      assertThat(owner.post(ORDERS_SET + "/connection/reveal", "{}").ok().toString())
+      assertThat(
+              owner
+                  .post(
+                      ORDERS_SET + "/connection/reveal",
+                      Map.of("secret", "orders-admin-connection"))
+                  .ok()
+                  .toString())
           .contains(RecordedCluster.SECRET);
     } finally {
       admin.delete("/webhooks/chat");

@@ -190,8 +190,6 @@ public final class ChangeExecutor {
       }
       if (write.kind().endsWith("RoleBinding")) {
         change.cluster().cluster().reviews().expire();
-        feed.publishStoreChange("roles");
-        feed.publishStoreChange("all");
       }
     }
     return created;

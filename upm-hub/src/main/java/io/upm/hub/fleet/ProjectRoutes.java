@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The projects. Each is a namespace that has a Project object or UnitSets. */
@@ -49,9 +48,6 @@ public record ProjectRoutes(ClusterFleet fleet) {
   }
 
   private static List<ProjectItem> list(FleetCluster cluster, Caller caller) {
-    Map<String, Long> sets =
-        cluster.sets().keySet().stream()
-            .collect(Collectors.groupingBy(FleetCluster::namespaceOf, Collectors.counting()));
     return ClusterFleet.inParallel(
         cluster.reviews().projectsWith(caller, HubPermission.VIEW, cluster.projectNames()),
         name -> {
@@ -65,7 +61,7 @@ public record ProjectRoutes(ClusterFleet fleet) {
               ProjectLabels.ofUsers(labels),
               project == null || project.ready(),
               project == null || project.message().isEmpty() ? null : project.message(),
-              sets.getOrDefault(name, 0L),
+              cluster.countSetsIn(name),
               cluster.reviews().permissions(caller, HubPermission.Scope.PROJECT, name));
         });
   }

@@ -83,12 +83,9 @@ public record RoleBindingRoutes(ClusterFleet fleet, ChangeExecutor executor) {
 
   private ApiReply list(ApiCall call) {
     return ApiReply.items(
-        ClusterFleet.inParallel(
-                fleet.selected(call).stream().filter(FleetCluster::isReachable).toList(),
-                cluster -> visible(new UserCluster(cluster, call.caller()), call.query("project")))
-            .stream()
-            .flatMap(List::stream)
-            .toList());
+        ClusterFleet.fromResponsive(
+            fleet.selected(call),
+            cluster -> visible(new UserCluster(cluster, call.caller()), call.query("project"))));
   }
 
   private static List<BindingItem> visible(UserCluster cluster, Optional<String> project) {
