@@ -73,7 +73,7 @@ class Session {
   async addUser(name) {
     const password = randomBytes(16).toString('hex');
     await this.call('/users', { name, password });
-    return new Session(this.hub, await request(this.hub, '/session', { user: name, password }));
+    return new Session(this.hub, await request(this.hub, '/session', { name, password }));
   }
 }
 

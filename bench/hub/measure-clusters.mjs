@@ -88,7 +88,7 @@ async function rowsInHub() {
   const rows = [];
   let cursor = '';
   do {
-    const page = await admin.list({ cluster: clusterName(0), limit: 500, cursor });
+    const page = await admin.list({ filter: `cluster:${clusterName(0)}`, limit: 500, cursor });
     rows.push(...page.items.map((set) => `${set.name} ${set.health === 'healthy' ? '' : set.message}`));
     cursor = page.nextCursor;
   } while (cursor);
