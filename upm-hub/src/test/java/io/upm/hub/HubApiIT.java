@@ -108,6 +108,13 @@ class HubApiIT {
   }
 
   @Nested
+  class Protection extends ProtectionApiCases {
+    Protection() {
+      super(shared);
+    }
+  }
+
+  @Nested
   class Guards extends GuardApiCases {
     Guards() {
       super(shared, proxy);
