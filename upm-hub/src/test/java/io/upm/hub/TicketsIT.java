@@ -367,13 +367,12 @@ class TicketsIT extends WithTickets {
       long number =
           ticketOf(
               owner.post(
-                  ORDERS_SET + "/database-users",
-                  Map.of("name", "app2", "password", "very-secret-99")));
+                  SHOP_PROJECT + "/backup-stores", Map.of("name", "offsite", "bucket", "abc", "accessKey", "key", "secretKey", "very-secret-99")));
       decide(admin, number, "approve").ok();
       eventually(() ->
           assertHas(
               named(admin.get("/webhooks"), "chat"),
-              "{'pending':3,'lastDelivery':{'succeeded':false}}"));
+              "{'pending':4,'lastDelivery':{'succeeded':false}}"));
       receiver.answerWith(200);
       assertHas(admin.post("/webhooks/chat/test", "{}").ok(), "{'succeeded':true}");
 
@@ -382,7 +381,7 @@ class TicketsIT extends WithTickets {
                   receiver.received().stream()
                       .filter(one -> one.status() == 200)
                       .map(one -> one.json().path("type").asText()))
-              .containsSubsequence("requested", "approved", "running"));
+              .containsSubsequence("requested", "approved", "running", "done"));
       assertThat(receiver.received().toString() + ticket(number)).doesNotContain("very-secret-99");
       assertThat(admin.get("/audit").text() + admin.get("/webhooks").text())
           .doesNotContain("very-secret-99", "secret-path", "signing key");
