@@ -147,14 +147,28 @@ class MoveApiIT {
       return admin.post(
           ORDERS + "/move?confirm=orders",
           Map.of(
-              "phase", phase, "targetCluster", "local", "targetProject", "sandbox", "backup", BACKUP));
+              "phase",
+              phase,
+              "targetCluster",
+              "local",
+              "targetProject",
+              "sandbox",
+              "backup",
+              BACKUP));
     }
 
     private HubTestClient.Answer create(String query, Map<String, String> more) {
       var body = new HashMap<>(more);
       body.putAll(
           Map.of(
-              "sourceCluster", "local", "sourceProject", "shop", "name", "orders", "backup", BACKUP));
+              "sourceCluster",
+              "local",
+              "sourceProject",
+              "shop",
+              "name",
+              "orders",
+              "backup",
+              BACKUP));
       return admin.post(MOVES + query, body);
     }
 
@@ -195,8 +209,8 @@ class MoveApiIT {
 
     @Test
     void checksWithoutChangingAnything() {
-      assertUnchanged(() ->
-          assertHas(admin.get(ORDERS + CHECK).ok(), "{'targetStore':'west','units':3}"));
+      assertUnchanged(
+          () -> assertHas(admin.get(ORDERS + CHECK).ok(), "{'targetStore':'west','units':3}"));
     }
 
     @Test
@@ -204,7 +218,8 @@ class MoveApiIT {
       assertProblem(admin.get(SHOP + "sessions" + CHECK), Reason.CONFLICT, "can't prove");
       assertProblem(admin.get(SHOP + "reports" + CHECK), Reason.CONFLICT, "archive its logs");
       assertProblem(owner.get(ORDERS + CHECK), Reason.FORBIDDEN, "local/sandbox");
-      assertProblem(admin.get(ORDERS + "/move-check?targetCluster=LOCAL"), Reason.INVALID, "already");
+      assertProblem(
+          admin.get(ORDERS + "/move-check?targetCluster=LOCAL"), Reason.INVALID, "already");
       assertProblem(admin.get(ORDERS + "/move-check?targetCluster=mars"), Reason.NOT_FOUND, "mars");
       assertProblem(admin.get(ORDERS + CHECK + "&storageClass=gold"), Reason.CONFLICT, "gold");
 
@@ -218,7 +233,8 @@ class MoveApiIT {
       patch("sandbox/backupstores/west", "{'spec':{'bucket':'other'}}");
       assertRefused("no backup store for the bucket backups");
 
-      patch("sandbox/backupstores/west", "{'spec':{'bucket':'backups','secretRef':{'name':'keys'}}}");
+      patch(
+          "sandbox/backupstores/west", "{'spec':{'bucket':'backups','secretRef':{'name':'keys'}}}");
       patch("shop/backupstores/s3", "{'spec':{'encryption':'AES256','secretRef':{'name':'keys'}}}");
       addSecret("shop", "keys", "encryptionKey: one");
       addSecret("sandbox", "keys", "encryptionKey: two");
@@ -257,7 +273,8 @@ class MoveApiIT {
       phase("hibernate").ok();
       assertHas(
           viewer.get(ORDERS + "/move").ok(),
-          "{'target':'local/sandbox','finalPosition':'%s','unstoppedUnits':[]}".formatted(POSITION));
+          "{'target':'local/sandbox','finalPosition':'%s','unstoppedUnits':[]}"
+              .formatted(POSITION));
     }
 
     @Test
@@ -286,7 +303,8 @@ class MoveApiIT {
           stored("sandbox/unitsets/orders").path("spec"),
           """
           {'units':3,'version':'17.10','parameters':{'max_connections':'200'},'hibernate':null,
-           'backup':{'store':'west'},'restoreFrom':{'store':'west','parameters':{'until':'%s'}}}"""
+           'backup':{'store':'west'},'restoreFrom':{'store':'west','parameters':{'until':'%s'}}}\
+          """
               .formatted(POSITION));
       for (String secret :
           List.of("orders-secret", "orders-reader-password", "orders-shop-owner-password")) {
@@ -329,7 +347,9 @@ class MoveApiIT {
           "{'units':1,'backup':null,'restoreFrom':{'parameters':{'until':'latest'}}}");
 
       assertProblem(
-          admin.delete("/clusters/local/projects/shop/moves/orders"), Reason.CONFLICT, "not deleted");
+          admin.delete("/clusters/local/projects/shop/moves/orders"),
+          Reason.CONFLICT,
+          "not deleted");
       admin.delete(MOVES + "/move-test-7").ok();
 
       assertThat(exists("sandbox/unitsets/move-test-7")).isFalse();

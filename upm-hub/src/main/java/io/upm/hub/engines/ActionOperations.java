@@ -1,6 +1,5 @@
 package io.upm.hub.engines;
 
-import io.upm.api.BackupStore;
 import io.upm.api.EngineSpec;
 import io.upm.api.GrpcCall;
 import io.upm.api.SetBackupSpec;
@@ -28,11 +27,7 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
 
   static ActionOperations of(RequestedSet set, Snapshot snapshot) {
     return new ActionOperations(
-        set,
-        snapshot,
-        set.cluster().list(BackupStore.class, set.project()).stream()
-            .map(store -> store.getMetadata().getName())
-            .toList());
+        set, snapshot, BackupStoreRoutes.storeNames(set.cluster(), set.project()));
   }
 
   List<SetOperation> all() {

@@ -10,7 +10,6 @@ import io.upm.api.BackupSchedule;
 import io.upm.api.BackupScheduleSpec;
 import io.upm.api.BackupScheduleStatus;
 import io.upm.api.BackupStatus;
-import io.upm.api.BackupStore;
 import io.upm.api.Conditions;
 import io.upm.api.EngineSpec;
 import io.upm.api.GrpcCallStatus;
@@ -278,10 +277,7 @@ record BackupRoutes(RequestedSet.Finder sets) {
   }
 
   private static List<String> stores(UserCluster cluster, String project, RequestFields fields) {
-    List<String> stores =
-        cluster.list(BackupStore.class, project).stream()
-            .map(store -> store.getMetadata().getName())
-            .toList();
+    List<String> stores = BackupStoreRoutes.storeNames(cluster, project);
     if (stores.isEmpty()) {
       throw ApiProblem.invalid(
           fields.path("store"),

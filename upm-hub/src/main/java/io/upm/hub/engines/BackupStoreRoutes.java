@@ -47,6 +47,12 @@ record BackupStoreRoutes(ClusterFleet fleet) {
     routes.delete(STORES + "/{id}", this::delete);
   }
 
+  static List<String> storeNames(UserCluster cluster, String project) {
+    return cluster.list(BackupStore.class, project).stream()
+        .map(store -> store.getMetadata().getName())
+        .toList();
+  }
+
   private static StoreItem item(BackupStore store) {
     BackupStoreSpec spec = store.getSpec();
     return new StoreItem(

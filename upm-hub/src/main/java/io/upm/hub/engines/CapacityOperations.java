@@ -1,7 +1,6 @@
 package io.upm.hub.engines;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.upm.api.ClaimRetentionSpec;
 import io.upm.api.StorageSpec;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.HubPermission;
@@ -46,13 +45,7 @@ record CapacityOperations(RequestedSet set, Snapshot snapshot) {
                       "Scale %s from %d to %d units.".formatted(set.name(), current, units),
                       ShellCommand.upm("scale", set.name(), "--units", String.valueOf(units))
                           .in(set.project()));
-          if (units >= current) {
-            return change;
-          }
-          return ClaimRetentionSpec.orDefault(set.spec().persistentVolumeClaimRetentionPolicy())
-                  .deletesWhenScaled()
-              ? change.warn("The volumes of the removed units are deleted.").losesData(set.name())
-              : change.warn("The volumes of the removed units are kept.");
+          return set.warnOfScaleIn(change, units, /* whenScaled= */ Optional.empty());
         });
   }
 

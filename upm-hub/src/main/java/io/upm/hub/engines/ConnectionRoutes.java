@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -84,8 +83,7 @@ record ConnectionRoutes(RequestedSet.Finder sets, SetStatusReader statuses, Audi
                             new LoginItem(
                                 binding.name(),
                                 /* administrator= */ false,
-                                Objects.requireNonNullElse(
-                                    user.getSpec().name(), user.getMetadata().getName()),
+                                ProvisionRoutes.inEngine(user),
                                 set.may(HubPermission.DEVELOP)))))
         .toList();
   }

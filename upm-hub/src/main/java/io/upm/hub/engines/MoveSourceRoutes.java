@@ -176,6 +176,7 @@ record MoveSourceRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
     }
     return change
         .write(ClusterWrite.create(Backup.class, manifest))
+        .varies("spec.unit")
         .describe(
             "Back up %s to %s, while it serves.".formatted(set.name(), policy.store()),
             ShellCommand.applyManifest());

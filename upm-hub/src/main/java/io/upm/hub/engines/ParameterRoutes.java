@@ -1,5 +1,7 @@
 package io.upm.hub.engines;
 
+import static io.upm.view.operation.SetEdit.parameterKey;
+
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.EngineSpec;
@@ -22,7 +24,6 @@ import io.upm.spi.engine.EngineVersion;
 import io.upm.view.Fields;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -74,23 +75,28 @@ record ParameterRoutes(RequestedSet.Finder sets) {
     catalog.stream()
         .filter(one -> !one.name().contains("*"))
         .forEach(one -> {
-          definitions.putIfAbsent(key(one.name()), one);
-          names.putIfAbsent(key(one.name()), one.name());
+          definitions.putIfAbsent(parameterKey(one.name()), one);
+          names.putIfAbsent(parameterKey(one.name()), one.name());
         });
     set.spec()
         .parameters()
         .forEach((name, value) -> {
-          desired.put(key(name), value.isValueNode() ? value.asText() : value.toString());
-          names.putIfAbsent(key(name), name);
+          desired.put(parameterKey(name), value.isValueNode() ? value.asText() : value.toString());
+          names.putIfAbsent(parameterKey(name), name);
         });
     units.stream()
         .flatMap(ParameterRoutes::sync)
         .flatMap(sync -> Stream.concat(sync.pendingRestart().stream(), sync.drifted().stream()))
-        .forEach(name -> names.putIfAbsent(key(name), name));
+        .forEach(name -> names.putIfAbsent(parameterKey(name), name));
     return ApiReply.ok(
         new ParameterList(
             names.values().stream()
-                .map(name -> item(name, definitions.get(key(name)), desired.get(key(name)), units))
+                .map(name ->
+                    item(
+                        name,
+                        definitions.get(parameterKey(name)),
+                        desired.get(parameterKey(name)),
+                        units))
                 .toList(),
             catalog.stream().anyMatch(one -> one.name().contains("*"))));
   }
@@ -115,7 +121,7 @@ record ParameterRoutes(RequestedSet.Finder sets) {
             : units.stream()
                 .flatMap(ParameterRoutes::sync)
                 .flatMap(sync -> sync.effective().entrySet().stream())
-                .filter(entry -> key(entry.getKey()).equals(key(name)))
+                .filter(entry -> parameterKey(entry.getKey()).equals(parameterKey(name)))
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElse(null);
@@ -139,7 +145,7 @@ record ParameterRoutes(RequestedSet.Finder sets) {
         .filter(unit ->
             sync(unit)
                 .flatMap(sync -> list.apply(sync).stream())
-                .anyMatch(other -> key(other).equals(key(name))))
+                .anyMatch(other -> parameterKey(other).equals(parameterKey(name))))
         .map(unit -> unit.getMetadata().getName())
         .toList();
   }
@@ -170,11 +176,6 @@ record ParameterRoutes(RequestedSet.Finder sets) {
   private static boolean isWithin(
       EngineVersion version, @Nullable String since, @Nullable String until) {
     return (since == null || version.atLeast(since)) && (until == null || version.before(until));
-  }
-
-  /** Engines ignore case in names, and the difference between dashes and underscores. */
-  private static String key(String name) {
-    return name.replace('-', '_').toLowerCase(Locale.ROOT);
   }
 
   private PlannedChange change(ApiCall call) {
@@ -218,7 +219,8 @@ record ParameterRoutes(RequestedSet.Finder sets) {
         catalog(set).stream()
             .filter(one ->
                 one.impact().equals("restart")
-                    && names.stream().anyMatch(name -> key(name).equals(key(one.name()))))
+                    && names.stream()
+                        .anyMatch(name -> parameterKey(name).equals(parameterKey(one.name()))))
             .map(EngineSpec.Parameter::name)
             .distinct()
             .toList();

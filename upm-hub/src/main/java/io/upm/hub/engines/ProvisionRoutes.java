@@ -122,7 +122,7 @@ record ProvisionRoutes(RequestedSet.Finder sets) {
         spec.dropsOnDelete());
   }
 
-  private static String inEngine(CustomResource<? extends ProvisionSpec, ProvisionStatus> object) {
+  static String inEngine(CustomResource<? extends ProvisionSpec, ProvisionStatus> object) {
     return Objects.requireNonNullElse(object.getSpec().name(), object.getMetadata().getName());
   }
 

@@ -2,6 +2,7 @@ package io.upm.hub.engines;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.upm.api.ClaimRetentionSpec;
 import io.upm.api.EngineSpec;
 import io.upm.api.Names;
 import io.upm.api.SetTopologySpec;
@@ -82,6 +83,26 @@ record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engines) {
 
   PlannedChange change(String action) {
     return new PlannedChange(cluster, action, project(), name());
+  }
+
+  /**
+   * Adds what happens to the volumes if a change removes units.
+   *
+   * @param whenScaled the retention policy that the change sets; empty if it sets none
+   */
+  PlannedChange warnOfScaleIn(PlannedChange change, int units, Optional<String> whenScaled) {
+    if (units >= spec().units()) {
+      return change;
+    }
+    boolean deletes =
+        whenScaled
+            .map("Delete"::equals)
+            .orElseGet(() ->
+                ClaimRetentionSpec.orDefault(spec().persistentVolumeClaimRetentionPolicy())
+                    .deletesWhenScaled());
+    return deletes
+        ? change.warn("The volumes of the removed units are deleted.").losesData(name())
+        : change.warn("The volumes of the removed units are kept.");
   }
 
   ClusterWrite patch(JsonNode patch) {

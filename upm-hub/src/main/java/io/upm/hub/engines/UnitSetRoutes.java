@@ -14,7 +14,6 @@ import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
-import io.upm.hub.fleet.ChangeExecutor;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.ManifestText;
@@ -61,7 +60,7 @@ record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
                 .plan());
     routes.get(ClusterRoutes.UNIT_SET + "/rollout", this::rollout);
     routes.patch(ClusterRoutes.UNIT_SET, this::patch);
-    routes.query(ClusterRoutes.UNIT_SET + "/plan", call -> ChangeExecutor.preview(patch(call)));
+    routes.preview(ClusterRoutes.UNIT_SET + "/plan", "PATCH", ClusterRoutes.UNIT_SET, this::patch);
     routes.delete(ClusterRoutes.UNIT_SET, this::delete);
   }
 
@@ -143,15 +142,11 @@ record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
                 ShellCommand.patch("unitset", set.name(), patch).in(set.project()))
             .write(set.patch(patch))
             .takingTime();
-    String whenScaled = spec.at("/persistentVolumeClaimRetentionPolicy/whenScaled").asText();
-    boolean deletes =
-        whenScaled.equals("Delete")
-            || (whenScaled.isEmpty()
-                && ClaimRetentionSpec.orDefault(set.spec().persistentVolumeClaimRetentionPolicy())
-                    .deletesWhenScaled());
-    return deletes && spec.path("units").asInt(Integer.MAX_VALUE) < set.spec().units()
-        ? change.warn("The volumes of the removed units are deleted.").losesData(set.name())
-        : change;
+    return set.warnOfScaleIn(
+        change,
+        spec.path("units").asInt(Integer.MAX_VALUE),
+        Optional.ofNullable(
+            spec.at("/persistentVolumeClaimRetentionPolicy/whenScaled").textValue()));
   }
 
   private PlannedChange delete(ApiCall call) {

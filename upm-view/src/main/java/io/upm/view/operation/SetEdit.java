@@ -11,6 +11,7 @@ import io.upm.api.UnitSet;
 import io.upm.view.ViewException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -160,8 +161,13 @@ public final class SetEdit {
 
   private List<String> spellings(String name) {
     return set.getSpec().parameters().keySet().stream()
-        .filter(other -> other.replace('-', '_').equalsIgnoreCase(name.replace('-', '_')))
+        .filter(other -> parameterKey(other).equals(parameterKey(name)))
         .toList();
+  }
+
+  /** Engines ignore case in names, and the difference between dashes and underscores. */
+  public static String parameterKey(String name) {
+    return name.replace('-', '_').toLowerCase(Locale.ROOT);
   }
 
   /** Sets {@code spec.proxy}. */
