@@ -76,7 +76,8 @@ abstract class LinkApiCases extends OnRecordedHub {
       eventually(() -> assertThat(log.lines()).isNotEmpty());
       operator.post(EAST_ORDERS + "/operations", switchover).ok();
     }
-    assertHas(stored("shop/postgresreplications/orders"), "{'spec':{'primary':{'name':'orders-0'}}}");
+    assertHas(
+        stored("shop/postgresreplications/orders"), "{'spec':{'primary':{'name':'orders-0'}}}");
     assertThat(admin.get("/audit?filter=cluster:east").each("action"))
         .contains("cluster.add", "cluster.join");
     assertThat(admin.get("/audit").text()).doesNotContain(issued.path("token").asText());

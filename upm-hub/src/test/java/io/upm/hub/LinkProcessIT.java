@@ -14,7 +14,6 @@ import io.upm.hub.recorded.RecordedHub;
 import io.upm.hub.recorded.RecordedLinks;
 import io.upm.link.LinkMain;
 import io.upm.link.client.LinkStatus;
-import io.upm.link.client.LinkStore;
 import io.upm.link.client.MemoryLinkStore;
 import io.upm.link.client.SecretLinkStore;
 import io.upm.link.gateway.ApiServerClient;
@@ -318,24 +317,6 @@ class LinkProcessIT {
       from.getInputStream().transferTo(to.getOutputStream());
     } catch (IOException closed) {
       // The other side sees a closed connection.
-    }
-  }
-
-  /** Lets a link on the hub's own control plane pass for one in another cluster. */
-  private record InAnotherCluster(LinkStore real) implements LinkStore {
-    @Override
-    public Optional<Entry> read() throws IOException {
-      return real.read();
-    }
-
-    @Override
-    public boolean replace(Entry entry) throws IOException {
-      return real.replace(entry);
-    }
-
-    @Override
-    public String clusterUid() throws IOException {
-      return "other-than-" + real.clusterUid();
     }
   }
 
