@@ -3501,7 +3501,7 @@ components:
       required: [key, revision]
       properties:
         key: {type: string, description: 'unitsets/CLUSTER/PROJECT/NAME, projects/CLUSTER, engines/CLUSTER, plugins/CLUSTER, clusters, users,
-            audit, tickets, approvals (for workflows, rules and webhooks), or all after a connect or a gap.'}
+            audit, tickets, approvals (for workflows, rules and webhooks), roles/CLUSTER, or all after a connect or a gap.'}
         revision: {type: integer}
     Labels: {type: object, additionalProperties: {type: string}, description: 'Keys and values, as in Kubernetes.'}
     NewCluster:

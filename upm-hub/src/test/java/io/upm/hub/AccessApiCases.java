@@ -33,6 +33,12 @@ abstract class AccessApiCases extends OnRecordedHub {
             operation
                 .path()
                 .matches("/(clusters|projects|unitsets|problems|role-bindings|me/permissions).*"))
+        // These have no dry run, and LinkApiCases tests who may call them.
+        .filteredOn(operation ->
+            operation.method().equals("GET")
+                || !operation.path().matches("/clusters(/\\{cluster}(/join-token)?)?"))
+        // These need a move in progress, which MoveApiIT has.
+        .filteredOn(operation -> !operation.path().contains("/move"))
         .allMatch(operation ->
             probes.stream()
                 .anyMatch(
@@ -150,7 +156,7 @@ abstract class AccessApiCases extends OnRecordedHub {
         named(owner.get("/projects"), "shop"),
         "{'permissions':['view','operate','develop','own']}");
     assertHas(owner.get("/me/permissions").ok(), "{'permissions':[]}");
-    assertThat(admin.get("/me/permissions").ok().path("permissions")).hasSize(11);
+    assertThat(admin.get("/me/permissions").ok().path("permissions")).hasSize(13);
   }
 
   @Test

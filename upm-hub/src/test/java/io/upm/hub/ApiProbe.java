@@ -96,6 +96,11 @@ record ApiProbe(
         write(admin, "POST " + plugins + "/etcd/rollback", "{}", "PATCH plugins/etcd"),
         delete(admin, plugins + "/etcd?confirm=etcd", "DELETE plugins/etcd"),
         write(admin, "POST " + CLUSTER + "/projects", "{'name':'lab'}", "POST projects"),
+        write(
+            admin,
+            "PATCH " + CLUSTER + "/projects/sandbox",
+            "{'labels':{'env':'test'}}",
+            "PATCH projects/sandbox"),
         delete(admin, CLUSTER + "/projects/sandbox", "DELETE projects/sandbox"),
         write(
             admin,
@@ -115,6 +120,7 @@ record ApiProbe(
     for (String part :
         List.of(
             "",
+            "/rollout",
             "/operations",
             "/events",
             "/parameters",

@@ -115,6 +115,13 @@ class HubApiIT {
   }
 
   @Nested
+  class Links extends LinkApiCases {
+    Links() {
+      super(shared);
+    }
+  }
+
+  @Nested
   class Guards extends GuardApiCases {
     Guards() {
       super(shared, proxy);
