@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.fleet.ClusterFleet;
+import io.upm.hub.recorded.CuttableProxy;
 import io.upm.hub.recorded.RecordedCluster;
 import io.upm.hub.recorded.RecordedHub;
 import io.upm.hub.tickets.WebhookReceiver;
@@ -17,7 +18,10 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -30,13 +34,22 @@ class TicketsIT extends WithTickets {
   private static final String STORE = SHOP_PROJECT + "/backup-stores/unused?confirm=unused";
   private static final String PASSWORD = "a password for tickets";
 
+  private static @Nullable CuttableProxy proxy;
+
   private final HubTestClient dana;
   private final HubTestClient dave;
 
   TicketsIT(@TempDir Path folder) throws IOException, InterruptedException {
-    super(RecordedHub.start(RecordedCluster.open(), folder));
+    super(startBehindProxy(folder));
     dana = addUser("dana", "viewer", "dba");
     dave = addUser("dave", "viewer", "dba");
+  }
+
+  private static RecordedHub startBehindProxy(Path folder)
+      throws IOException, InterruptedException {
+    RecordedCluster recorded = RecordedCluster.open();
+    proxy = new CuttableProxy(recorded.url());
+    return RecordedHub.start(recorded, folder, proxy.url(), Map.of());
   }
 
   @AfterEach
@@ -46,7 +59,8 @@ class TicketsIT extends WithTickets {
 
   @AfterAll
   void stop() throws IOException {
-    try (cluster) {
+    try (cluster;
+        var _ = proxy) {
       hub.close();
     }
   }
@@ -367,7 +381,16 @@ class TicketsIT extends WithTickets {
       long number =
           ticketOf(
               owner.post(
-                  SHOP_PROJECT + "/backup-stores", Map.of("name", "offsite", "bucket", "abc", "accessKey", "key", "secretKey", "very-secret-99")));
+                  SHOP_PROJECT + "/backup-stores",
+                  Map.of(
+                      "name",
+                      "offsite",
+                      "bucket",
+                      "abc",
+                      "accessKey",
+                      "key",
+                      "secretKey",
+                      "very-secret-99")));
       decide(admin, number, "approve").ok();
       eventually(() ->
           assertHas(
@@ -396,5 +419,74 @@ class TicketsIT extends WithTickets {
     } finally {
       admin.delete("/webhooks/chat");
     }
+  }
+
+  @Test
+  void aRestoreInAProtectedProjectArchivesTheNewestLogs() {
+    protectShop();
+    Instant until =
+        Instant.parse(viewer.get(ORDERS_SET + "/backups").ok().path("restorableFrom").asText())
+            .plusSeconds(30);
+    Supplier<List<String>> flushes =
+        () ->
+            stored("shop/grpccalls")
+                .path("items")
+                .valueStream()
+                .map(call -> call.at("/metadata/name").asText())
+                .filter(name -> name.startsWith("orders-1-flush-"))
+                .toList();
+    long number =
+        ticketOf(
+            owner.post(
+                SHOP_PROJECT + "/restores",
+                Map.of("name", "then", "from", "orders", "until", until.toString())));
+    awaitState(number, "awaitingApproval");
+    assertThat(flushes.get()).isEmpty();
+
+    decide(admin, number, "approve").ok();
+    eventually(() -> assertThat(flushes.get()).hasSize(1));
+    patch(
+        "shop/grpccalls/" + flushes.get().getFirst() + "/status",
+        "{'status':{'phase':'Succeeded','result':'Success'}}");
+
+    eventually(() -> assertThat(exists("shop/unitsets/then")).as("%s", ticket(number)).isTrue());
+  }
+
+  @Test
+  void protectsANamespaceThatHasNoProjectObject() {
+    server.delete(pathOf("projects/analytics")).orThrow();
+    admin
+        .patch("/clusters/local/projects/absent", json("{'protected':true}"))
+        .problem(Reason.NOT_FOUND);
+
+    admin
+        .patch(
+            "/clusters/local/projects/analytics",
+            json("{'protected':'yes','labels':{' team ':'bi'}}"))
+        .ok();
+
+    eventually(() ->
+        assertHas(
+            named(admin.get("/projects"), "analytics"),
+            "{'declared':true,'protected':true,'labels':{'team':'bi'}}"));
+  }
+
+  @Test
+  void anApprovedTicketWaitsForItsClusterWithoutHoldingUpLists() throws IOException {
+    CuttableProxy connection = Objects.requireNonNull(proxy);
+    saveRule("one", "{'approvals':1}");
+    long number = ticketOf(scale(owner, ""));
+    awaitState(number, "awaitingApproval");
+    assertHas(ticket(number), "{'canDecide':true}");
+    try {
+      connection.cut();
+      eventually(() -> assertHas(named(admin.get("/clusters"), "local"), "{'reachable':false}"));
+      assertThat(owner.get("/tickets").each("number")).contains("" + number);
+      decide(admin, number, "approve").ok();
+      eventually(() -> assertThat(ticket(number).path("message").asText()).contains("unreachable"));
+    } finally {
+      connection.heal();
+    }
+    eventually(() -> assertThat(units()).isEqualTo(5));
   }
 }
