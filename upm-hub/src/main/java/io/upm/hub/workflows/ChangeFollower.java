@@ -30,6 +30,14 @@ record ChangeFollower(FleetServices services, StepRoutes routes, Run run, String
     }
     routes.requireCluster(text("cluster"), caller);
     var cluster = new UserCluster(services.fleet().require(text("cluster")), caller);
+    // A set that has failed comes first, since its databases and users would wait for ever.
+    RunOutcome outcome =
+        written.stream().anyMatch(WrittenObject::rollsOut)
+            ? checkRollout(written, caller)
+            : new RunOutcome.Done("The change has taken effect.");
+    if (!(outcome instanceof RunOutcome.Done)) {
+      return outcome;
+    }
     for (WrittenObject object : written) {
       WrittenObject.Progress progress =
           object.isReadBack()
@@ -39,9 +47,7 @@ record ChangeFollower(FleetServices services, StepRoutes routes, Run run, String
         return unfinished(progress);
       }
     }
-    return written.stream().anyMatch(WrittenObject::rollsOut)
-        ? checkRollout(written, caller)
-        : new RunOutcome.Done("The change has taken effect.");
+    return outcome;
   }
 
   private RunOutcome unfinished(WrittenObject.Progress progress) {

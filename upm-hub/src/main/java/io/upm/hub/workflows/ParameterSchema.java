@@ -13,8 +13,6 @@ import io.upm.hub.api.HubJson;
 import io.upm.hub.api.RequestFields;
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -237,7 +235,7 @@ record ParameterSchema(ObjectNode json) {
     }
     String field = values.path(name);
     if (schema.path("format").asText().equals("date-time")) {
-      return values.text(name).map(text -> parseTime(field, text).toString());
+      return values.time(name).map(Instant::toString);
     }
     Optional<String> value =
         (isPassword(schema) ? values.verbatim(name) : values.text(name))
@@ -259,18 +257,6 @@ record ParameterSchema(ObjectNode json) {
       }
     });
     return value;
-  }
-
-  static Instant parseTime(String field, String text) {
-    try {
-      OffsetDateTime time = OffsetDateTime.parse(text.replaceFirst(" ", "T").replace(" ", ""));
-      if (Math.abs(time.getYear()) <= 9999) {
-        return time.toInstant();
-      }
-    } catch (DateTimeParseException _) {
-      // It gets the same message as a year that is out of range.
-    }
-    throw ApiProblem.notAllowed(field, text, "a time with its zone, such as 2027-03-01T22:00:00Z");
   }
 
   private static List<String> choices(JsonNode schema) {

@@ -26,8 +26,12 @@ final class PlanText {
   /** Prefixes of the fields that vary by themselves, by kind. */
   private static final Map<String, List<String>> VARYING_FIELDS =
       Map.of(
-          "GrpcCall", List.of("spec.targetUnit", "spec.parameters", "metadata."),
-          "UnitSet", List.of("spec.restoreFrom.backup", "spec.restoreFrom.parameters.until"));
+          "Backup",
+          List.of("spec.unit"),
+          "GrpcCall",
+          List.of("spec.targetUnit", "spec.parameters", "metadata"),
+          "UnitSet",
+          List.of("spec.restoreFrom.backup", "spec.restoreFrom.parameters.until"));
 
   private static final Set<PlanView.Fate> REPLACING =
       Set.of(PlanView.Fate.REPLACED, PlanView.Fate.HELD_BACK, PlanView.Fate.REMOVED);
@@ -85,7 +89,7 @@ final class PlanText {
                     : write.verb() == ClusterWrite.Verb.DELETE ? " is deleted" : " is changed")),
         fields.stream()
             .filter(field -> !field.path().endsWith(Names.ANNOTATION_RESTART))
-            .filter(field -> varying.stream().noneMatch(field.path()::startsWith))
+            .filter(field -> varying.stream().noneMatch(prefix -> isBelow(field.path(), prefix)))
             .map(field ->
                 "%s %s: %s -> %s"
                     .formatted(
@@ -140,6 +144,10 @@ final class PlanText {
     } else if (!value.isMissingNode()) {
       lines.add(path + ": " + value);
     }
+  }
+
+  private static boolean isBelow(String field, String prefix) {
+    return field.equals(prefix) || field.startsWith(prefix + ".") || field.startsWith(prefix + "[");
   }
 
   private static String orNone(String value) {

@@ -159,6 +159,10 @@ final class RunDecide {
           one, RunProgress.Step.pending(draft.steps.get(one).round() + (redo.isEmpty() ? 0 : 1)));
       draft.results.remove(run.workflow().steps().get(one).name());
     }
+    if (run.step().action() instanceof Workflow.Approve) {
+      // It has its stage already, and the decisions of that stage still count.
+      draft.steps.set(draft.index, draft.current().startedAt(now, null));
+    }
     draft.index = first;
     draft.attempt++;
     draft.state = RunState.REQUESTED;

@@ -6,6 +6,7 @@ import io.upm.hub.api.AccountDirectory;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.Caller;
 import io.upm.hub.api.HubJson;
+import io.upm.hub.api.RequestFields;
 import io.upm.hub.fleet.FleetServices;
 import io.upm.hub.workflows.RunSupervisor.Verdict;
 import java.time.Instant;
@@ -114,9 +115,10 @@ record RunTasks(
   private RunOutcome pause(Workflow.Pause pause) {
     JsonNode time = Template.resolve(TextNode.valueOf(pause.time()), run.scope());
     Instant until =
-        time.asText().isEmpty()
-            ? Objects.requireNonNull(run.stepProgress().started()).plus(pause.duration())
-            : ParameterSchema.parseTime("time", time.asText());
+        RequestFields.of(HubJson.object().put("time", time.asText()), "")
+            .time("time")
+            .orElseGet(
+                () -> Objects.requireNonNull(run.stepProgress().started()).plus(pause.duration()));
     return until.isAfter(services.clock().instant())
         ? new RunOutcome.Sleeping(until)
         : new RunOutcome.Done("");

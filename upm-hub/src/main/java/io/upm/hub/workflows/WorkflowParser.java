@@ -198,7 +198,7 @@ final class WorkflowParser {
     references.check(item, "time");
     String time = item.requiredText("time");
     if (!Template.hasReference(time)) {
-      ParameterSchema.parseTime(item.path("time"), time);
+      var _ = item.time("time");
     }
     return new Workflow.Pause(time, Duration.ZERO);
   }

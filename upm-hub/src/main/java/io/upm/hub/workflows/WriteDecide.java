@@ -58,7 +58,13 @@ final class WriteDecide {
     if (creates && live.exists()) {
       return new Refuse("%s exists already, and this run has not created it.".formatted(object));
     }
-    boolean changed = !creates && (replaced || live.generation() != planned.generation());
+    // A planner may have set a precondition of its own.
+    String version = write.body().at("/metadata/resourceVersion").asText(live.version());
+    boolean changed =
+        !creates
+            && (replaced
+                || live.generation() != planned.generation()
+                || !version.equals(live.version()));
     if (journal.sent() == 0 && (cancelling || retried || outdated || changed)) {
       return new Discard();
     }

@@ -156,6 +156,9 @@ record WrittenObject(
             .filter(condition -> condition.path("type").asText().equals("Ready"))
             .findFirst()
             .orElseGet(HubJson::object);
+    if (Set.of("Invalid", "InvalidSpec").contains(ready.path("reason").asText())) {
+      return report(State.FAILED, "was refused", ready.path("message").asText());
+    }
     return ready.path("status").asText().equals("True")
         ? Progress.DONE
         : report(State.WAITING, "is not ready yet", ready.path("message").asText());
