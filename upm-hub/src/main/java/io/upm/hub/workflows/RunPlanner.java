@@ -59,6 +59,9 @@ final class RunPlanner {
       Map<String, String> uids,
       RunPlan.Change shown) {}
 
+  private static final Set<String> ACTIONS_THAT_END_PODS =
+      Set.of("operation.restart", "operation.hibernate", "unitset.delete");
+
   private final StepRoutes routes;
   private final Workflow workflow;
   private final ObjectNode parameters;
@@ -229,12 +232,12 @@ final class RunPlanner {
 
   /** An unknown effect counts as a replacement. A new UnitSet has no Pods to replace. */
   private static boolean replacesPods(PlannedChange change, ChangePreview.Forecast forecast) {
-    return change.action().equals("operation.restart")
+    return ACTIONS_THAT_END_PODS.contains(change.action())
         || PlanText.replacesPods(forecast)
         || change.writes().stream()
             .anyMatch(write ->
                 write.verb() == ClusterWrite.Verb.DELETE
-                    ? Set.of("UnitSet", "Pod").contains(write.kind())
+                    ? write.kind().equals("Pod")
                     : write.verb() != ClusterWrite.Verb.CREATE && !forecast.complete());
   }
 

@@ -172,7 +172,7 @@ class RunFaultsIT {
 
     RunView run = hub.finish(ticket);
 
-    assertThat(run.state()).as("%s", run).isEqualTo(RunState.DONE);
+    assertThat(run.state()).as(run.message()).isEqualTo(RunState.DONE);
     assertThat(hub.writesOf(ticket))
         .map(write ->
             write.replaceAll("(run|test-)\\d+", "$1N").replaceFirst("(runN.*-)\\w{5}$", "$1HASH"))
