@@ -77,11 +77,6 @@ public final class ChangeExecutor {
     }
   }
 
-  public static ApiReply preview(PlannedChange change) {
-    ChangePreview preview = ChangePreview.of(change);
-    return ApiReply.ok(ChangeReport.of("planned", change, preview, preview.forecast(), null));
-  }
-
   boolean needsTicket(ChangeRequest request, PlannedChange change) {
     return approvals.divert(request, change).isPresent();
   }

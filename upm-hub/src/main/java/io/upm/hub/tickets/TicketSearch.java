@@ -20,24 +20,9 @@ final class TicketSearch {
   private final List<String> conditions = new ArrayList<>();
   private final List<Object> arguments = new ArrayList<>();
 
-  /**
-   * Returns every {@code CLUSTER/PROJECT} that has tickets. Each costs one look-up in the index.
-   */
+  /** Returns every {@code CLUSTER/PROJECT} that has tickets. */
   static List<String> places(Handle handle) {
-    var places = new ArrayList<String>();
-    while (true) {
-      Optional<String> next =
-          handle
-              .select(
-                  "SELECT place FROM ticket_targets WHERE place > ? ORDER BY place LIMIT 1",
-                  places.isEmpty() ? "" : places.getLast())
-              .mapTo(String.class)
-              .findOne();
-      if (next.isEmpty()) {
-        return places;
-      }
-      places.add(next.get());
-    }
+    return handle.select("SELECT DISTINCT place FROM ticket_targets ORDER BY place").mapTo(String.class).list();
   }
 
   /** Selects the user's own tickets, and those whose places are all viewable. */
@@ -74,10 +59,12 @@ final class TicketSearch {
                 .ifPresent(
                     value -> target.put("g." + column + " = ?", value.toLowerCase(Locale.ROOT))));
     if (!target.isEmpty()) {
-      where(
-          "t.id IN (SELECT g.ticket_id FROM ticket_targets g WHERE %s)"
-              .formatted(String.join(" AND ", target.keySet())),
-          List.copyOf(target.values()));
+      // A cluster alone matches most tickets, so testing the newest is cheaper than collecting all.
+      String condition =
+          call.query("project").isEmpty() && call.query("name").isEmpty()
+              ? "EXISTS (SELECT 1 FROM ticket_targets g WHERE g.ticket_id = t.id AND %s)"
+              : "t.id IN (SELECT g.ticket_id FROM ticket_targets g WHERE %s)";
+      where(condition.formatted(String.join(" AND ", target.keySet())), List.copyOf(target.values()));
     }
     var filter = ListFilter.of(call, FILTER_COLUMNS.keySet().toArray(String[]::new));
     filter
