@@ -19,12 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChangeExecutor {
   private final AuditTrail audit;
-  private final ChangeFeed feed;
   private volatile ChangeApprovals approvals = (_, _) -> Optional.empty();
 
   public ChangeExecutor(AuditTrail audit, ChangeFeed feed) {
     this.audit = audit;
-    this.feed = feed;
   }
 
   /** Sets who decides on tickets. That depends on the routes, which depend on this executor. */
