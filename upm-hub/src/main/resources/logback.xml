@@ -15,6 +15,9 @@
   </appender>
   <logger name="org.eclipse.jetty" level="WARN"/>
   <logger name="org.flywaydb" level="WARN"/>
+  <!-- The hub logs a failure of its store once. These would log it for each connection, and with the values of a row. -->
+  <logger name="com.zaxxer.hikari" level="ERROR"/>
+  <logger name="org.mariadb.jdbc" level="ERROR"/>
   <logger name="io.javalin" level="WARN"/>
   <!-- It warns of every kind whose version is an alpha, which all of UPM's are. -->
   <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="ERROR"/>

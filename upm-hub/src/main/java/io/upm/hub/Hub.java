@@ -13,7 +13,9 @@ import java.io.UncheckedIOException;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 
@@ -22,14 +24,16 @@ public final class Hub implements AutoCloseable {
   private final Deque<Runnable> stops;
   private final HubServer server;
   private final ApiRoutes routes;
+  private final HubDatabase database;
 
-  private Hub(Deque<Runnable> stops, HubServer server, ApiRoutes routes) {
+  private Hub(Deque<Runnable> stops, HubServer server, ApiRoutes routes, HubDatabase database) {
+    this.database = database;
     this.stops = stops;
     this.server = server;
     this.routes = routes;
   }
 
-  /** Returns once the store is migrated and both ports are open. */
+  /** Opens both ports, and returns once the store is reachable and migrated. */
   public static Hub start(HubSettings settings, HubFeatures.Factory features) {
     return start(settings, features, InstantSource.system());
   }
@@ -41,7 +45,8 @@ public final class Hub implements AutoCloseable {
       var access = new CompletableFuture<HubAccess>();
       HubAccess lateAccess = (caller, permission) -> access.join().allows(caller, permission);
       var feed = new ChangeFeed(lateAccess);
-      HubDatabase database = HubDatabase.open(settings.dataDirectory(), feed);
+      HubDatabase database =
+          HubDatabase.open(settings.store(), feed, () -> UnmigratedVolume.reasonToWait(settings));
       stops.push(database::close);
       var audit = new AuditLog(database, feed, lateAccess, clock);
       HubFeatures features = factory.start(settings, audit, feed, database);
@@ -78,14 +83,29 @@ public final class Hub implements AutoCloseable {
       features.addRoutes(routes);
       server.start(
           routes,
-          new HubServer.Health(() -> database.isMigrated() && features.ready(), features::gauges));
+          new HubServer.Health(
+              () -> database.isMigrated() && features.ready(), () -> gaugesOf(database, features)));
       database.awaitMigration();
       features.startWork();
-      return new Hub(stops, server, routes);
+      return new Hub(stops, server, routes, database);
     } catch (RuntimeException e) {
       stops.forEach(Runnable::run);
       throw e;
     }
+  }
+
+  private static Map<String, Long> gaugesOf(HubDatabase database, HubFeatures features) {
+    var gauges = new HashMap<>(database.gauges());
+    // A gauge of the features may query the store, which would wait for it.
+    if (database.isMigrated()) {
+      gauges.putAll(features.gauges());
+    }
+    return gauges;
+  }
+
+  /** Waits until a restore has replaced the data. The hub must then be started again. */
+  void awaitRestore() {
+    database.replacement().join();
   }
 
   /** Returns the version of the jar, or "development" for classes in a folder. */

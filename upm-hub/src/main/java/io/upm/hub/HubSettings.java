@@ -1,6 +1,7 @@
 package io.upm.hub;
 
 import io.upm.hub.api.OidcSettings;
+import io.upm.hub.store.StoreSettings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  *
  * @param port of the API and the console; 0 chooses a free one, as does {@code adminPort}
  * @param publicUrl the origin that browsers use, without a trailing slash
+ * @param sqliteClaim the PVC on which an earlier installation may have left its data
  * @param planService the runtime's HTTPS port, as {@code NAMESPACE/SERVICE:PORT}
  * @param trustedProxies the number of proxies that append to {@code X-Forwarded-For}
  * @param consoleDirectory replaces the console on the classpath
@@ -24,7 +26,8 @@ public record HubSettings(
     int port,
     int adminPort,
     Optional<URI> publicUrl,
-    Path dataDirectory,
+    StoreSettings store,
+    Optional<String> sqliteClaim,
     String namespace,
     String clusterName,
     Optional<String> planService,
@@ -36,6 +39,7 @@ public record HubSettings(
     Optional<Path> kubeconfig) {
   private static final String LABEL = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?";
   private static final String LABEL_RULE = "up to 63 lower-case letters, digits and dashes";
+  private static final String HOST = "[A-Za-z0-9][-A-Za-z0-9.]{0,252}";
   private static final int MAX_PORT = 65_535;
   private static final int MAX_PROXIES = 10;
 
@@ -51,7 +55,10 @@ public record HubSettings(
             values.integer("UPM_HUB_PORT", MAX_PORT).orElse(8080),
             values.integer("UPM_HUB_ADMIN_PORT", MAX_PORT).orElse(8081),
             publicUrl(values),
-            values.text("UPM_HUB_DATA").map(Path::of).orElse(Path.of("/var/lib/upm-hub")),
+            new StoreSettings(
+                values.text("UPM_HUB_DATA").map(Path::of).orElse(Path.of("/var/lib/upm-hub")),
+                mysql(values)),
+            values.matching("UPM_HUB_SQLITE_CLAIM", HOST, "the name of a PVC"),
             values.matching("UPM_NAMESPACE", LABEL, LABEL_RULE).orElse("upm-system"),
             values.matching("UPM_HUB_CLUSTER_NAME", LABEL, LABEL_RULE).orElse("local"),
             values.matching(
@@ -80,6 +87,32 @@ public record HubSettings(
           String origin = (url.getScheme() + "://" + url.getAuthority()).toLowerCase(Locale.ROOT);
           return URI.create(origin.replaceFirst(origin.startsWith("https") ? ":443$" : ":80$", ""));
         });
+  }
+
+  /** The password and the CA needn't exist yet, because the hub may start before its MySQL. */
+  private static Optional<StoreSettings.Mysql> mysql(HubEnvironment values) {
+    String server = "UPM_HUB_MYSQL_HOST";
+    for (String file :
+        List.of("UPM_HUB_MYSQL_PASSWORD_FILE", "UPM_HUB_MYSQL_CA_FILE", "UPM_HUB_KEY_FILE")) {
+      values.requireWith(file, server);
+      values.requireWith(server, file);
+    }
+    return values
+        .matching(server, HOST, "a host name or an IPv4 address, without a port")
+        .map(host ->
+            new StoreSettings.Mysql(
+                host,
+                values.integer("UPM_HUB_MYSQL_PORT", MAX_PORT).orElse(3306),
+                values
+                    .matching(
+                        "UPM_HUB_MYSQL_DATABASE",
+                        "\\w{1,64}",
+                        "up to 64 letters, digits and underscores")
+                    .orElse("upm_hub"),
+                values.text("UPM_HUB_MYSQL_USER").orElse("upm_hub"),
+                Path.of(values.text("UPM_HUB_MYSQL_PASSWORD_FILE").orElse("")),
+                Path.of(values.text("UPM_HUB_MYSQL_CA_FILE").orElse("")),
+                values.readablePath("UPM_HUB_KEY_FILE").orElse(Path.of(""))));
   }
 
   private static Optional<OidcSettings> oidc(HubEnvironment values) {

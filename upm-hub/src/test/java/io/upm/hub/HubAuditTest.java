@@ -1,6 +1,7 @@
 package io.upm.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.HubTestClient.Answer;
@@ -85,12 +86,16 @@ class HubAuditTest extends WithRunningHub {
   }
 
   @Test
-  void theCallerGetsTheResultIfOnlyTheOutcomeIsLost() {
+  void anOutcomeIsWrittenOnceTheStoreTakesIt() {
     refuseRows("NEW.completes > 0");
 
     createProject(admin, "shop").ok();
 
     assertThat(admin.get("/audit?filter=object:shop").each("outcome")).containsExactly("started");
+    fixture.sql("DROP TRIGGER refuse");
+    await()
+        .until(() ->
+            admin.get("/audit?filter=object:shop").each("outcome").equals(List.of("succeeded")));
     assertIntact();
   }
 
@@ -219,10 +224,12 @@ class HubAuditTest extends WithRunningHub {
             ADA, new Intent("unitset.change", "local", "shop", object, summary, ""), () -> true);
   }
 
-  /** The trigger fails with an integer overflow. */
+  /** SQLite's trigger fails with an integer overflow. */
   private void refuseRows(String condition) {
     fixture.sql(
-        "CREATE TRIGGER refuse BEFORE INSERT ON audit_log WHEN %s BEGIN SELECT abs(-9223372036854775807 - 1); END"
+        (TestStore.in(data).isMysql()
+                ? "CREATE TRIGGER refuse BEFORE INSERT ON audit_log FOR EACH ROW IF %s THEN SIGNAL SQLSTATE '45000'; END IF"
+                : "CREATE TRIGGER refuse BEFORE INSERT ON audit_log WHEN %s BEGIN SELECT abs(-9223372036854775807 - 1); END")
             .formatted(condition));
   }
 

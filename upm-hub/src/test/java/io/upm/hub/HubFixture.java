@@ -2,12 +2,13 @@ package io.upm.hub;
 
 import io.upm.hub.store.HubDatabase;
 import io.upm.hub.store.StoreKeys;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -19,9 +20,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.zip.GZIPInputStream;
 
 /**
- * A real hub on a real SQLite file, with {@link InMemoryFeatures} and a clock that stands still.
+ * A real hub on a {@link TestStore}, with {@link InMemoryFeatures} and a clock that stands still.
  */
 final class HubFixture implements AutoCloseable {
   static final String PASSWORD = "correct horse battery";
@@ -105,19 +107,26 @@ final class HubFixture implements AutoCloseable {
   }
 
   Connection connect() throws SQLException {
-    return DriverManager.getConnection("jdbc:sqlite:" + data.resolve(HubDatabase.FILE_NAME));
+    return TestStore.in(data).connect();
   }
 
-  /** Returns all bytes of the store's files, one character each. */
+  /** Returns all bytes of the store's files, one character each. On MySQL, those of a backup. */
   String storedBytes() throws IOException {
     var bytes = new ByteArrayOutputStream();
+    if (TestStore.in(data).isMysql()) {
+      var backup = new ByteArrayOutputStream();
+      new HubMaintenance(TestStore.in(data).settings().store(), _ -> {}).backUp(backup);
+      try (var content = new GZIPInputStream(new ByteArrayInputStream(backup.toByteArray()))) {
+        content.transferTo(bytes);
+      }
+    }
     for (String suffix : List.of("", "-wal")) {
       Path file = data.resolve(HubDatabase.FILE_NAME + suffix);
       if (Files.exists(file)) {
         Files.copy(file, bytes);
       }
     }
-    return bytes.toString(java.nio.charset.StandardCharsets.ISO_8859_1);
+    return bytes.toString(StandardCharsets.ISO_8859_1);
   }
 
   @Override

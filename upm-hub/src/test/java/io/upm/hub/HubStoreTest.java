@@ -2,9 +2,10 @@ package io.upm.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.upm.hub.api.ApiProblem.Reason;
-import io.upm.hub.store.HubDatabase;
+import io.upm.hub.api.ChangeFeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HubStoreTest extends WithRunningHub {
   @Test
   void onlyTheOwnerCanReadTheFiles() throws IOException {
+    assumeFalse(TestStore.in(data).isMysql());
     for (String name : List.of("hub.db", "hub.db-wal", "hub.db-shm")) {
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data.resolve(name))))
           .isEqualTo("rw-------");
@@ -29,7 +31,8 @@ class HubStoreTest extends WithRunningHub {
 
   @Test
   void everyCommitIsDurable(@TempDir Path other) {
-    try (var database = HubDatabase.open(other.resolve("a new folder?"))) {
+    try (var database =
+        TestStore.useSqlite(other.resolve("a new folder?")).open(new ChangeFeed())) {
       List<String> values =
           database.read(handle ->
               Stream.of("journal_mode", "synchronous", "foreign_keys")
@@ -50,6 +53,7 @@ class HubStoreTest extends WithRunningHub {
 
   @Test
   void aFileThatIsNotADatabaseStopsTheStart(@TempDir Path other) throws IOException {
+    TestStore.useSqlite(other);
     Files.writeString(other.resolve("hub.db"), "not a database ".repeat(100));
 
     assertThatThrownBy(() -> new HubFixture(other))
@@ -60,7 +64,8 @@ class HubStoreTest extends WithRunningHub {
   void aLockedStoreRefusesChangesAndStillReads() throws SQLException {
     try (Connection other = fixture.connect();
         Statement statement = other.createStatement()) {
-      statement.execute("BEGIN IMMEDIATE");
+      other.setAutoCommit(false);
+      statement.execute("UPDATE store_state SET commits = commits + 1");
       createProject(admin, "first").problem(Reason.STORE_UNAVAILABLE);
       admin.get("/users").ok();
     }

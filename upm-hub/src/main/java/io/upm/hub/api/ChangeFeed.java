@@ -31,6 +31,7 @@ public final class ChangeFeed {
   private final HubAccess access;
   private volatile Consumer<StoreChange> otherReplicas = _ -> {};
   private final List<Consumer<Notice>> subscribers = new CopyOnWriteArrayList<>();
+  private final List<Consumer<StoreChange>> storeSubscribers = new CopyOnWriteArrayList<>();
   private final AtomicLong revision = new AtomicLong();
 
   /** Creates a feed whose users have none of the hub's own permissions. */
@@ -68,6 +69,7 @@ public final class ChangeFeed {
 
   /** Notifies the subscribers of this replica of a change that any replica has made. */
   public void deliver(StoreChange change) {
+    storeSubscribers.forEach(subscriber -> subscriber.accept(change));
     HubPermission permission = change.permission();
     publish(
         change.key(),
@@ -85,6 +87,11 @@ public final class ChangeFeed {
   /** The subscriber must not block. */
   public void subscribe(Consumer<Notice> subscriber) {
     subscribers.add(subscriber);
+  }
+
+  /** The subscriber gets the store changes of all replicas, and must not block. */
+  public void subscribeToStoreChanges(Consumer<StoreChange> subscriber) {
+    storeSubscribers.add(subscriber);
   }
 
   public void unsubscribe(Consumer<Notice> subscriber) {

@@ -7,6 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
@@ -57,6 +59,10 @@ final class AuditChain {
     }
   }
 
+  static long appendIntent(Handle handle, AuditRow row) {
+    return append(handle, row).sequence();
+  }
+
   private static void failIfCommitted(Handle handle, Link intent, String message) {
     if (exists(handle, "seq = ? AND row_hash = ?", intent.sequence(), intent.hash())) {
       Instant time = Instant.ofEpochMilli(intent.row().millis());
@@ -99,19 +105,29 @@ final class AuditChain {
     return new Link(head.sequence(), row, hash);
   }
 
+  /** Takes a connection for each page only. */
   Verification verify() {
-    return database
-        .read(AuditChain::readHead)
-        .map(this::verifyUpTo)
+    return verify(
+        database.read(AuditChain::readHead),
+        (after, head) -> database.read(handle -> readPage(handle, after, head)));
+  }
+
+  static Verification verify(Handle handle) {
+    return verify(readHead(handle), (after, head) -> readPage(handle, after, head));
+  }
+
+  private static Verification verify(
+      Optional<Head> head, BiFunction<Long, Head, List<Link>> pages) {
+    return head.map(found -> verifyUpTo(found, after -> pages.apply(after, found)))
         .orElseGet(() -> broken(0, "", "The head of the chain is missing."));
   }
 
-  private Verification verifyUpTo(Head head) {
+  private static Verification verifyUpTo(Head head, LongFunction<List<Link>> pageAfter) {
     long verified = 0;
     String hash = "";
-    for (List<Link> page = readPage(Long.MIN_VALUE, head);
+    for (List<Link> page = pageAfter.apply(Long.MIN_VALUE);
         !page.isEmpty();
-        page = readPage(verified, head)) {
+        page = pageAfter.apply(verified)) {
       for (Link link : page) {
         if (link.sequence() != verified + 1) {
           return broken(verified, hash, "Row %d is missing.".formatted(verified + 1));
@@ -152,16 +168,15 @@ final class AuditChain {
         .findOne();
   }
 
-  private List<Link> readPage(long after, Head head) {
-    return database.read(handle ->
-        handle
-            .select(
-                "SELECT * FROM audit_log WHERE seq > ? AND seq <= ? ORDER BY seq LIMIT ?",
-                after,
-                head.sequence(),
-                PAGE_SIZE)
-            .map((row, _) ->
-                new Link(row.getLong("seq"), AuditRow.read(row), row.getString("row_hash")))
-            .list());
+  private static List<Link> readPage(Handle handle, long after, Head head) {
+    return handle
+        .select(
+            "SELECT * FROM audit_log WHERE seq > ? AND seq <= ? ORDER BY seq LIMIT ?",
+            after,
+            head.sequence(),
+            PAGE_SIZE)
+        .map(
+            (row, _) -> new Link(row.getLong("seq"), AuditRow.read(row), row.getString("row_hash")))
+        .list();
   }
 }

@@ -9,12 +9,9 @@ import io.upm.hub.store.HubDatabase;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -138,32 +135,11 @@ final class AuditSearch {
   private static Optional<Instant> time(ApiCall call, String name) {
     return call.query(name)
         .map(text ->
-            parseTime(text)
+            RequestFields.parseTime(text)
                 .orElseThrow(() ->
                     ApiProblem.notAllowed(
                         name,
                         text,
                         "a time such as 2026-03-01T12:00:00Z, or a date such as 2026-03-01")));
-  }
-
-  /** A time without a zone is in UTC. A plus sign that wasn't encoded arrives as a blank. */
-  private static Optional<Instant> parseTime(String text) {
-    String time =
-        text.toUpperCase(Locale.ROOT)
-            .replaceFirst("^(.{10}) ", "$1T")
-            .replaceFirst(" +\\+?(?=\\d)", "+")
-            .replaceFirst(" *UTC$", "Z")
-            .replace(" ", "");
-    if (!time.matches("\\d{4}-.*")) {
-      return Optional.empty();
-    }
-    String withClock = time.contains("T") ? time : time + "T00:00";
-    try {
-      return Optional.of(
-          OffsetDateTime.parse(withClock.matches(".*T.*[-+Z].*") ? withClock : withClock + "Z")
-              .toInstant());
-    } catch (DateTimeParseException e) {
-      return Optional.empty();
-    }
   }
 }

@@ -22,21 +22,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs a write at most once for each user and {@code Idempotency-Key}. The key is claimed in the
  * store first. It is released if the request is refused, and kept if anything may have changed.
  */
 final class IdempotentWrites {
-  private static final Logger LOG = LoggerFactory.getLogger(IdempotentWrites.class);
   private static final String HEADER = "Idempotency-Key";
   private static final int MAX_KEY_LENGTH = 128;
   private static final Duration RETENTION = Duration.ofHours(24);
   private static final int RUNNING = 0;
 
-  private record Stored(String requestDigest, int status, @Nullable String body) {}
+  private record Stored(
+      String requestDigest, int status, @Nullable String body, boolean ownerIsRunning) {}
 
   private final HubDatabase database;
   private final InstantSource clock;
@@ -57,9 +55,19 @@ final class IdempotentWrites {
     }
     String key = StoreKeys.digestOfParts(call.caller().name(), header.get());
     String request = digestOf(header.get(), route, call);
-    return claim(key, request)
+    Instant now = clock.instant();
+    Optional<Stored> earlier;
+    try {
+      earlier = claim(key, request, now);
+    } catch (ApiProblem e) {
+      if (HubDatabase.isUnknownOutcome(e)) {
+        release(key, now);
+      }
+      throw e;
+    }
+    return earlier
         .map(stored -> replay(stored, request))
-        .orElseGet(() -> run(key, route, call));
+        .orElseGet(() -> run(key, now, route, call));
   }
 
   /**
@@ -83,8 +91,7 @@ final class IdempotentWrites {
   }
 
   /** Returns the earlier request with this key, if there is one. */
-  private Optional<Stored> claim(String key, String request) {
-    Instant now = clock.instant();
+  private Optional<Stored> claim(String key, String request, Instant now) {
     return database.write(handle -> {
       handle.execute(
           "DELETE FROM idempotency_keys WHERE created_at <= ?",
@@ -92,31 +99,42 @@ final class IdempotentWrites {
       Optional<Stored> earlier =
           handle
               .select(
-                  "SELECT request_digest, reply_status, reply_body FROM idempotency_keys WHERE key_digest = ?",
+                  "SELECT request_digest, reply_status, reply_body, replica_id FROM idempotency_keys WHERE key_digest = ?",
                   key)
-              .map((row, _) -> new Stored(row.getString(1), row.getInt(2), row.getString(3)))
+              .map((row, _) ->
+                  new Stored(
+                      row.getString(1),
+                      row.getInt(2),
+                      row.getString(3),
+                      row.getInt(2) == RUNNING
+                          && database
+                              .replicas()
+                              .isRunning(handle, String.valueOf(row.getString(4)))))
               .findOne();
       if (earlier.isEmpty()) {
         handle.execute(
-            "INSERT INTO idempotency_keys (key_digest, request_digest, reply_status, created_at) VALUES (?, ?, ?, ?)",
+            "INSERT INTO idempotency_keys (key_digest, request_digest, reply_status, created_at, replica_id) VALUES (?, ?, ?, ?, ?)",
             key,
             request,
             RUNNING,
-            now.toEpochMilli());
+            now.toEpochMilli(),
+            database.replicas().self());
       }
       return earlier;
     });
   }
 
-  private ApiReply run(String key, ApiRoutes.Entry route, ApiCall call) {
+  private ApiReply run(String key, Instant claimedAt, ApiRoutes.Entry route, ApiCall call) {
     ApiReply reply;
     try {
       reply = route.handler().handle(call);
     } catch (RuntimeException e) {
       reply = ProblemReplies.of(e);
       if (reply.status() < 500
-          || (e instanceof ApiProblem problem && problem.reason() == Reason.STORE_UNAVAILABLE)) {
-        update("DELETE FROM idempotency_keys WHERE key_digest = ?", key);
+          || (e instanceof ApiProblem problem
+              && problem.reason() == Reason.STORE_UNAVAILABLE
+              && !HubDatabase.isUnknownOutcome(problem))) {
+        release(key, claimedAt);
         return reply;
       }
     }
@@ -129,13 +147,19 @@ final class IdempotentWrites {
     return reply;
   }
 
-  /** If this fails the key stays claimed, which is safe, and the caller still gets the reply. */
+  /** This may be repeated later, so it must not remove the claim of another request. */
+  private void release(String key, Instant claimedAt) {
+    update(
+        "DELETE FROM idempotency_keys WHERE key_digest = ? AND replica_id = ? AND created_at = ?",
+        key,
+        database.replicas().self(),
+        claimedAt.toEpochMilli());
+  }
+
+  /** While the store is down the key stays claimed, and the caller still gets the reply. */
   private void update(String sql, Object... arguments) {
-    try {
-      database.change(handle -> handle.execute(sql, arguments));
-    } catch (ApiProblem e) {
-      LOG.warn("The reply to a request with an Idempotency-Key was not stored: {}", e.detail());
-    }
+    database.changeEventually(
+        "the reply to a request with an Idempotency-Key", handle -> handle.execute(sql, arguments));
   }
 
   private static ApiReply replay(Stored stored, String request) {
@@ -145,7 +169,9 @@ final class IdempotentWrites {
     }
     if (stored.status() == RUNNING) {
       throw ApiProblem.conflict(
-          "The request with this Idempotency-Key is still running, or was interrupted. Try again, or look up its outcome in the audit log.");
+          stored.ownerIsRunning()
+              ? "The request with this Idempotency-Key is still running. Try again."
+              : "The request with this Idempotency-Key was interrupted, because the hub stopped. Check whether the change was made, then use a new key.");
     }
     try {
       JsonNode body = HubJson.MAPPER.readTree(Objects.requireNonNullElse(stored.body(), ""));

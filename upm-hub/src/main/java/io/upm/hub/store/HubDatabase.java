@@ -2,7 +2,6 @@ package io.upm.hub.store;
 
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ChangeFeed;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -49,19 +48,17 @@ public final class HubDatabase implements AutoCloseable {
     this.heartbeat = new StoreHeartbeat(store, replicas, feed);
   }
 
-  /** Opens or creates the SQLite file, and migrates it in the background. */
-  public static HubDatabase open(Path directory) {
-    return open(directory, new ChangeFeed());
-  }
-
-  /** Like {@link #open(Path)}, and connects a feed with those of the other replicas. */
-  public static HubDatabase open(Path directory, ChangeFeed feed) {
-    var database =
-        new HubDatabase(
-            new SqliteBackend(directory.resolve(FILE_NAME)),
-            EncryptionKey.inDirectory(directory),
-            feed);
-    Thread.ofPlatform().name("store").daemon().start(() -> database.run(Optional::empty));
+  /**
+   * Opens the store, and migrates it in the background.
+   *
+   * @param feed is connected with the feeds of the other replicas
+   * @param reasonToStayEmpty makes the hub wait instead of using a store that has never been used
+   */
+  public static HubDatabase open(
+      StoreSettings settings, ChangeFeed feed, Supplier<Optional<String>> reasonToStayEmpty) {
+    EncryptionKey key = settings.key();
+    var database = new HubDatabase(settings.openBackend(), key, feed);
+    Thread.ofPlatform().name("store").daemon().start(() -> database.run(reasonToStayEmpty));
     return database;
   }
 
@@ -83,9 +80,13 @@ public final class HubDatabase implements AutoCloseable {
 
   private void awaitStore(Supplier<Optional<String>> reasonToStayEmpty) {
     String logged = "";
+    boolean hasTables = false;
     for (int attempt = 0; ; attempt++) {
       try {
-        backend.migrate();
+        if (!hasTables) {
+          backend.migrate();
+        }
+        hasTables = true;
         store.requireGeneration(initialize(reasonToStayEmpty));
         store.change(secrets::loadRestoredKeys);
         heartbeat.join();
@@ -96,6 +97,7 @@ public final class HubDatabase implements AutoCloseable {
           LOG.warn("The hub is waiting for its store. {}", reason);
         }
         logged = reason;
+        hasTables &= e instanceof StoreBackend.NotReady;
         store.requireGeneration("");
         if (closesWithin(RETRY_INTERVAL)) {
           throw e;
@@ -149,9 +151,9 @@ public final class HubDatabase implements AutoCloseable {
     }
   }
 
-  /** Waits until a restore has replaced the data. This process can't write any more then. */
-  public void awaitReplacement() {
-    heartbeat.replaced().join();
+  /** Completes when a restore has replaced the data. This process can't write any more then. */
+  public CompletableFuture<Void> replacement() {
+    return heartbeat.replaced().copy();
   }
 
   /** Runs queries without a transaction. */

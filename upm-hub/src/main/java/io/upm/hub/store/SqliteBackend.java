@@ -5,17 +5,21 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.jdbi.v3.core.ConnectionFactory;
+import org.jdbi.v3.core.Handle;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteDataSource;
 
 /** A store in a SQLite file. */
 final class SqliteBackend implements StoreBackend {
   private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration MAINTENANCE_LOCK_TIMEOUT = Duration.ofSeconds(30);
 
   private final DataSource source;
   private final StoreConnections connections;
@@ -54,6 +58,38 @@ final class SqliteBackend implements StoreBackend {
 
   @Override
   public void migrate() {
+    try (Handle handle = openForMaintenance()) {
+      if (SqliteFence.isSet(handle)) {
+        throw new NotReady(
+            "The SQLite file is read-only, because \"upm hub migrate\" has moved its data to MySQL."
+                + " Set the chart value hub.store to mysql, or replace the data with \"upm hub"
+                + " restore\".");
+      }
+    }
+    upgradeTables();
+  }
+
+  @Override
+  public void migrateForRestore() {
+    upgradeTables();
+  }
+
+  static boolean isIntact(Handle handle) {
+    return handle.select("PRAGMA integrity_check(1)").mapTo(String.class).one().equals("ok");
+  }
+
+  @Override
+  public ConnectionFactory maintenance() {
+    return () -> {
+      Connection connection = source.getConnection();
+      connection
+          .unwrap(SQLiteConnection.class)
+          .setBusyTimeout((int) MAINTENANCE_LOCK_TIMEOUT.toMillis());
+      return connection;
+    };
+  }
+
+  private void upgradeTables() {
     Flyway.configure().dataSource(source).locations("classpath:migrations").load().migrate();
   }
 

@@ -3,6 +3,7 @@ package io.upm.hub.store;
 import java.sql.SQLException;
 import java.time.Duration;
 import org.jdbi.v3.core.ConnectionFactory;
+import org.jdbi.v3.core.Handle;
 
 /** What differs between SQLite and MySQL. */
 interface StoreBackend extends AutoCloseable {
@@ -22,7 +23,19 @@ interface StoreBackend extends AutoCloseable {
    */
   void migrate();
 
+  /** Like {@link #migrate}, also for a store that the hub refuses to run on. */
+  default void migrateForRestore() {
+    migrate();
+  }
+
   ConnectionFactory readers();
+
+  /** Returns a source of unpooled connections, with timeouts that suit a copy of all data. */
+  ConnectionFactory maintenance();
+
+  default Handle openForMaintenance() {
+    return StoreTransactions.jdbiOf(maintenance()).open();
+  }
 
   /** Returns the source of the connection that writes. One thread uses it at a time. */
   ConnectionFactory writer();

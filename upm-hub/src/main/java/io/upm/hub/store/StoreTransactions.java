@@ -73,6 +73,10 @@ final class StoreTransactions {
     return jdbi;
   }
 
+  static void lockStore(Handle handle) {
+    handle.execute("UPDATE store_state SET commits = commits + 1 WHERE id = 1");
+  }
+
   static String readGeneration(Handle handle) {
     return handle.select("SELECT generation FROM store_state").mapTo(String.class).one();
   }
@@ -132,7 +136,7 @@ final class StoreTransactions {
     try {
       return writer.inTransaction(handle -> {
         if (backend.isRemote()) {
-          handle.execute("UPDATE store_state SET commits = commits + 1 WHERE id = 1");
+          lockStore(handle);
         }
         if (isReplaced(handle)) {
           throw new ApiProblem(
