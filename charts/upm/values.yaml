@@ -145,6 +145,27 @@ hub:
   trustedProxies: null
   # A Prometheus that scrapes the agents: http://prometheus.monitoring:9090. Without it, charts show at most the last 15 minutes.
   prometheusUrl: ""
+  # With 2 or more, the hub's data are in a MySQL of three units that UPM runs. An existing hub then needs "upm hub migrate".
+  replicas: 1
+  # sqlite or mysql. The default is sqlite for one replica, and mysql for more.
+  store: ""
+  # The UnitSet upm-hub-store. It is kept when the release is uninstalled.
+  mysql:
+    # The default is the plugin's default version when the UnitSet is created.
+    version: ""
+    # The size and the storage class of each unit's volume.
+    size: 5Gi
+    storageClassName: ""
+    resources:
+      requests:
+        cpu: 100m
+        memory: 640Mi
+      limits:
+        memory: 1Gi
+    # A BackupStore in the release's namespace, for daily backups and the binary logs.
+    backupStore: ""
+    # A Secret whose entry "key" has 32 to 128 random characters. By default Helm generates one, which Argo CD can't do.
+    encryptionKeySecret: ""
   # The volume of the SQLite file with users, tokens and the audit log. The PVC is kept when the release is uninstalled.
   persistence:
     # false: all of that is lost with the Pod.

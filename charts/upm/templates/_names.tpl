@@ -42,3 +42,22 @@ helm.sh/chart: {{ include "upm.labelValue" (printf "%s-%s" .Chart.Name .Chart.Ve
 {{- end -}}
 {{- end -}}
 {{- end -}}
+
+{{/* The kind of the hub's store: sqlite or mysql. */}}
+{{- define "upm.hub.store" -}}
+{{- with .Values.hub -}}
+{{ .store | default (ternary "mysql" "sqlite" (gt (int .replicas) 1)) }}
+{{- end -}}
+{{- end -}}
+
+{{/* They differ from the hub's, so that its Service never selects a Pod of its MySQL, and they don't change with an upgrade. */}}
+{{- define "upm.hub.storeLabels" -}}
+app.kubernetes.io/part-of: upm-hub
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{- end -}}
+
+{{/* The annotations of objects with the hub's data, which outlive the release. */}}
+{{- define "upm.hub.keep" -}}
+helm.sh/resource-policy: keep
+argocd.argoproj.io/sync-options: Prune=false,Delete=false
+{{- end -}}

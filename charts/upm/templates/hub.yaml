@@ -14,6 +14,8 @@
 {{- fail "hub.oidc needs the hub's public URL, to which the provider redirects. Set hub.url or enable hub.ingress." }}
 {{- end }}
 {{- $clientSecret := and $hub.oidc.issuer $hub.oidc.clientSecret.secretName }}
+{{- $mysql := eq (include "upm.hub.store" .) "mysql" }}
+{{- $replicas := int ($hub.replicas | default 1) }}
 {{- $ca := and $hub.oidc.issuer $hub.oidc.ca.secretName }}
 apiVersion: apps/v1
 kind: Deployment
@@ -22,10 +24,17 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels: {{- include "upm.hub.labels" . | nindent 4 }}
 spec:
-  # The store is one SQLite file, which only one Pod may open.
-  replicas: 1
+  replicas: {{ $replicas }}
   strategy:
+    {{- if $mysql }}
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 0
+      maxSurge: 1
+    {{- else }}
+    # The store is one SQLite file, which only one Pod may open.
     type: Recreate
+    {{- end }}
   selector:
     matchLabels: {{- include "upm.hub.selector" . | nindent 6 }}
   template:
@@ -40,7 +49,7 @@ spec:
       imagePullSecrets: {{- toYaml . | nindent 8 }}
       {{- end }}
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 15
+      terminationGracePeriodSeconds: {{ ternary 45 15 $mysql }}
       securityContext:
         runAsNonRoot: true
         {{- /* OpenShift assigns its own user ids, and rejects others. */}}
@@ -62,8 +71,24 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
+            {{- if $mysql }}
+            - name: UPM_HUB_MYSQL_HOST
+              value: upm-hub-store-readwrite.{{ .Release.Namespace }}.svc
+            - name: UPM_HUB_MYSQL_PASSWORD_FILE
+              value: /var/run/secrets/upm/store/password
+            - name: UPM_HUB_MYSQL_CA_FILE
+              value: /var/run/secrets/upm/store/ca.crt
+            - name: UPM_HUB_KEY_FILE
+              value: /var/run/secrets/upm/key/key
+            - name: UPM_HUB_SQLITE_CLAIM
+              value: {{ $hub.persistence.existingClaim | default "upm-hub" | quote }}
+            {{- else }}
             - name: UPM_HUB_DATA
-              value: /var/lib/upm-hub
+              valueFrom:
+                configMapKeyRef:
+                  name: upm-hub-store-kind
+                  key: sqliteDirectory
+            {{- end }}
             - name: UPM_HUB_CLUSTER_NAME
               value: {{ $hub.clusterName | quote }}
             - name: UPM_PLAN_SERVICE
@@ -113,6 +138,13 @@ spec:
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
+          {{- if and $mysql (semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version) }}
+          # The Service and the Ingress stop sending requests before the hub stops.
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 5
+          {{- end }}
           startupProbe:
             httpGet:
               path: /healthz
@@ -131,13 +163,22 @@ spec:
               path: /readyz
               port: admin
             periodSeconds: 2
-            # There is no other replica, so a slow hub is better than none.
+            # There may be no other replica, and a slow hub is better than none.
             timeoutSeconds: 10
             failureThreshold: 6
           resources: {{- toYaml $hub.resources | nindent 12 }}
           volumeMounts:
+            {{- if $mysql }}
+            - name: store
+              mountPath: /var/run/secrets/upm/store
+              readOnly: true
+            - name: key
+              mountPath: /var/run/secrets/upm/key
+              readOnly: true
+            {{- else }}
             - name: data
               mountPath: /var/lib/upm-hub
+            {{- end }}
             - name: tmp
               mountPath: /tmp
             - name: plan-token
@@ -154,6 +195,18 @@ spec:
               readOnly: true
             {{- end }}
       volumes:
+        {{- if $mysql }}
+        # The runtime creates this Secret once MySQL runs. Until then the hub waits, and logs why.
+        - name: store
+          secret:
+            secretName: upm-hub-store-connection
+            optional: true
+            defaultMode: 288 # 0440
+        - name: key
+          secret:
+            secretName: {{ ($hub.mysql).encryptionKeySecret | default "upm-hub-key" }}
+            defaultMode: 288 # 0440
+        {{- else }}
         - name: data
           {{- if $hub.persistence.enabled }}
           persistentVolumeClaim:
@@ -161,6 +214,7 @@ spec:
           {{- else }}
           emptyDir: {}
           {{- end }}
+        {{- end }}
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi
@@ -197,9 +251,29 @@ spec:
       {{- with $hub.tolerations }}
       tolerations: {{- toYaml . | nindent 8 }}
       {{- end }}
-      {{- with $hub.affinity }}
+      {{- $affinity := deepCopy ($hub.affinity | default dict) }}
+      {{- if and $mysql (not $affinity.podAntiAffinity) }}
+      {{- $hubs := dict "matchLabels" (include "upm.hub.selector" . | fromYaml) }}
+      {{- $term := dict "weight" 100 "podAffinityTerm" (dict "topologyKey" "kubernetes.io/hostname" "labelSelector" $hubs) }}
+      {{- $_ := set $affinity "podAntiAffinity" (dict "preferredDuringSchedulingIgnoredDuringExecution" (list $term)) }}
+      {{- end }}
+      {{- with $affinity }}
       affinity: {{- toYaml . | nindent 8 }}
       {{- end }}
+{{- if and (gt $replicas 1) .Values.podDisruptionBudget.enabled }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: upm-hub
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "upm.hub.labels" . | nindent 4 }}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: {{- include "upm.hub.selector" . | nindent 6 }}
+{{- end }}
 ---
 apiVersion: v1
 kind: Service
@@ -234,7 +308,7 @@ spec:
     - name: metrics
       port: 8081
       targetPort: admin
-{{- if and $hub.persistence.enabled (not $hub.persistence.existingClaim) }}
+{{- if and (not $mysql) $hub.persistence.enabled (not $hub.persistence.existingClaim) }}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -242,9 +316,7 @@ metadata:
   name: upm-hub
   namespace: {{ .Release.Namespace }}
   labels: {{- include "upm.hub.labels" . | nindent 4 }}
-  annotations:
-    # The users and the audit log outlive the release.
-    helm.sh/resource-policy: keep
+  annotations: {{- include "upm.hub.keep" . | nindent 4 }}
 spec:
   accessModes: [ReadWriteOnce]
   {{- with $hub.persistence.storageClassName }}

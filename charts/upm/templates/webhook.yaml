@@ -30,6 +30,11 @@ webhooks:
       # The runtime has already validated what it writes itself.
       - name: not-by-the-runtime
         expression: request.userInfo.username != "system:serviceaccount:{{ .Release.Namespace }}:{{ include "upm.name" . }}"
+      {{- if and (.Values.hub).enabled (eq (include "upm.hub.store" .) "mysql") (eq .Values.webhook.failurePolicy "Fail") }}
+      # The chart applies these objects while the runtime may not run yet. It reports an invalid one in its conditions.
+      - name: not-the-hubs-store
+        expression: "!(request.?namespace.orValue('') == '{{ .Release.Namespace }}' && request.?name.orValue('') == 'upm-hub-store')"
+      {{- end }}
   # This webhook only warns. "kubectl scale" bypasses the one above.
   - name: scale.upm.syntropycloud.io
     admissionReviewVersions: [v1]

@@ -1,5 +1,6 @@
 package io.upm.hub;
 
+import io.upm.hub.workflows.RestoredRuns;
 import io.upm.hub.api.AuditTrail.Intent;
 import io.upm.hub.audit.AuditMaintenance;
 import io.upm.hub.identity.RestoredSessions;
@@ -85,6 +86,10 @@ final class HubMaintenance {
                 AuditMaintenance.continueChain(
                     archive, restored, Intent.inHub("hub.restore", "hub", summary, ""));
                 RestoredSessions.endAll(restored);
+                int runs = RestoredRuns.suspend(restored, time, Instant.now());
+                if (runs > 0) {
+                  report.accept("Runs that were open in the backup are cancelled: %d. They may have made further changes, so check their databases.".formatted(runs));
+                }
               });
       report.accept("%d rows were restored from the backup of %s.".formatted(rows, time));
     }

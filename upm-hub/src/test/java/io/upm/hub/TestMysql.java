@@ -29,7 +29,8 @@ final class TestMysql implements AutoCloseable {
   /** Has the certificate, and an initialized data directory that each server copies. */
   private static final Path HOME = createHome();
 
-  private static final String ROOT_PASSWORD = StoreKeys.newSecret();
+  /** A replication channel stores at most 32 characters. */
+  private static final String ROOT_PASSWORD = StoreKeys.newSecret().substring(0, 32);
 
   final int port = freePort();
 
@@ -164,7 +165,7 @@ final class TestMysql implements AutoCloseable {
 
   Connection connect(String database) throws SQLException {
     return DriverManager.getConnection(
-        "jdbc:mariadb://127.0.0.1:%d/%s?sslMode=trust".formatted(port, database),
+        "jdbc:mariadb://127.0.0.1:%d/%s?sslMode=trust&socketTimeout=30000".formatted(port, database),
         "root",
         ROOT_PASSWORD);
   }

@@ -17,6 +17,11 @@ class EngineNamesTest {
   private static final Pattern ENGINE =
       Pattern.compile(
           "(?i)mysql|postgres|redis|kafka|zookeeper|elasticsearch|proxysql|pgbouncer|mongo|etcd");
+
+  /** The hub keeps its own data in MySQL, as any application may. */
+  private static final Pattern HUB_STORE =
+      Pattern.compile("/hub/(store/\\w+|Hub(Settings|Maintenance|Workload|DataPod|MigrateCommand))\\.java$");
+
   private static final Pattern COMMENT = Pattern.compile("/\\*.*?\\*/|//[^\\n]*", Pattern.DOTALL);
 
   @ParameterizedTest
@@ -57,9 +62,11 @@ class EngineNamesTest {
   private static List<String> enginesIn(Path root, Path file) {
     try {
       String code = COMMENT.matcher(Files.readString(file)).replaceAll("");
+      boolean isHubStore = HUB_STORE.matcher(file.toString()).find();
       return ENGINE
           .matcher(code)
           .results()
+          .filter(match -> !(isHubStore && match.group().equalsIgnoreCase("mysql")))
           .map(match -> root.relativize(file) + ": " + match.group())
           .toList();
     } catch (IOException e) {

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * A process in a container, as with {@code kubectl exec}. It speaks version 5 of Kubernetes'
  * channel protocol, because fabric8's version 4 can't signal the end of the input.
  */
-final class PodProcess implements AutoCloseable {
+public final class PodProcess implements AutoCloseable {
   private static final byte INPUT = 0;
   private static final byte OUTPUT = 1;
   private static final byte ERRORS = 2;
@@ -45,22 +45,32 @@ final class PodProcess implements AutoCloseable {
   private static final Duration QUEUE_CHECK_INTERVAL = Duration.ofMillis(5);
 
   /** The container that processes run in. */
-  record Place(KubernetesClient client, String namespace, String pod, String container) {}
+  public record Place(KubernetesClient client, String namespace, String pod, String container) {}
 
   /**
    * @param terminal whether the process gets a terminal, which merges its errors into its output
    */
-  record Streams(OutputStream output, OutputStream errors, boolean terminal) {}
+  public record Streams(OutputStream output, OutputStream errors, boolean terminal) {}
 
+  private final String noun;
   private final WebSocket socket;
   private final CompletableFuture<Integer> exitCode;
 
-  private PodProcess(WebSocket socket, CompletableFuture<Integer> exitCode) {
+  private PodProcess(String noun, WebSocket socket, CompletableFuture<Integer> exitCode) {
+ this.noun = noun;
     this.socket = socket;
     this.exitCode = exitCode;
   }
 
   static PodProcess start(Place place, List<String> command, Streams streams)
+      throws InterruptedException {
+    return start("shell", place, command, streams);
+  }
+
+  /**
+   * @param noun what messages call the process
+   */
+  public static PodProcess start(String noun, Place place, List<String> command, Streams streams)
       throws InterruptedException {
     var exitCode = new CompletableFuture<Integer>();
     try {
@@ -73,9 +83,9 @@ final class PodProcess implements AutoCloseable {
               .uri(uri(place, command, streams.terminal()))
               .buildAsync(new Receiver(streams, exitCode))
               .get();
-      return new PodProcess(socket, exitCode);
+      return new PodProcess(noun, socket, exitCode);
     } catch (ExecutionException e) {
-      throw refusal(place, Objects.requireNonNullElse(e.getCause(), e));
+      throw refusal(noun, place, Objects.requireNonNullElse(e.getCause(), e));
     }
   }
 
@@ -94,29 +104,27 @@ final class PodProcess implements AutoCloseable {
                     .collect(Collectors.joining())));
   }
 
-  private static CliException refusal(Place place, Throwable cause) {
+  private static CliException refusal(String noun, Place place, Throwable cause) {
     String reason =
         cause instanceof WebSocketHandshakeException refused
-            ? "the API server answered with status %d. A shell needs %s"
-                .formatted(
-                    refused.getResponse().code(),
+            ? "the API server answered with status %d. A %s needs %s".formatted(refused.getResponse().code(), noun,
                     refused.getResponse().code() == HttpURLConnection.HTTP_FORBIDDEN
                         ? "the permissions get and create on pods/exec, and Kubernetes 1.30 or later"
                         : "a running Pod, and Kubernetes 1.30 or later")
             : String.valueOf(cause.getMessage());
     return new CliException(
-        ExitCodes.NO_CLUSTER, "no shell can be started in %s: %s".formatted(place.pod(), reason));
+        ExitCodes.NO_CLUSTER, "no %s can be started in %s: %s".formatted(noun, place.pod(), reason));
   }
 
   /** Sends input, and blocks while the process is behind with reading it. */
-  void write(byte[] bytes) {
+  public void write(byte[] bytes) {
     while (socket.queueSize() > MAX_QUEUED_BYTES && !exitCode.isDone()) {
       LockSupport.parkNanos(QUEUE_CHECK_INTERVAL.toNanos());
     }
     send(INPUT, bytes);
   }
 
-  void closeInput() {
+  public void closeInput() {
     send(CLOSE, new byte[] {INPUT});
   }
 
@@ -140,13 +148,13 @@ final class PodProcess implements AutoCloseable {
   /**
    * @throws CliException if the connection ends before the process does
    */
-  int awaitExit() throws InterruptedException {
+  public int awaitExit() throws InterruptedException {
     try {
       return exitCode.get();
     } catch (ExecutionException e) {
       throw new CliException(
           ExitCodes.NO_CLUSTER,
-          "the shell ended without a result: "
+          "the %s ended without a result: ".formatted(noun)
               + Objects.requireNonNullElse(e.getCause(), e).getMessage());
     }
   }

@@ -207,6 +207,12 @@ public final class RecordedHub implements AutoCloseable {
     return sessions.computeIfAbsent(account, _ -> anonymous().signIn(account, password));
   }
 
+  /** Like {@link #as}, after the account's session has ended. */
+  public HubTestClient signInAgain(String account) {
+    sessions.remove(account);
+    return as(account);
+  }
+
   public RecordedCluster cluster() {
     return cluster;
   }
