@@ -1,6 +1,5 @@
 package io.upm.hub;
 
-import io.upm.hub.workflows.RestoredRuns;
 import io.upm.hub.api.AuditTrail.Intent;
 import io.upm.hub.audit.AuditMaintenance;
 import io.upm.hub.identity.RestoredSessions;
@@ -9,6 +8,7 @@ import io.upm.hub.store.StoreArchive;
 import io.upm.hub.store.StoreMigration;
 import io.upm.hub.store.StoreRestore;
 import io.upm.hub.store.StoreSettings;
+import io.upm.hub.workflows.RestoredRuns;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -88,7 +88,9 @@ final class HubMaintenance {
                 RestoredSessions.endAll(restored);
                 int runs = RestoredRuns.suspend(restored, time, Instant.now());
                 if (runs > 0) {
-                  report.accept("Runs that were open in the backup are cancelled: %d. They may have made further changes, so check their databases.".formatted(runs));
+                  report.accept(
+                      "Runs that were open in the backup are cancelled: %d. They may have made further changes, so check their databases."
+                          .formatted(runs));
                 }
               });
       report.accept("%d rows were restored from the backup of %s.".formatted(rows, time));

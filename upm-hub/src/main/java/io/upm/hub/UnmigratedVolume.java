@@ -1,7 +1,7 @@
 package io.upm.hub;
 
-import io.upm.link.gateway.ApiServerClient;
 import io.upm.link.GatewayResponse;
+import io.upm.link.gateway.ApiServerClient;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;

@@ -37,7 +37,7 @@ class HubMigrationIT {
   void movesARunningHubWithTheChangeThatIsInProgress() throws InterruptedException {
     try (var old = new HubFixture(data)) {
       HubTestClient admin = old.admin();
-      HubTestClient token = HubFixture.token(admin, Map.of("name", "密码 🔑"));
+      HubTestClient token = HubFixture.token(admin, Map.of("name", "ci"));
       HubFixture.token(token, Map.of("name", "child"));
       String sealed = old.database.secrets().seal("password");
       TestStore mysql = TestStore.useMysql(data);
@@ -52,15 +52,15 @@ class HubMigrationIT {
                 .until(() -> migration.isDone() || triggersIn(sqlite) > 0);
           };
 
-      admin.post(InMemoryFeatures.PROJECTS, Map.of("name", "shop")).ok();
+      admin.post(InMemoryFeatures.PROJECTS, Map.of("name", "商店🔑")).ok();
 
       assertThat(migration.join()).contains("is intact", "were moved to MySQL");
       admin.post("/me/tokens", Map.of("name", "late")).problem(Reason.STORE_UNAVAILABLE);
       assertThat(migrate(mysql, 0)).contains("already been moved");
       try (var moved = new HubFixture(data)) {
         HubTestClient same = admin.atPort(moved.hub.port());
-        assertThat(same.get("/me/tokens").each("name")).containsExactlyInAnyOrder("密码 🔑", "child");
-        assertThat(same.get("/audit?filter=object:shop").each("outcome"))
+        assertThat(same.get("/me/tokens").each("name")).containsExactlyInAnyOrder("ci", "child");
+        assertThat(same.get("/audit?filter=action:project.create").each("outcome"))
             .containsExactly("succeeded");
         assertThat(same.get("/audit/verify").ok().path("intact").asBoolean()).isTrue();
         assertThat(moved.database.secrets().open(sealed)).isEqualTo("password");
@@ -79,7 +79,7 @@ class HubMigrationIT {
     try (var back = new HubFixture(data)) {
       HubTestClient admin = back.anonymous.signIn("admin", HubFixture.PASSWORD);
       assertThat(admin.get("/audit?filter=action:project.create").each("object"))
-          .containsExactly("a", "shop");
+          .containsExactly("a", "商店🔑");
     }
     assertThat(migrate(mysql, 1)).contains("already has data");
     assertThat(triggersIn(sqlite)).isZero();

@@ -41,6 +41,7 @@ class HubMysqlIT {
     Jdbi.create(store::connect)
         .useHandle(handle -> {
           handle.execute("UPDATE store_state SET generation = ''");
+          handle.execute("DELETE FROM store_commits");
           handle.execute("DELETE FROM flyway_schema_history WHERE installed_rank > 1");
         });
     StoreSettings.Mysql server = store.settings().store().mysql().orElseThrow();

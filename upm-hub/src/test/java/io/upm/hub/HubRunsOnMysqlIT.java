@@ -35,10 +35,13 @@ class HubRunsOnMysqlIT {
       long generation = generationOf(cluster);
       try (RecordedHub first = RecordedHub.start(cluster, data);
           RecordedHub second = first.startReplica()) {
-        String run = "/runs/" + first.as("olivia").post("/tickets", tree(UPGRADE)).ok().path("number");
+        String run =
+            "/runs/" + first.as("olivia").post("/tickets", tree(UPGRADE)).ok().path("number");
         eventually().until(() -> !backupsOfRuns(cluster).isEmpty());
         byte[] earlier = HubBackupTest.backUp(store);
 
+        HubTestClient requester = second.as("olivia");
+        requester.get(run).ok();
         mysql.source.close();
         cluster
             .server()
@@ -46,13 +49,15 @@ class HubRunsOnMysqlIT {
                 pathOf("shop/backups/%s/status".formatted(backupsOfRuns(cluster).getFirst())),
                 json("{'status':{'phase':'Succeeded'}}"))
             .orThrow();
-        second.as("olivia").post(run + "/cancel", tree("{}")).problem(Reason.STORE_UNAVAILABLE);
+        requester.post(run + "/cancel", tree("{}")).problem(Reason.STORE_UNAVAILABLE);
         first.as("olivia").get("/unitsets").ok();
         assertThat(generationOf(cluster)).as("no change without a store").isEqualTo(generation);
         mysql.promoteReplica();
 
         HubTestClient admin = second.as("admin");
-        eventually().untilAsserted(() -> assertThat(outcomesOf(admin)).containsExactly("succeeded", "succeeded"));
+        eventually()
+            .untilAsserted(
+                () -> assertThat(outcomesOf(admin)).containsExactly("succeeded", "succeeded"));
         assertThat(admin.get("/audit/verify").ok().path("intact").asBoolean()).isTrue();
         assertThat(admin.get(run).ok().path("state").asText()).isEqualTo("running");
         assertThat(generationOf(cluster)).isEqualTo(generation + 1);
@@ -82,7 +87,12 @@ class HubRunsOnMysqlIT {
   }
 
   private static long generationOf(RecordedCluster cluster) {
-    return cluster.server().get(pathOf("shop/unitsets/orders")).orThrow().at("/metadata/generation").asLong();
+    return cluster
+        .server()
+        .get(pathOf("shop/unitsets/orders"))
+        .orThrow()
+        .at("/metadata/generation")
+        .asLong();
   }
 
   private static List<String> backupsOfRuns(RecordedCluster cluster) {

@@ -165,7 +165,8 @@ final class TestMysql implements AutoCloseable {
 
   Connection connect(String database) throws SQLException {
     return DriverManager.getConnection(
-        "jdbc:mariadb://127.0.0.1:%d/%s?sslMode=trust&socketTimeout=30000".formatted(port, database),
+        "jdbc:mariadb://127.0.0.1:%d/%s?sslMode=trust&socketTimeout=30000"
+            .formatted(port, database),
         "root",
         ROOT_PASSWORD);
   }

@@ -20,7 +20,8 @@ class EngineNamesTest {
 
   /** The hub keeps its own data in MySQL, as any application may. */
   private static final Pattern HUB_STORE =
-      Pattern.compile("/hub/(store/\\w+|Hub(Settings|Maintenance|Workload|DataPod|MigrateCommand))\\.java$");
+      Pattern.compile(
+          "/hub/(store/\\w+|Hub(Settings|Maintenance|Workload|DataPod|MigrateCommand))\\.java$");
 
   private static final Pattern COMMENT = Pattern.compile("/\\*.*?\\*/|//[^\\n]*", Pattern.DOTALL);
 

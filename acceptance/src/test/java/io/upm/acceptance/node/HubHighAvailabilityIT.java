@@ -47,7 +47,8 @@ class HubHighAvailabilityIT {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final JsonMapper JSON = new JsonMapper();
 
-  private final HttpClient http = HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
+  private final HttpClient http =
+      HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
   private final String password = UUID.randomUUID().toString();
   private final String user = "ha-" + UUID.randomUUID().toString().substring(0, 8);
   private final List<String> tokens = new ArrayList<>();
@@ -63,7 +64,10 @@ class HubHighAvailabilityIT {
     var service = cluster.client.services().inNamespace(SYSTEM).withName("upm-hub").get();
     address = "http://" + service.getSpec().getClusterIP();
     signInAsAdmin();
-    send("POST", "/users", Map.of("name", user, "password", password, "groups", List.of("administrators")));
+    send(
+        "POST",
+        "/users",
+        Map.of("name", user, "password", password, "groups", List.of("administrators")));
     send("POST", "/session", Map.of("name", user, "password", password));
     createTokens(3);
   }
@@ -77,8 +81,14 @@ class HubHighAvailabilityIT {
   @AfterAll
   void removeMysql() {
     upgrade("hub.replicas=1,hub.store=sqlite");
-    kubectl("delete", "--ignore-not-found", "databaseuser/upm-hub-store", "database/upm-hub-store", "unitset/upm-hub-store", "secret/upm-hub-key");
-    kubectl("delete", "pvc", "--ignore-not-found", "upm-hub-store-0-data", "upm-hub-store-1-data", "upm-hub-store-2-data");
+    kubectl(
+        "delete",
+        "--ignore-not-found",
+        "databaseuser/upm-hub-store",
+        "database/upm-hub-store",
+        "unitset/upm-hub-store",
+        "secret/upm-hub-key");
+    kubectl("delete", "pvc", "-l", "unit-operator/unitset.name=upm-hub-store");
     upgrade("hub.store=");
     cluster.close();
     http.close();
@@ -90,12 +100,15 @@ class HubHighAvailabilityIT {
     assertThat(upmHub(1, "migrate")).contains("hub.replicas=2");
 
     upgrade("hub.replicas=2");
-    cluster.await("a new Pod that waits for the migration", Duration.ofSeconds(2), this::waitsForMigration);
+    cluster.await(
+        "a new Pod that waits for the migration", Duration.ofSeconds(2), this::waitsForMigration);
     createTokens(3);
 
     assertThat(upmHub(0, "migrate")).contains("The hub runs on MySQL");
 
-    assertThat(hubPods()).filteredOn(pod -> !pod.isMarkedForDeletion()).hasSizeGreaterThanOrEqualTo(2);
+    assertThat(hubPods())
+        .filteredOn(pod -> !pod.isMarkedForDeletion())
+        .hasSizeGreaterThanOrEqualTo(2);
     createTokens(3);
     assertAllChangesAreThereOnce();
   }
@@ -106,12 +119,15 @@ class HubHighAvailabilityIT {
     Pod source = sources().getFirst();
     String name = source.getMetadata().getName();
     Thread killer =
-        Thread.startVirtualThread(() -> cluster.client.resource(source).withGracePeriod(0).delete());
+        Thread.startVirtualThread(
+            () -> cluster.client.resource(source).withGracePeriod(0).delete());
 
     while (tokens.size() < 90 && (killer.isAlive() || tokens.size() < 40)) {
       createTokens(1);
     }
-    cluster.await("another source", () -> sources().stream().anyMatch(pod -> !pod.getMetadata().getName().equals(name)));
+    cluster.await(
+        "another source",
+        () -> sources().stream().anyMatch(pod -> !pod.getMetadata().getName().equals(name)));
     createTokens(3);
 
     assertAllChangesAreThereOnce();
@@ -122,13 +138,17 @@ class HubHighAvailabilityIT {
   void goesBackToSqliteByABackup() throws IOException {
     Path backup = folder.resolve("hub.db.gz");
     upmHub(0, "backup", backup.toString());
-    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(backup))).isEqualTo("rw-------");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)))
+        .isEqualTo("rw-------");
     assertThat(helm("hub.replicas=1").output()).contains("the hub's data are in MySQL");
 
     upgrade("hub.replicas=1,hub.store=sqlite");
     upmHub(0, "restore", backup.toString(), "--yes", "--skip-backup");
 
-    cluster.await("a new session", Duration.ofSeconds(1), () -> attempt("POST", "/session", Map.of("name", user, "password", password)) == 200);
+    cluster.await(
+        "a new session",
+        Duration.ofSeconds(1),
+        () -> attempt("POST", "/session", Map.of("name", user, "password", password)) == 200);
     assertAllChangesAreThereOnce();
     upmHub(0, "backup", folder.toString());
   }
@@ -150,7 +170,14 @@ class HubHighAvailabilityIT {
 
   private List<Pod> podsBehind(String service) {
     Map<String, String> selector =
-        cluster.client.services().inNamespace(SYSTEM).withName(service).get().getSpec().getSelector();
+        cluster
+            .client
+            .services()
+            .inNamespace(SYSTEM)
+            .withName(service)
+            .get()
+            .getSpec()
+            .getSelector();
     return cluster.client.pods().inNamespace(SYSTEM).withLabels(selector).list().getItems();
   }
 
@@ -167,7 +194,9 @@ class HubHighAvailabilityIT {
     assertThat(send("GET", "/me/tokens", Map.of()).path("items").findValuesAsText("name"))
         .containsExactlyInAnyOrderElementsOf(tokens);
     String created = "/audit?limit=500&filter=action:token.create+outcome:succeeded+user:" + user;
-    cluster.awaitData("an audit entry for each token", () -> send("GET", created, Map.of()).path("items").size() == tokens.size());
+    cluster.awaitData(
+        "an audit entry for each token",
+        () -> send("GET", created, Map.of()).path("items").size() == tokens.size());
     assertThat(send("GET", "/audit/verify", Map.of()).path("intact").asBoolean()).isTrue();
   }
 
@@ -196,10 +225,15 @@ class HubHighAvailabilityIT {
         HttpRequest.newBuilder(URI.create(address + "/api/v1" + path))
             .version(HttpClient.Version.HTTP_1_1)
             .timeout(Duration.ofMinutes(1))
-            .headers("Content-Type", "application/json", "X-Requested-With", "test", "Cookie", cookie)
-            .method(method, HttpRequest.BodyPublishers.ofString(body.isEmpty() ? "" : JSON.writeValueAsString(body)));
+            .headers(
+                "Content-Type", "application/json", "X-Requested-With", "test", "Cookie", cookie)
+            .method(
+                method,
+                HttpRequest.BodyPublishers.ofString(
+                    body.isEmpty() ? "" : JSON.writeValueAsString(body)));
     try {
-      HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      HttpResponse<String> response =
+          http.send(request.build(), HttpResponse.BodyHandlers.ofString());
       response.headers().firstValue("Set-Cookie").ifPresent(set -> cookie = set.split(";", 2)[0]);
       return response;
     } catch (InterruptedException e) {
@@ -216,7 +250,10 @@ class HubHighAvailabilityIT {
         UpmCli.commandLine()
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(err))
-            .execute(Stream.of(Stream.of("hub"), Stream.of(arguments), Stream.of(KUBECONFIG)).flatMap(words -> words).toArray(String[]::new));
+            .execute(
+                Stream.of(Stream.of("hub"), Stream.of(arguments), Stream.of(KUBECONFIG))
+                    .flatMap(words -> words)
+                    .toArray(String[]::new));
     System.out.print(err);
     new Tool.Result(code, out.toString(), err.toString()).expect(exitCode);
     return (code == 0 ? out : err).toString();
@@ -230,12 +267,24 @@ class HubHighAvailabilityIT {
     return Programs.run(
         Path.of(".."),
         LIMIT,
-        List.of(LocalPrograms.find("helm", "helm"), KUBECONFIG, "--namespace=" + SYSTEM, "upgrade", "upm", "charts/upm", "--reset-then-reuse-values", "--set", values));
+        List.of(
+            LocalPrograms.find("helm", "helm"),
+            KUBECONFIG,
+            "--namespace=" + SYSTEM,
+            "upgrade",
+            "upm",
+            "charts/upm",
+            "--reset-then-reuse-values",
+            "--set",
+            values));
   }
 
   private static void kubectl(String... arguments) {
     List<String> command =
-        Stream.concat(Stream.of(Tool.kubectl(), KUBECONFIG, "--namespace=" + SYSTEM), Stream.of(arguments)).toList();
+        Stream.concat(
+                Stream.of(Tool.kubectl(), KUBECONFIG, "--namespace=" + SYSTEM),
+                Stream.of(arguments))
+            .toList();
     Programs.run(Path.of("."), LIMIT, command).orFail(command);
   }
 }

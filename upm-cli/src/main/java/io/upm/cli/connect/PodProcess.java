@@ -57,7 +57,7 @@ public final class PodProcess implements AutoCloseable {
   private final CompletableFuture<Integer> exitCode;
 
   private PodProcess(String noun, WebSocket socket, CompletableFuture<Integer> exitCode) {
- this.noun = noun;
+    this.noun = noun;
     this.socket = socket;
     this.exitCode = exitCode;
   }
@@ -107,13 +107,17 @@ public final class PodProcess implements AutoCloseable {
   private static CliException refusal(String noun, Place place, Throwable cause) {
     String reason =
         cause instanceof WebSocketHandshakeException refused
-            ? "the API server answered with status %d. A %s needs %s".formatted(refused.getResponse().code(), noun,
+            ? "the API server answered with status %d. A %s needs %s"
+                .formatted(
+                    refused.getResponse().code(),
+                    noun,
                     refused.getResponse().code() == HttpURLConnection.HTTP_FORBIDDEN
                         ? "the permissions get and create on pods/exec, and Kubernetes 1.30 or later"
                         : "a running Pod, and Kubernetes 1.30 or later")
             : String.valueOf(cause.getMessage());
     return new CliException(
-        ExitCodes.NO_CLUSTER, "no %s can be started in %s: %s".formatted(noun, place.pod(), reason));
+        ExitCodes.NO_CLUSTER,
+        "no %s can be started in %s: %s".formatted(noun, place.pod(), reason));
   }
 
   /** Sends input, and blocks while the process is behind with reading it. */

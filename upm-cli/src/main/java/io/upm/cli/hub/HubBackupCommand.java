@@ -2,33 +2,35 @@ package io.upm.cli.hub;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.cli.support.CliException;
-import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code upm hub backup}. */
 @Command(
     name = "backup",
-    description = {"Saves the hub's users, clusters, tickets and audit log in a file, while the hub keeps"
- + " running. The file also has the hub's encryption key, so keep it secret. It can be"
- + " restored into either kind of store."},
+    description = {
+      "Saves the hub's users, clusters, tickets and audit log in a file, while the hub keeps"
+          + " running. The file also has the hub's encryption key, so keep it secret. It can be"
+          + " restored into either kind of store."
+    },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
-    exitCodeList = {ExitCodes.HELP_OK, "1:no backup was written", ExitCodes.HELP_USAGE, HubDataOptions.HELP_NO_HUB, ExitCodes.HELP_NO_CLUSTER},
+    exitCodeList = {
+      ExitCodes.HELP_OK,
+      "1:no backup was written",
+      ExitCodes.HELP_USAGE,
+      HubDataOptions.HELP_NO_HUB,
+      ExitCodes.HELP_NO_CLUSTER
+    },
     footerHeading = "%nExample:%n",
     footer = {"  upm hub backup", "  upm hub backup /backups/hub.db.gz"})
 final class HubBackupCommand implements Callable<Integer> {
@@ -47,7 +49,8 @@ final class HubBackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Path file = Files.isDirectory(target) ? target.resolve(HubBackupFile.nameFor("upm-hub")) : target;
+    Path file =
+        Files.isDirectory(target) ? target.resolve(HubBackupFile.nameFor("upm-hub")) : target;
     HubBackupFile.requireNew(file);
     try (KubernetesClient client = connection.open();
         HubDataPod pod =

@@ -35,7 +35,8 @@ final class HubBackupFile {
     Path folder = folderOf(file);
     if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
       throw new CliException(
-          ExitCodes.USAGE, "%s can't be written: %s is not a writable folder".formatted(file, folder));
+          ExitCodes.USAGE,
+          "%s can't be written: %s is not a writable folder".formatted(file, folder));
     }
   }
 

@@ -2,33 +2,35 @@ package io.upm.cli.hub;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.cli.support.CliException;
-import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code upm hub migrate}. */
 @Command(
     name = "migrate",
-    description = {"Moves the hub's data from SQLite to its MySQL, after the chart value hub.replicas was"
- + " raised. It waits for MySQL, makes the SQLite file read-only, and copies and verifies"
- + " all rows. The file is kept. An interrupted migration can be repeated."},
+    description = {
+      "Moves the hub's data from SQLite to its MySQL, after the chart value hub.replicas was"
+          + " raised. It waits for MySQL, makes the SQLite file read-only, and copies and verifies"
+          + " all rows. The file is kept. An interrupted migration can be repeated."
+    },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
-    exitCodeList = {ExitCodes.HELP_OK, "1:the migration has failed, or the hub is not ready within --timeout", ExitCodes.HELP_USAGE, HubDataOptions.HELP_NO_HUB, ExitCodes.HELP_NO_CLUSTER},
+    exitCodeList = {
+      ExitCodes.HELP_OK,
+      "1:the migration has failed, or the hub is not ready within --timeout",
+      ExitCodes.HELP_USAGE,
+      HubDataOptions.HELP_NO_HUB,
+      ExitCodes.HELP_NO_CLUSTER
+    },
     footerHeading = "%nExample:%n",
     footer = {"  upm hub migrate"})
 final class HubMigrateCommand implements Callable<Integer> {
@@ -75,6 +77,7 @@ final class HubMigrateCommand implements Callable<Integer> {
                 != null)
         .orElseThrow(() ->
             new CliException(
-                ExitCodes.FAILURE, "there is nothing to move: the hub has no PVC with a SQLite file"));
+                ExitCodes.FAILURE,
+                "there is nothing to move: the hub has no PVC with a SQLite file"));
   }
 }

@@ -23,12 +23,20 @@ import picocli.CommandLine.Spec;
 /** {@code upm hub restore}. */
 @Command(
     name = "restore",
-    description = {"Replaces all of the hub's data with those of a backup, and restarts the hub. The"
- + " current data are saved in this folder first. Everybody has to sign in again, and runs"
- + " that were open in the backup are cancelled. Databases are not changed."},
+    description = {
+      "Replaces all of the hub's data with those of a backup, and restarts the hub. The"
+          + " current data are saved in this folder first. Everybody has to sign in again, and runs"
+          + " that were open in the backup are cancelled. Databases are not changed."
+    },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
-    exitCodeList = {ExitCodes.HELP_OK, "1:the restore has failed, or the hub is not ready within --timeout", ExitCodes.HELP_USAGE, HubDataOptions.HELP_NO_HUB, ExitCodes.HELP_NO_CLUSTER},
+    exitCodeList = {
+      ExitCodes.HELP_OK,
+      "1:the restore has failed, or the hub is not ready within --timeout",
+      ExitCodes.HELP_USAGE,
+      HubDataOptions.HELP_NO_HUB,
+      ExitCodes.HELP_NO_CLUSTER
+    },
     footerHeading = "%nExample:%n",
     footer = {"  upm hub restore upm-hub-20270301-020000.db.gz"})
 final class HubRestoreCommand implements Callable<Integer> {

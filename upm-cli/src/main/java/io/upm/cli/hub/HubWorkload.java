@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.concurrent.CompletionException;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.upm.cli.support.ChartDeployment;
 import io.upm.cli.support.CliException;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /** The hub's Pods and volumes, for the commands that work on its data. */
@@ -80,10 +80,11 @@ record HubWorkload(KubernetesClient client, Deployment deployment) {
           .pods()
           .inNamespace(namespace())
           .withLabelSelector(deployment.getSpec().getSelector())
-          .informOnCondition(
-              now ->
-                  now.stream().filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion()).count()
-                      >= wanted)
+          .informOnCondition(now ->
+              now.stream()
+                      .filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion())
+                      .count()
+                  >= wanted)
           .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
           .join();
     } catch (CompletionException e) {
