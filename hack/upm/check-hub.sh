@@ -120,3 +120,5 @@ check "… and other tests of the hub don't" not_says second steps_of_tests HubJ
 check "up refuses three clusters" says "must be 1 or 2" suites "run_up --clusters 3"
 check "… and two without the hub" says "needs the hub" suites "run_up --clusters 2 --no-hub"
 check "… or beside a cluster of the user's" says "Unset KUBECONFIG" suites "FOREIGN=1; run_up --clusters 2"
+check "the tests of the MySQL store get a server" says " hub_mysql " steps_of_tests HubMigrationIT
+check "… and the default tier doesn't" not_says hub_mysql steps_of_tests

@@ -19,6 +19,8 @@ declare_tests() {
   step browser "browser for tests" packages java
   step dex "identity provider for tests" go java
   step schemathesis "API fuzzer for tests" packages java
+  step hub_mysql "MySQL for the hub's tests" packages java
+  if any_due needs_hub_mysql; then for_hub+=" hub_mysql"; fi
   if any_due needs_browser; then for_hub+=" browser"; fi
   if any_due needs_browser && ((HUB)); then on_nodes+=" browser"; fi
   if any_due needs_second_cluster && ((!FOREIGN)); then
@@ -112,6 +114,7 @@ run_suite() {
       if due_in "$SUITE" | grep -x "$SUITE" >/dev/null; then go_tests ${GO_FOLDERS[$SUITE]:-}; fi
       # shellcheck disable=SC2046 # one word each
       if [[ $SUITE != images ]]; then module_tests "$LOGS/reports/$SUITE" $(due_in "$SUITE"); fi
+      if [[ $SUITE == hub ]] && is_due hub/HubMysqlIT; then hub_unit_tests_on_mysql; fi
       ;;
   esac
   # shellcheck disable=SC2046 # one word each

@@ -1,8 +1,10 @@
 # shellcheck shell=bash
-# The programs that the hub's tests need: a browser, an OIDC provider and an API fuzzer.
+# The programs that the hub's tests need: a browser, an OIDC provider, an API fuzzer and a MySQL server.
 
 SCHEMATHESIS_VERSION=4.32.5
 SCHEMATHESIS_DIR=$UPM_CACHE/bin/schemathesis-$SCHEMATHESIS_VERSION
+HUB_MYSQL_VERSION=8.0.33
+HUB_MYSQL_DIR=$UPM_CACHE/bin/mysql-server-$HUB_MYSQL_VERSION
 
 do_browser() {
   lower_priority
@@ -25,8 +27,25 @@ do_schemathesis() {
   touch "$SCHEMATHESIS_DIR/.complete"
 }
 
+do_hub_mysql() {
+  lower_priority
+  if [[ -e $HUB_MYSQL_DIR/.complete ]]; then return; fi
+  rm -rf "$HUB_MYSQL_DIR"
+  MAMBA_ROOT_PREFIX=$UPM_CACHE/mamba micromamba create -y -q -p "$HUB_MYSQL_DIR" -c conda-forge --override-channels "mysql-server=$HUB_MYSQL_VERSION"
+  touch "$HUB_MYSQL_DIR/.complete"
+}
+
+# Every statement must work on both stores, so the hub's unit tests run a second time. A failure counts for HubMysqlIT.
+hub_unit_tests_on_mysql() {
+  test_maven --projects upm-hub "-Dupm.reports=$LOGS/reports/hub-on-mysql" -DtempDir=surefire-hub -Dupm.hub.store=mysql surefire:test 2>&1 |
+    tee "$LOGS/hub-on-mysql.maven" || true
+  grep -qE 'Tests run: [1-9][0-9]*, Failures: 0, Errors: 0, Skipped: [0-9]+$' "$LOGS/hub-on-mysql.maven" ||
+    count_failure hub/HubMysqlIT "the hub's unit tests fail on MySQL, see $LOGS/hub-on-mysql.maven"
+}
+
 # Tells the tests where these programs are, and puts Node.js, Helm and kubectl on the PATH.
 use_hub_test_tools() {
   PATH=$("$REPO/hack/console" path):$HELM_DIR:$KUBERNETES_DIR:$PATH
   export UPM_DEX_SERVER=$DEX_DIR/dex UPM_SCHEMATHESIS=$SCHEMATHESIS_DIR/bin/schemathesis
+  if [[ -e $HUB_MYSQL_DIR/.complete ]]; then export UPM_MYSQL_SERVER=$HUB_MYSQL_DIR/bin/mysqld; fi
 }
