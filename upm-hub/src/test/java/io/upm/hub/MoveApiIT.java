@@ -144,7 +144,11 @@ class MoveApiIT {
     }
 
     private HubTestClient.Answer phase(String phase) {
-      return admin.post(
+      return phase(admin, phase);
+    }
+
+    private HubTestClient.Answer phase(HubTestClient user, String phase) {
+      return user.post(
           ORDERS + "/move?confirm=orders",
           Map.of(
               "phase",
@@ -226,6 +230,48 @@ class MoveApiIT {
       patch("shop/unitsets/orders", "{'spec':{'pause':true}}");
       observe("shop/unitsets/orders", "");
       assertRefused("paused");
+    }
+
+    @Test
+    void needsTheRoleOwnerInBothProjects() {
+      hub.addAccount("tina", List.of());
+      grant("tina", "sandbox", "owner");
+      grant("tina", "shop", "viewer");
+      HubTestClient targetOwner = hub.as("tina");
+      hibernateSource();
+      Map<String, String> creation =
+          Map.of(
+              "sourceCluster", "local", "sourceProject", "shop", "name", "orders", "backup", BACKUP);
+
+      assertUnchanged(() -> {
+        for (HubTestClient user : List.of(viewer, operator, developer, owner, targetOwner)) {
+          assertProblem(user.get(ORDERS + CHECK), Reason.FORBIDDEN, "owner in both projects");
+          assertProblem(phase(user, "begin"), Reason.FORBIDDEN, "owner in both projects");
+          assertProblem(user.post(MOVES, creation), Reason.FORBIDDEN, "owner in both projects");
+          assertProblem(
+              user.post(MOVES + "?dryRun", creation), Reason.FORBIDDEN, "owner in both projects");
+        }
+        for (HubTestClient user : List.of(viewer, operator, developer, targetOwner)) {
+          for (String phase : List.of("stop-replicas", "stop-primary", "hibernate")) {
+            phase(user, phase).problem(Reason.FORBIDDEN);
+          }
+        }
+        phase(viewer, "back-up").problem(Reason.FORBIDDEN);
+        phase(viewer, "finish-archive").problem(Reason.FORBIDDEN);
+        hub.as("nobody").get(ORDERS + "/move").problem(Reason.FORBIDDEN);
+        owner.get(MOVES + "/orders").problem(Reason.FORBIDDEN);
+        owner.delete(MOVES + "/orders").problem(Reason.FORBIDDEN);
+      });
+    }
+
+    private void grant(String user, String project, String role) {
+      admin
+          .post(
+              "/role-bindings",
+              tree(
+                  "{'cluster':'local','project':'%s','role':'%s','subjectKind':'user','subject':'%s'}"
+                      .formatted(project, role, user)))
+          .ok();
     }
 
     @Test
