@@ -170,7 +170,7 @@ steps:
       targetCluster: ${steps.check.value.targetCluster}
       targetProject: ${steps.check.value.targetProject}
       backup: ${steps.backup.created.name}
-    effect: {action: move.hibernate}
+    effect: {action: move.hibernate, replacesPods: true}
   - name: create
     kind: apply
     title: Create the database in the target
