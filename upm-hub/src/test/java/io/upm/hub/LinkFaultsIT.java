@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -137,7 +138,7 @@ class LinkFaultsIT {
       return response;
     });
 
-    scaleEast().problem(Reason.CLUSTER_UNAVAILABLE);
+    assertProblem(scaleEast(), Reason.CLUSTER_UNAVAILABLE, "may have been made");
     network.cut(Cut.NONE);
 
     awaitRowsOfTheApiServer(admin());
@@ -392,6 +393,6 @@ class LinkFaultsIT {
   }
 
   private static String texts(JsonNode object, String... pointers) {
-    return List.of(pointers).stream().map(one -> object.at(one).asText()).toList().toString();
+    return Stream.of(pointers).map(one -> object.at(one).asText()).toList().toString();
   }
 }

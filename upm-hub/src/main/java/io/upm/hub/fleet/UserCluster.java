@@ -64,7 +64,11 @@ public record UserCluster(FleetCluster cluster, Caller caller) {
               new GatewayRequest(
                   GatewayRequest.Kind.API, impersonated(), method, path, contentType, body));
     } catch (IOException e) {
-      throw unavailable(e.getMessage());
+      boolean write = !method.equals("GET") && !path.contains("dryRun=");
+      throw unavailable(
+          write
+              ? e.getMessage() + ". The change may have been made, so check before you repeat it"
+              : e.getMessage());
     }
   }
 
