@@ -92,6 +92,8 @@ public final class ClusterFeatures implements HubFeatures {
   }
 
   /**
+   * Starts the features with these credentials for the hub's own cluster.
+   *
    * @param decorator wraps the gateway to the hub's own cluster
    */
   public static HubFeatures start(

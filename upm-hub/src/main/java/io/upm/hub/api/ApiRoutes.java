@@ -12,12 +12,16 @@ public final class ApiRoutes {
   }
 
   /**
+   * A route.
+   *
    * @param path as in {@code openapi.yaml}
    * @param anonymous whether it may be called without signing in
    */
   public record Entry(String method, String path, boolean anonymous, Handler handler) {}
 
   /**
+   * The route of a WebSocket.
+   *
    * @param path not below {@code /api/v1}
    */
   public record SocketEntry(String path, int maxMessageBytes, ApiSocket.Endpoint endpoint) {}

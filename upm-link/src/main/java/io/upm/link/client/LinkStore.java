@@ -6,6 +6,8 @@ import java.util.Optional;
 /** Keeps a link's credentials and its status. A user may replace the credentials at any time. */
 public interface LinkStore {
   /**
+   * What is stored.
+   *
    * @param revision changes with each write
    */
   record Entry(LinkCredentials credentials, LinkStatus status, String revision) {}

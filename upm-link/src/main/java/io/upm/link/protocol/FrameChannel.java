@@ -50,6 +50,8 @@ public final class FrameChannel {
   }
 
   /**
+   * Starts to send heartbeats, and to expect them.
+   *
    * @param replicas the content of each heartbeat
    */
   public void startHeartbeats(Duration interval, Supplier<Set<String>> replicas) {
@@ -97,6 +99,8 @@ public final class FrameChannel {
   }
 
   /**
+   * Drops the connection, and fails whatever waits for it.
+   *
    * @param reason a clause such as "the connection was closed"; only the first one counts
    */
   public void close(String reason) {

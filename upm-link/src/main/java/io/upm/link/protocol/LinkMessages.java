@@ -63,6 +63,8 @@ public final class LinkMessages {
   }
 
   /**
+   * The hub has accepted the link.
+   *
    * @param replicas the ids of the hub's running processes
    */
   public record Welcome(String cluster, Set<String> replicas) {
@@ -73,6 +75,8 @@ public final class LinkMessages {
   }
 
   /**
+   * The hub has refused the link.
+   *
    * @param temporary whether the same credentials may be accepted soon
    */
   public record Refusal(String message, boolean temporary) {
@@ -82,6 +86,8 @@ public final class LinkMessages {
   }
 
   /**
+   * Shows the other end that the connection works.
+   *
    * @param replicas from the hub, its running processes; from the link, those that it has reached
    */
   public record Heartbeat(Set<String> replicas) {
