@@ -51,7 +51,7 @@ test(
 
     const approver = await signInAs(given('APPROVER'));
     const dialog = approver.getByRole('dialog');
-    await approver.getByRole('link', { name: `#${number} ` }).click();
+    await approver.getByRole('link', { name: new RegExp(`^#${number} `) }).click();
     await see(approver.getByText('The cluster local is being retired.'));
     await button(approver, 'Approve').click();
     await button(dialog, 'Approve').click();

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { chromium, type Browser, type BrowserContextOptions, type Locator, type Page } from 'playwright-core';
 import { expect, inject, onTestFailed, onTestFinished } from 'vitest';
 
-/** The accounts of the recorded cluster. All but admin and nobody have their role in the project shop. */
-export type Account = 'admin' | 'olivia' | 'oscar' | 'dev' | 'vera' | 'nobody';
+/** The accounts of the recorded cluster. All but admin and nobody have their role in the project shop. Tests add approvers. */
+export type Account = 'admin' | 'olivia' | 'oscar' | 'dev' | 'vera' | 'nobody' | `approver-${string}`;
 
 export const hubUrl = process.env.UPM_HUB_TEST_URL!.replace(/\/$/, '');
 export const password = readFileSync(process.env.UPM_HUB_TEST_PASSWORD_FILE!, 'utf8').trim();

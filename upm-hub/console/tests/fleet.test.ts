@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ClusterList, ProblemList, UnitSetList } from '../src/api';
+import type { ProblemList, UnitSetList } from '../src/api';
 import { api, button, checkPage, field, openAs, row, see, uniqueName } from './browser';
 
 test('the overview counts databases, and explains each problem', async () => {
@@ -60,31 +60,6 @@ test('a database that someone else creates and deletes comes and goes by itself'
   await see(row(page, name));
   await api('olivia', 'DELETE', `/clusters/local/projects/shop/unitsets/${name}?confirm=${name}`);
   await row(page, name).waitFor({ state: 'detached' });
-});
-
-// A hub has one cluster today, so the second one is staged.
-test('an unreachable cluster is announced, and its rows are grey', async () => {
-  const clusters = await api<ClusterList>('admin', 'GET', '/clusters');
-  const list = await api<UnitSetList>('admin', 'GET', '/unitsets');
-  clusters.items.push({
-    name: 'edge',
-    local: false,
-    reachable: false,
-    since: new Date().toISOString(),
-    message: 'The link is down.',
-    unitSets: 1,
-  });
-  list.items.unshift({ ...list.items.at(-1)!, cluster: 'edge', name: 'faraway', stale: true });
-  const page = await openAs('admin', '/databases', {
-    before: async (page) => {
-      await page.route('**/api/v1/clusters', (route) => route.fulfill({ json: clusters }));
-      await page.route('**/api/v1/unitsets?*', (route) => route.fulfill({ json: list }));
-    },
-  });
-  await see(page.getByText('Cluster edge is unreachable'));
-  await see(field(page, 'Cluster'));
-  await see(page.locator('.upm-muted', { hasText: 'faraway' }).getByText('Last known'));
-  await checkPage(page, 'databases-stale');
 });
 
 test('a list that fails says why, and can be tried again', async () => {

@@ -18,6 +18,7 @@ test('a viewer gets no administration pages, and is told why', async () => {
     'Overview',
     'Databases',
     'Projects',
+    'Tickets',
   ]);
   await checkPage(page, 'forbidden');
 

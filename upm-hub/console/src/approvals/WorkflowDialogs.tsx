@@ -63,6 +63,8 @@ export interface Draft {
 export function EditDialog({ draft, taken, onClose }: { draft: Draft; taken: string[]; onClose: () => void }) {
   const { t } = useTranslation('approvals');
   const [source, setSource] = useState(draft.source);
+  // The hub's errors name a line, and a text area has no line numbers.
+  const [line, setLine] = useState(1);
   const name = draft.name ?? NAME_LINE.exec(source)?.[1] ?? '';
   const { error: exists } = useNameProblem(name, draft.name ? [] : taken);
   const nameProblem = exists ?? (name ? undefined : t('workflows.nameMissing'));
@@ -88,11 +90,13 @@ export function EditDialog({ draft, taken, onClose }: { draft: Draft; taken: str
       doneMessage={t('saved', { name })}
       onClose={onClose}
     >
-      <div className="upm-editor">
+      <div className="upm-editor" onSelect={({ target }) => {
+ if (target instanceof HTMLTextAreaElement) setLine(target.value.slice(0, target.selectionStart).split('\n').length);
+}}>
         <TextField
           name={[]}
           label="YAML"
-          help={t('workflows.editHelp')}
+          help={`${t('workflows.line', { line })} ${t('workflows.editHelp')}`}
           error={nameProblem}
           rows={20}
           value={source}

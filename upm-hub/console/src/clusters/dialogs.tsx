@@ -86,7 +86,7 @@ export function JoinDialog({ token, onClose }: { token: JoinToken; onClose: () =
           <CommandLine command={ENABLE_LINK} />
         </li>
         <li>
-          <p>{t('join.run')}</p>
+          <p>{token.command.includes('HUB_HOST') ? t('join.runWithHost') : t('join.run')}</p>
           <CommandLine command={token.command} />
         </li>
         <li>

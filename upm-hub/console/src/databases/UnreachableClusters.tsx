@@ -27,7 +27,7 @@ export function UnreachableClusters({ clusters }: { clusters: Cluster[] }) {
   return unreachable.map(({ name, since, message }) => (
     <Alert key={name} variant="danger" isInline component="p" title={t('databases.unreachable', { cluster: name })}>
       {since && <p>{t('databases.unreachableSince', { time: format.time(since) })}</p>}
-      <p className="upm-message">{message}</p>
+      {message && <p className="upm-message">{t('cluster.cause', { message })}</p>}
     </Alert>
   ));
 }

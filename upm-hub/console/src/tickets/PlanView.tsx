@@ -6,7 +6,7 @@ import { CodeBlock } from '../shared/CommandLine';
 
 function PlannedStep({ change, isOnly }: { change: RunChange; isOnly: boolean }) {
   const { t } = useTranslation('tickets');
-  const hasDetails = change.plan.length > 0 || Boolean(change.manifest ?? change.command);
+  const hasDetails = change.plan.length > 0 || Boolean(change.manifest);
   return (
     <li>
       <div className="upm-stack upm-tight">
@@ -28,7 +28,8 @@ function PlannedStep({ change, isOnly }: { change: RunChange; isOnly: boolean })
           <details open={isOnly}>
             <summary>{t('audit.details')}</summary>
             <div className="upm-stack">
-              <ChangeDetails change={change} />
+              {/* A step's own command would bypass the ticket, so it isn't offered. */}
+<ChangeDetails change={{ ...change, command: '' }} />
             </div>
           </details>
         )}

@@ -41,9 +41,8 @@ function Progress({ ticket: { state, message, run } }: { ticket: Ticket }) {
         variant={VARIANTS[state] ?? 'info'}
         isInline
         component="p"
-        title={<span className="upm-message">{message || t(`ticket.state.${state}`)}</span>}
+        title={<span className="upm-message">{run.cancelling ? t('run.cancelling') : message || t(`ticket.state.${state}`)}</span>}
       >
-        {run.cancelling && <p>{t('run.cancelling')}</p>}
         {run.remains.length > 0 && (
           <>
             <strong>{t('run.remains')}</strong>

@@ -2,6 +2,7 @@ package io.upm.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.hub.recorded.BrowserTestLink;
 import io.upm.hub.recorded.RecordedCluster;
 import io.upm.hub.recorded.RecordedHub;
 import java.nio.file.Path;
@@ -12,19 +13,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the console's browser tests against a hub on the recorded cluster. */
-@Tag("quick")
 class ConsoleIT {
   private static final String SCRIPT = Path.of("../hack/console").toAbsolutePath().toString();
 
   @Test
+  @Tag("quick")
   void passesTheBrowserTests(@TempDir Path folder) throws Exception {
+    runBrowserTests(folder, "tests/", Map.of());
+  }
+
+  @Test
+  void passesTheLongTestsOfTickets(@TempDir Path folder) throws Exception {
+    runBrowserTests(folder, "tests/tickets", Map.of("UPM_HUB_TEST_LONG", "true"));
+  }
+
+  private static void runBrowserTests(Path folder, String files, Map<String, String> variables)
+      throws Exception {
     var settings = Map.of("UPM_HUB_CONSOLE_DIRECTORY", "console/dist");
     try (RecordedCluster cluster = RecordedCluster.open()) {
       var build = TestProgram.run(new ProcessBuilder(SCRIPT, "build"), Duration.ofMinutes(10));
       assertThat(build.exitCode()).as(build.output()).isZero();
-      try (var hub = RecordedHub.start(cluster, folder, cluster.url(), settings)) {
-        var command = new ProcessBuilder(SCRIPT, "npm", "run", "test:browser");
-        command.environment().putAll(hub.browserTestVariables());
+      try (var hub = RecordedHub.start(cluster, folder, cluster.url(), settings);
+          var link = BrowserTestLink.start(hub, folder)) {
+        var command = new ProcessBuilder(SCRIPT, "npm", "run", "test:browser", "--", files);
+        command.environment().putAll(variables);
+        command.environment().putAll(link.browserTestVariables());
         command.environment().put("NO_COLOR", "1");
         var tests = TestProgram.run(command, Duration.ofMinutes(20));
         assertThat(tests.exitCode()).as(tests.output()).isZero();

@@ -24,9 +24,10 @@ public final class RecordedHubMain {
         return;
       }
       var settings = Map.of("UPM_HUB_CONSOLE_DIRECTORY", "console/dist");
-      try (var hub = RecordedHub.start(cluster, Path.of(arguments[1]), cluster.url(), settings)) {
+      try (var hub = RecordedHub.start(cluster, Path.of(arguments[1]), cluster.url(), settings);
+          var link = BrowserTestLink.start(hub, Path.of(arguments[1]))) {
         System.out.println(
-            hub.browserTestVariables().entrySet().stream()
+            link.browserTestVariables().entrySet().stream()
                 .map(Object::toString)
                 .sorted()
                 .collect(Collectors.joining(" ", "export ", "")));
