@@ -18,11 +18,13 @@ test('a cluster joins, is used, becomes unreachable and is removed', async () =>
   onTestFinished(async () => {
     stopLink();
     const { items } = await api<ClusterList>('admin', 'GET', '/clusters');
-    if (items.some((cluster) => cluster.name === name)) await api('admin', 'DELETE', `/clusters/${name}?confirm=${name}`);
+    if (items.some((cluster) => cluster.name === name))
+      await api('admin', 'DELETE', `/clusters/${name}?confirm=${name}`);
   });
   const page = await openAs('admin', '/clusters', { expectedErrors: /status of 503/ });
   const dialog = page.getByRole('dialog');
-  const navigate = (title: string) => page.getByRole('navigation', { name: 'Main navigation' }).getByText(title).click();
+  const navigate = (title: string) =>
+    page.getByRole('navigation', { name: 'Main navigation' }).getByText(title).click();
 
   await button(page, 'Add cluster').click();
   await field(dialog, 'Name').fill(name);

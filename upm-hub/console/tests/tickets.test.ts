@@ -13,7 +13,12 @@ const longTest = test.runIf(process.env.UPM_HUB_TEST_LONG);
 
 /** Deletes something when the test ends, unless the test has done that. */
 const deleteAfterwards = (path: string) =>
-  onTestFinished(() => api('admin', 'DELETE', path).then(() => undefined, () => undefined));
+  onTestFinished(() =>
+    api('admin', 'DELETE', path).then(
+      () => undefined,
+      () => undefined,
+    ),
+  );
 
 async function requireApproval(action: string) {
   const path = `/approval-rules/${uniqueName('rule')}`;

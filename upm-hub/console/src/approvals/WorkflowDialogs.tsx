@@ -90,9 +90,13 @@ export function EditDialog({ draft, taken, onClose }: { draft: Draft; taken: str
       doneMessage={t('saved', { name })}
       onClose={onClose}
     >
-      <div className="upm-editor" onSelect={({ target }) => {
- if (target instanceof HTMLTextAreaElement) setLine(target.value.slice(0, target.selectionStart).split('\n').length);
-}}>
+      <div
+        className="upm-editor"
+        onSelect={({ target }) => {
+          if (target instanceof HTMLTextAreaElement)
+            setLine(target.value.slice(0, target.selectionStart).split('\n').length);
+        }}
+      >
         <TextField
           name={[]}
           label="YAML"

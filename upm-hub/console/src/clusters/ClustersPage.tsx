@@ -32,7 +32,9 @@ function ClusterStatus({ cluster }: { cluster: Cluster }) {
   return (
     <>
       <Label color={STATE_COLORS[state]}>{t(`state.${state}`)}</Label>
-      {state === 'unreachable' && cluster.message && <p className="upm-message upm-small upm-wide-cell">{t('cluster.cause', { message: cluster.message })}</p>}
+      {state === 'unreachable' && cluster.message && (
+        <p className="upm-message upm-small upm-wide-cell">{t('cluster.cause', { message: cluster.message })}</p>
+      )}
       {hasValidToken(cluster, now) && (
         <p className="upm-subtle upm-small">
           {t('list.tokenExpires')} <Time value={cluster.tokenExpires} />

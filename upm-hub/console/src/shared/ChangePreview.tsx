@@ -138,7 +138,7 @@ export function ChangeDetails({ change, expandYaml = false }: Props) {
       {change.command && !change.managedBy && (
         <div className="upm-stack upm-tight">
           <SameCommand command={change.command} />
-{change.approval && <span className="upm-subtle upm-small">{t('approval.commandIsDirect')}</span>}
+          {change.approval && <span className="upm-subtle upm-small">{t('approval.commandIsDirect')}</span>}
           {change.command.includes('manifest.yaml') && (
             <span className="upm-subtle upm-small">
               {t(change.manifest?.includes('(hidden)') ? 'change.saveWithSecrets' : 'change.saveManifest')}

@@ -29,7 +29,7 @@ function PlannedStep({ change, isOnly }: { change: RunChange; isOnly: boolean })
             <summary>{t('audit.details')}</summary>
             <div className="upm-stack">
               {/* A step's own command would bypass the ticket, so it isn't offered. */}
-<ChangeDetails change={{ ...change, command: '' }} />
+              <ChangeDetails change={{ ...change, command: '' }} />
             </div>
           </details>
         )}

@@ -41,7 +41,11 @@ function Progress({ ticket: { state, message, run } }: { ticket: Ticket }) {
         variant={VARIANTS[state] ?? 'info'}
         isInline
         component="p"
-        title={<span className="upm-message">{run.cancelling ? t('run.cancelling') : message || t(`ticket.state.${state}`)}</span>}
+        title={
+          <span className="upm-message">
+            {run.cancelling ? t('run.cancelling') : message || t(`ticket.state.${state}`)}
+          </span>
+        }
       >
         {run.remains.length > 0 && (
           <>
