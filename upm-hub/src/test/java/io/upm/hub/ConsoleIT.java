@@ -13,21 +13,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the console's browser tests against a hub on the recorded cluster. */
+@Tag("quick")
 class ConsoleIT {
   private static final String SCRIPT = Path.of("../hack/console").toAbsolutePath().toString();
 
   @Test
-  @Tag("quick")
   void passesTheBrowserTests(@TempDir Path folder) throws Exception {
     runBrowserTests(folder, "tests/", Map.of());
   }
 
-  @Test
-  void passesTheLongTestsOfTickets(@TempDir Path folder) throws Exception {
-    runBrowserTests(folder, "tests/tickets", Map.of("UPM_HUB_TEST_LONG", "true"));
-  }
-
-  private static void runBrowserTests(Path folder, String files, Map<String, String> variables)
+  static void runBrowserTests(Path folder, String files, Map<String, String> variables)
       throws Exception {
     var settings = Map.of("UPM_HUB_CONSOLE_DIRECTORY", "console/dist");
     try (RecordedCluster cluster = RecordedCluster.open()) {
