@@ -47,6 +47,12 @@ final class IdentityChanges {
     this.access = access;
     this.users = users;
     this.failedLogins = new TokenBuckets(FAILED_LOGIN_BURST, FAILED_LOGIN_INTERVAL, clock);
+    // A session that another replica has ended must not be remembered during a store outage.
+    feed.subscribeToStoreChanges(change -> {
+      if (change.key().equals("users")) {
+        users.forget(change.users());
+      }
+    });
   }
 
   /** Runs a transaction that changes the account which is the intent's object. */

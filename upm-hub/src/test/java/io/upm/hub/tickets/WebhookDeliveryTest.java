@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WebhookDeliveryTest {
   private static final String KEY = "0123456789abcdef";
 
-  private final AtomicReference<Instant> now = new AtomicReference<>(TicketSamples.NOW);
+  private Instant now = TicketSamples.NOW;
   private final ChangeFeed feed = new ChangeFeed();
   private final WebhookReceiver receiver = new WebhookReceiver();
   private final TicketHistory history =
@@ -35,8 +34,8 @@ class WebhookDeliveryTest {
   WebhookDeliveryTest(@TempDir Path folder) throws IOException {
     database = TestStore.in(folder).open(feed);
     database.awaitMigration();
-    sender = new WebhookSender(database, now::get);
-    dispatcher = new WebhookDispatcher(database, feed, now::get, sender);
+    sender = new WebhookSender(database, () -> now);
+    dispatcher = new WebhookDispatcher(database, feed, () -> now, sender);
     var webhook =
         new WebhookTable.Webhook(
             "chat",
@@ -64,7 +63,7 @@ class WebhookDeliveryTest {
   }
 
   private void append(Handle handle, TicketEvent.Type type, String text) {
-    history.append(handle, 1, new TicketEvent(type, now.get(), "bob", "session", text));
+    history.append(handle, 1, new TicketEvent(type, now, "bob", "session", text));
   }
 
   private void comment(String text) {
@@ -72,7 +71,7 @@ class WebhookDeliveryTest {
   }
 
   private void deliverAfter(Duration time) {
-    now.updateAndGet(before -> before.plus(time));
+    now = now.plus(time);
     dispatcher.deliverPending("chat");
   }
 
@@ -119,7 +118,7 @@ class WebhookDeliveryTest {
   void anotherReplicaTakesOverOnlyAfterTheLeaseAndOldEventsAreDropped() {
     comment("old");
     database.change(handle ->
-        WebhookTable.claim(handle, "chat", "dead replica", now.get(), Duration.ofSeconds(30)));
+        WebhookTable.claim(handle, "chat", "dead replica", now, Duration.ofSeconds(30)));
     deliverAfter(Duration.ofSeconds(29));
     assertThat(attempts()).isEmpty();
 
