@@ -46,6 +46,14 @@ class HubSettingsTest {
     assertThat(settings.oidc().orElseThrow().scopes()).containsExactly("openid", "email", "roles");
   }
 
+  @Test
+  void incompleteMysqlSettingsNeverFallBackToSqlite() {
+    assertThatThrownBy(() -> HubSettings.from(Map.of("UPM_HUB_MYSQL_CA_FILE", "ca.crt")))
+        .hasMessageStartingWith("UPM_HUB_MYSQL_HOST is required");
+    assertThatThrownBy(() -> HubSettings.from(Map.of("UPM_HUB_MYSQL_HOST", "db:3306")))
+        .hasMessageContainingAll("UPM_HUB_KEY_FILE is required", "without a port");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "UPM_HUB_PORT, 65536",

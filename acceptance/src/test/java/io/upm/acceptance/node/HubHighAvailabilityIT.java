@@ -100,6 +100,7 @@ class HubHighAvailabilityIT {
     assertThat(upmHub(1, "migrate")).contains("hub.replicas=2");
 
     upgrade("hub.replicas=2");
+    kubectl("wait", "--for=condition=Ready", "--timeout=290s", "databaseuser/upm-hub-store");
     cluster.await(
         "a new Pod that waits for the migration", Duration.ofSeconds(2), this::waitsForMigration);
     createTokens(3);
