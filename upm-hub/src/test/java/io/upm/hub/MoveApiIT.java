@@ -241,7 +241,14 @@ class MoveApiIT {
       hibernateSource();
       Map<String, String> creation =
           Map.of(
-              "sourceCluster", "local", "sourceProject", "shop", "name", "orders", "backup", BACKUP);
+              "sourceCluster",
+              "local",
+              "sourceProject",
+              "shop",
+              "name",
+              "orders",
+              "backup",
+              BACKUP);
 
       assertUnchanged(() -> {
         for (HubTestClient user : List.of(viewer, operator, developer, owner, targetOwner)) {
