@@ -70,7 +70,10 @@ steps:
       storageClass: ${parameters.storageClass}
       testName: move-test-${run.number}
     effect: {action: move.test, object: "${parameters.name}"}
-    remains: Delete the temporary database move-test-${run.number} in ${steps.check.value.targetCluster}/${steps.check.value.targetProject}.
+    remains: >-
+      The temporary database move-test-${run.number} may exist in ${steps.check.value.targetCluster}/${steps.check.value.targetProject}. To delete it, run:
+      upm ticket create delete-database --set cluster=${steps.check.value.targetCluster} --set project=${steps.check.value.targetProject}
+      --set name=move-test-${run.number} --set deleteVolumes=true
     remainsUntil: delete-test
   - name: tested
     kind: await
@@ -102,8 +105,10 @@ steps:
       targetStore: ${steps.check.value.targetStore}
       storageClass: ${parameters.storageClass}
     remains: >-
-      ${parameters.name} in ${parameters.cluster} has all data, and may be stopped. To resume service there, run:
-      upm start ${parameters.name} -n ${parameters.project}
+      ${parameters.name} in ${parameters.cluster} has all data, and may be stopped. Unless ${parameters.name} exists in
+      ${steps.check.value.targetCluster}/${steps.check.value.targetProject}, you can resume service on the source:
+      upm ticket create start-database --set cluster=${parameters.cluster} --set project=${parameters.project}
+      --set name=${parameters.name}
     remainsUntil: create
 
   # The downtime starts here.
@@ -186,8 +191,10 @@ steps:
     effect: {action: move.create, object: "${parameters.name}"}
     remains: >-
       ${parameters.name} in ${steps.check.value.targetCluster}/${steps.check.value.targetProject} accepts writes as soon as its restore ends, even
-      without this run. If it is ready, use it. Otherwise delete it with its volumes first, and then start the hibernated source in
-      ${parameters.cluster}: upm start ${parameters.name} -n ${parameters.project}
+      without this run. If it is ready, use it. Otherwise first delete it with "upm ticket create delete-database --set cluster=${steps.check.value.targetCluster} --set project=${steps.check.value.targetProject}
+      --set name=${parameters.name} --set deleteVolumes=true", and only then start the hibernated source with
+      "upm ticket create start-database --set cluster=${parameters.cluster} --set project=${parameters.project}
+      --set name=${parameters.name}".
   - name: restored
     kind: await
     title: Wait until the target has every commit

@@ -33,8 +33,9 @@ steps:
       storageSize: ${parameters.storageSize}
       continueBackups: ${parameters.continueBackups}
     remains: >-
-      The database ${parameters.newName} exists, and a running restore continues. To remove it, run:
-      upm delete ${parameters.newName} --delete-volumes -n ${parameters.project}
+      The database ${parameters.newName} exists in ${parameters.cluster}, and a running restore continues. To remove it, run:
+      upm ticket create delete-database --set cluster=${parameters.cluster} --set project=${parameters.project}
+      --set name=${parameters.newName} --set deleteVolumes=true
   - name: restored
     kind: await
     title: Wait for the restore

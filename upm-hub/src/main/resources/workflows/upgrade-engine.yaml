@@ -73,8 +73,8 @@ steps:
       operation: upgrade
       parameters: {version: "${parameters.version}", image: "${parameters.image}"}
     remains: >-
-      The rolling update continues without this run, and stops at a unit that doesn't become ready. To go back, if the engine allows it, run:
-      upm upgrade ${parameters.name} --to ${steps.check.value.version} -n ${parameters.project}
+      The rolling update continues without this run, and stops at a unit that doesn't become ready. To go back, if the engine allows it, open
+      ${parameters.name} of cluster ${parameters.cluster} in the console, and choose the operation Upgrade with the version ${steps.check.value.version}.
   - name: upgraded
     kind: await
     title: Wait until every unit runs the new version

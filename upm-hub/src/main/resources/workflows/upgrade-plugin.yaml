@@ -39,7 +39,7 @@ steps:
       version: ${parameters.version}
       source: ${parameters.source}
       digest: ${parameters.digest}
-    remains: "The Plugin object still asks for ${parameters.version}. To go back to the bundled version, run: upm plugin remove ${parameters.plugin}"
+    remains: "The Plugin object still asks for ${parameters.version}. To go back to the bundled version, remove ${parameters.plugin} from cluster ${parameters.cluster} on the page Plugins."
   - name: upgrade
     kind: apply
     title: Change the version
@@ -50,7 +50,7 @@ steps:
       version: ${parameters.version}
       source: ${parameters.source}
       digest: ${parameters.digest}
-    remains: "The Plugin object still asks for ${parameters.version}. To go back, run: upm plugin rollback ${parameters.plugin}"
+    remains: "The Plugin object still asks for ${parameters.version}. To go back, roll ${parameters.plugin} back in cluster ${parameters.cluster} on the page Plugins."
   - name: active
     kind: await
     title: Wait until the new version is active

@@ -20,6 +20,8 @@ final class WorkflowCatalog {
       List.of(
           RunRequest.CHANGE,
           "restart",
+          "start-database",
+          "delete-database",
           "upgrade-engine",
           "restore-database",
           "move-database",

@@ -84,6 +84,16 @@ class RunFaultsIT {
               List.of("unitset.restore"),
               List.of("POST shop/unitsets/orders-copy")),
           new Scenario(
+              "start-database",
+              "{'cluster':'local','project':'shop','name':'archive'}",
+              List.of("operation.start"),
+              List.of("PATCH shop/unitsets/archive", "PATCH shop/units/archive-0")),
+          new Scenario(
+              "delete-database",
+              "{'cluster':'local','project':'shop','name':'sessions'}",
+              List.of("unitset.delete"),
+              List.of("DELETE shop/unitsets/sessions")),
+          new Scenario(
               "upgrade-plugin",
               "{'cluster':'local','plugin':'etcd','version':'1.1.0'}",
               List.of("plugin.upgrade"),
