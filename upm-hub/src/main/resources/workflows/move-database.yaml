@@ -93,6 +93,14 @@ steps:
     kind: await
     title: Wait until its resources are free
     effectOf: delete-test
+  - name: settled
+    kind: await
+    title: Wait until all units of the source are ready
+    get: /clusters/${parameters.cluster}/projects/${parameters.project}/unitsets/${parameters.name}/rollout
+    until: [{at: /done, equals: true}]
+    failIf: [{at: /failed, equals: true, message: "${value.message}"}]
+    progress: ${value.message}
+    timeout: 30m
   - name: begin
     kind: apply
     title: Check again, and mark the source

@@ -65,11 +65,14 @@ record MoveSource(RequestedSet set, Snapshot snapshot) {
         .findFirst();
   }
 
-  /** Checks that the set serves, and that nothing else controls it. */
+  /**
+   * Checks that nothing else controls the set. Its readiness is awaited instead, because one missed
+   * probe must not fail a run.
+   */
   void requireMovable() {
     var obstacles = new ArrayList<String>();
     SetRollout rollout = SetRollout.of(snapshot);
-    if (!rollout.done() || rollout.held()) {
+    if (rollout.failed() || rollout.held()) {
       obstacles.add(
           "A move starts only when all units run and match the spec. " + rollout.message());
     }

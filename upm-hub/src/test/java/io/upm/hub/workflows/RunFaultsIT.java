@@ -85,9 +85,12 @@ class RunFaultsIT {
               List.of("POST shop/unitsets/orders-copy")),
           new Scenario(
               "start-database",
-              "{'cluster':'local','project':'shop','name':'archive'}",
+              "{" + ORDERS + "}",
               List.of("operation.start"),
-              List.of("PATCH shop/unitsets/archive", "PATCH shop/units/archive-0")),
+              List.of(
+                  "PATCH shop/units/orders-1",
+                  "PATCH shop/units/orders-0",
+                  "PATCH shop/units/orders-2")),
           new Scenario(
               "delete-database",
               "{'cluster':'local','project':'shop','name':'sessions'}",
@@ -166,6 +169,13 @@ class RunFaultsIT {
     hub.tickets.events.clear();
     cluster.reset();
     allowMoves(hub.operator);
+    if (scenario.workflow().equals("start-database")) {
+      cluster
+          .server()
+          .patch(
+              PlayedOperator.pathOf("shop", "units/orders-2"), "{\"spec\":{\"startup\":false}}")
+          .orThrow();
+    }
     long ticket = hub.startApproved(scenario.workflow(), scenario.parameters());
     var met = new HashSet<String>();
     var positions = new ArrayList<String>();
