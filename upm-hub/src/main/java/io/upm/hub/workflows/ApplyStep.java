@@ -6,6 +6,7 @@ import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.AuditTrail;
 import io.upm.hub.api.Caller;
 import io.upm.hub.api.HubJson;
+import io.upm.hub.fleet.ChangePreview;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.FleetServices;
 import io.upm.hub.fleet.PlannedChange;
@@ -56,8 +57,8 @@ record ApplyStep(
         entries = entriesOf(prepared, previewed);
       }
     } catch (ApiProblem problem) {
-      services.audit().complete(auditEntry, problem);
-      throw problem;
+      auditFailure(auditEntry, problem);
+ throw problem;
     }
     return new RunOutcome.Journaled(
         new WriteJournal(
@@ -131,7 +132,7 @@ record ApplyStep(
               ? HubJson.object()
               : previewed.preview().effects().stream()
                   .filter(effect -> effect.write().equals(planned) && !effect.before().isEmpty())
-                  .map(effect -> effect.before())
+                  .map(ChangePreview.Effect::before)
                   .findFirst()
                   .orElseGet(() -> read(change.cluster(), write));
       entries.add(new WriteJournal.Entry(write, Seen.of(before)));
@@ -219,12 +220,12 @@ record ApplyStep(
   }
 
   private RunOutcome refuse(WriteJournal journal, ApiProblem problem) {
-    services
-        .audit()
-        .complete(
-            journal.auditEntry(),
-            new ApiProblem(problem.reason(), run.secrets().message(problem.detail())));
+    auditFailure(journal.auditEntry(), problem);
     return new RunOutcome.Refused(RunTasks.explain(run, problem));
+  }
+
+  private void auditFailure(long entry, ApiProblem problem) {
+    services.audit().complete(entry, new ApiProblem(problem.reason(), run.secrets().message(problem.detail())));
   }
 
   private static JsonNode read(UserCluster cluster, ClusterWrite write) {

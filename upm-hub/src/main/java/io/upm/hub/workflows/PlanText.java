@@ -64,11 +64,11 @@ final class PlanText {
   }
 
   /** Returns the lines of the writes, sorted, since their order may depend on the primary. */
-  static List<String> ofWrites(List<ChangePreview.Effect> effects, List<String> varyingFields) {
-    return effects.stream().flatMap(effect -> ofWrite(effect, varyingFields)).sorted().toList();
+  static List<String> ofWrites(List<ChangePreview.Effect> effects, List<String> varyingFields, RunSecrets secrets) {
+ return effects.stream().flatMap(effect -> ofWrite(effect, varyingFields, secrets)).sorted().toList();
   }
 
-  private static Stream<String> ofWrite(ChangePreview.Effect effect, List<String> varyingFields) {
+  private static Stream<String> ofWrite(ChangePreview.Effect effect, List<String> varyingFields, RunSecrets secrets) {
     ClusterWrite write = effect.write();
     boolean creates = write.verb() == ClusterWrite.Verb.CREATE;
     String object =
@@ -93,7 +93,7 @@ final class PlanText {
             .map(field ->
                 "%s %s: %s -> %s"
                     .formatted(
-                        object, field.path(), orNone(field.before()), orNone(field.after()))));
+                        object, field.path(), orNone(secrets.value(field.before())), orNone(secrets.value(field.after())))));
   }
 
   /** Returns the Pods that are replaced, removed or resized, without their order. */

@@ -225,7 +225,7 @@ final class RunPlanner {
     var lines = new ArrayList<>(PlanText.ofRequest(previewed.shown(), previewed.call(), secrets));
     previewed.uids().forEach((object, uid) -> lines.add("  %s has UID %s".formatted(object, uid)));
     lines.addAll(
-        PlanText.ofWrites(previewed.preview().effects(), previewed.change().varyingFields()));
+        PlanText.ofWrites(previewed.preview().effects(), previewed.change().varyingFields(), secrets));
     lines.addAll(PlanText.ofPods(previewed.forecast()));
     return lines;
   }
@@ -270,8 +270,20 @@ final class RunPlanner {
   }
 
   private PlanView.ObjectPlan redacted(PlanView.ObjectPlan plan) {
-    return HubJson.MAPPER.convertValue(
-        secrets.json(HubJson.MAPPER.valueToTree(plan)), PlanView.ObjectPlan.class);
+    return new PlanView.ObjectPlan(
+        plan.kind(),
+        plan.namespace(),
+        plan.name(),
+        plan.verb(),
+        plan.fields().stream()
+            .map(field -> new PlanView.FieldChange(field.path(), secrets.value(field.before()), secrets.value(field.after())))
+            .toList(),
+        plan.problems().stream().map(secrets::text).toList(),
+        plan.notes().stream().map(secrets::text).toList(),
+        plan.units(),
+        plan.files().stream()
+            .map(file -> new PlanView.FileChange(file.units(), file.file(), file.lines().stream().map(secrets::text).toList()))
+            .toList());
   }
 
   private String summary(List<RunPlan.Change> changes, Template.Scope scope) {

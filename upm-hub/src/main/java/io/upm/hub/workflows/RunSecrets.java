@@ -37,6 +37,11 @@ final class RunSecrets {
     return redaction.text(text);
   }
 
+  /** Also hides a short secret, if the text is nothing else. */
+  String value(String text) {
+    return !text.isEmpty() && values.contains(text) ? MASK : text(text);
+  }
+
   /** Also shortens it to what the store keeps. */
   String message(String text) {
     String redacted = text(text);

@@ -25,6 +25,7 @@ final class RunWorker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunWorker.class);
   private static final Duration SCAN_INTERVAL = Duration.ofMillis(500);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
   private static final int MAX_ACTIVE_RUNS = 64;
 
   private final RunStore store;
@@ -75,19 +76,25 @@ final class RunWorker implements AutoCloseable {
   }
 
   private void workInBackground(long ticket) {
-    boolean isFull = false;
     try {
       workOn(ticket);
-      isFull = active.size() >= MAX_ACTIVE_RUNS;
     } catch (ApiProblem problem) {
       LOG.warn("Run {} waits for the store: {}", ticket, problem.detail());
+      backOff();
     } catch (RuntimeException e) {
       LOG.error("Run {} can't continue. It is tried again.", ticket, e);
+      backOff();
     } finally {
       active.remove(ticket);
-    }
-    if (isFull) {
       signal();
+    }
+  }
+
+  private static void backOff() {
+    try {
+      Thread.sleep(RETRY_DELAY);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
