@@ -39,7 +39,7 @@ import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.ProcessTerminal;
 import io.upm.cli.support.ProtectedProjectRefusal;
-import io.upm.cli.support.Terminal;
+import io.upm.cli.support.UserTerminal;
 import io.upm.cli.ticket.TicketCommand;
 import io.upm.view.ViewException;
 import picocli.CommandLine;
@@ -99,20 +99,20 @@ import picocli.CommandLine.Command;
       "  upm status demo",
       "  upm plan -f demo.yaml"
     })
-public final class UpmCli implements Terminal.Source {
+public final class UpmCli implements UserTerminal.Source {
   /**
    * The name under which the tool was called, such as {@code kubectl upm}. The help uses this name.
    */
   private static final String NAME = System.getProperty("upm.command", "upm");
 
-  private final Terminal terminal;
+  private final UserTerminal terminal;
 
-  private UpmCli(Terminal terminal) {
+  private UpmCli(UserTerminal terminal) {
     this.terminal = terminal;
   }
 
   @Override
-  public Terminal terminal() {
+  public UserTerminal terminal() {
     return terminal;
   }
 
@@ -127,7 +127,7 @@ public final class UpmCli implements Terminal.Source {
     return commandLine(new ProcessTerminal());
   }
 
-  static CommandLine commandLine(Terminal terminal) {
+  static CommandLine commandLine(UserTerminal terminal) {
     var commandLine = new CommandLine(new UpmCli(terminal));
     addVersionProvider(commandLine);
     return commandLine

@@ -3,7 +3,7 @@ package io.upm.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.cli.support.Terminal;
+import io.upm.cli.support.UserTerminal;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * Runs the tool in this process, as a user with a home folder, variables and perhaps a terminal.
  */
-public final class ScriptedUser implements Terminal {
+public final class ScriptedUser implements UserTerminal {
   /** What a command has printed. Prompts are part of standard error. */
   public record Result(int exitCode, String out, String err) {
     /** Returns standard output of a command that must have succeeded. */

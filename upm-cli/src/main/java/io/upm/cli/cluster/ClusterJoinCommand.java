@@ -11,7 +11,7 @@ import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.DurationConverter;
 import io.upm.cli.support.ExitCodes;
-import io.upm.cli.support.Terminal;
+import io.upm.cli.support.UserTerminal;
 import io.upm.view.DurationText;
 import io.upm.view.operation.Poller;
 import java.io.PrintWriter;
@@ -111,7 +111,7 @@ final class ClusterJoinCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     checkOptions();
     URI hub = HubAddress.forTokens("URL", url);
-    String ca = HubOptions.certificates(hub, caFile, Terminal.of(spec));
+    String ca = HubOptions.certificates(hub, caFile, UserTerminal.of(spec));
     try (KubernetesClient client = connection.open()) {
       InstalledLink link = InstalledLink.find(client, connection.namedNamespace());
       Optional<LinkSecret> previous = link.secret().filter(LinkSecret::hasJoined);
@@ -154,7 +154,7 @@ final class ClusterJoinCommand implements Callable<Integer> {
   }
 
   private String requestToken(URI linkUrl, @Nullable String linkCa, String clusterName) {
-    Terminal terminal = Terminal.of(spec);
+    UserTerminal terminal = UserTerminal.of(spec);
     URI origin = loginUrl == null ? linkUrl : HubAddress.forTokens("--hub", loginUrl);
     String ca = origin.equals(linkUrl) ? linkCa : HubOptions.certificates(origin, null, terminal);
     try (HubClient hub = HubOptions.open(origin, ca, HubOptions.DEFAULT_TIMEOUT, terminal)) {

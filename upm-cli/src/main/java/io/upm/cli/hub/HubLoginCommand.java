@@ -10,7 +10,7 @@ import io.upm.cli.hubclient.TokenInput;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.InputFiles;
-import io.upm.cli.support.Terminal;
+import io.upm.cli.support.UserTerminal;
 import io.upm.cli.text.Printable;
 import java.net.URI;
 import java.util.Optional;
@@ -82,7 +82,7 @@ final class HubLoginCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Terminal terminal = Terminal.of(spec);
+    UserTerminal terminal = UserTerminal.of(spec);
     checkOptions(terminal);
     URI origin =
         HubOptions.select("URL", url, terminal)
@@ -109,7 +109,7 @@ final class HubLoginCommand implements Callable<Integer> {
     }
   }
 
-  private void checkOptions(Terminal terminal) {
+  private void checkOptions(UserTerminal terminal) {
     tokenInput.refuseArgument();
     if (tokenInput.isPiped() && (user != null || passwordPiped)) {
       throw new CliException(
@@ -126,7 +126,7 @@ final class HubLoginCommand implements Callable<Integer> {
     }
   }
 
-  private String askUser(JsonNode session, Terminal terminal) {
+  private String askUser(JsonNode session, UserTerminal terminal) {
     if (session.has("oidcProvider")) {
       warn(
           "If you sign in with %s, create an API token in the console under My account."
@@ -135,7 +135,7 @@ final class HubLoginCommand implements Callable<Integer> {
     return terminal.ask("User name (leave it empty to enter an API token): ").strip();
   }
 
-  private String password(Terminal terminal) {
+  private String password(UserTerminal terminal) {
     return terminal.isInteractive()
         ? terminal.askSecret("Password: ")
         : InputFiles.read("--password-stdin", InputFiles.STANDARD_INPUT, terminal)

@@ -6,7 +6,7 @@ import io.upm.cli.hubclient.HubOptions;
 import io.upm.cli.hubclient.StoredLogins;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
-import io.upm.cli.support.Terminal;
+import io.upm.cli.support.UserTerminal;
 import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -47,7 +47,7 @@ final class HubLogoutCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Terminal terminal = Terminal.of(spec);
+    UserTerminal terminal = UserTerminal.of(spec);
     var logins = new StoredLogins(terminal);
     Optional<URI> hub = HubOptions.select("URL", url, terminal);
     String result =
@@ -64,7 +64,7 @@ final class HubLogoutCommand implements Callable<Integer> {
     return ExitCodes.OK;
   }
 
-  private String revoke(StoredLogins.Login login, Terminal terminal) {
+  private String revoke(StoredLogins.Login login, UserTerminal terminal) {
     String stillValid = "The API token is still valid. Revoke it in the console under My account.";
     try (var hub =
         new HubClient(URI.create(login.url()), login.ca(), HubOptions.DEFAULT_TIMEOUT, terminal)) {

@@ -4,10 +4,10 @@ import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
 import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.cli.hubclient.CredentialText;
 import io.upm.cli.hubclient.HubClient;
 import io.upm.cli.hubclient.HubFailure;
 import io.upm.cli.hubclient.HubRequest;
-import io.upm.cli.hubclient.HubSecrets;
 import io.upm.cli.hubclient.StoredLogins;
 import io.upm.cli.support.CliException;
 import io.upm.cli.text.HubText;
@@ -80,7 +80,7 @@ final class TokenExchange {
         new StoredLogins.Login(
             hub.origin().toString(),
             user,
-            HubSecrets.token("the hub's reply", token.path("secret").asText()),
+            CredentialText.token("the hub's reply", token.path("secret").asText()),
             token.path("id").asText(),
             ca);
     try {

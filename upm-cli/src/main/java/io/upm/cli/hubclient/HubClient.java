@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
-import io.upm.cli.support.Terminal;
 import io.upm.cli.support.TrustedCertificates;
+import io.upm.cli.support.UserTerminal;
 import io.upm.view.DurationText;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -62,7 +62,7 @@ public final class HubClient implements AutoCloseable {
    * @param ca certificates in PEM format, or null to trust Java's CAs
    * @param timeout how long to wait for each answer
    */
-  public HubClient(URI origin, @Nullable String ca, Duration timeout, Terminal terminal) {
+  public HubClient(URI origin, @Nullable String ca, Duration timeout, UserTerminal terminal) {
     this.origin = origin;
     this.timeout = timeout;
     this.proxy = HubProxy.select(origin, terminal);

@@ -1,7 +1,7 @@
 package io.upm.cli.hubclient;
 
 import io.upm.cli.support.ExitCodes;
-import io.upm.cli.support.Terminal;
+import io.upm.cli.support.UserTerminal;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -38,8 +38,8 @@ public abstract class HubClientCommand implements Callable<Integer> {
   /** Runs the command, and returns its exit code. */
   protected abstract int run(HubClient hub) throws InterruptedException;
 
-  protected final Terminal terminal() {
-    return Terminal.of(spec);
+  protected final UserTerminal terminal() {
+    return UserTerminal.of(spec);
   }
 
   /** Prints a result to standard output. */

@@ -4,7 +4,7 @@ import io.upm.cli.support.CliException;
 import io.upm.cli.support.DurationConverter;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.InputFiles;
-import io.upm.cli.support.Terminal;
+import io.upm.cli.support.UserTerminal;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -51,7 +51,7 @@ public final class HubOptions {
    * @throws CliException if there is none
    */
   HubClient open() {
-    Terminal terminal = Terminal.of(command);
+    UserTerminal terminal = UserTerminal.of(command);
     if (url == null
         && terminal.variable(URL_VARIABLE).isEmpty()
         && terminal.variable(TOKEN_VARIABLE).isPresent()) {
@@ -69,11 +69,13 @@ public final class HubOptions {
    *
    * @throws CliException if there is none
    */
-  public static HubClient open(URI hub, @Nullable String ca, Duration timeout, Terminal terminal) {
+  public static HubClient open(
+      URI hub, @Nullable String ca, Duration timeout, UserTerminal terminal) {
     Optional<String> file = variableFor(hub, TOKEN_VARIABLE, terminal);
     String token =
         file.map(name ->
-                HubSecrets.token(TOKEN_VARIABLE, InputFiles.read(TOKEN_VARIABLE, name, terminal)))
+                CredentialText.token(
+                    TOKEN_VARIABLE, InputFiles.read(TOKEN_VARIABLE, name, terminal)))
             .or(() -> new StoredLogins(terminal).find(hub).map(StoredLogins.Login::token))
             .orElseThrow(() -> notLoggedIn(hub.toString(), hub.toString()));
     return new HubClient(hub, ca, timeout, terminal)
@@ -84,7 +86,7 @@ public final class HubOptions {
   }
 
   /** Returns the given hub, or else that of the variable, or else that of the most recent login. */
-  public static Optional<URI> select(String option, @Nullable String given, Terminal terminal) {
+  public static Optional<URI> select(String option, @Nullable String given, UserTerminal terminal) {
     return Optional.ofNullable(given)
         .map(text -> HubAddress.forTokens(option, text))
         .or(() -> hubOfVariable(terminal))
@@ -95,22 +97,23 @@ public final class HubOptions {
   }
 
   /** Returns the CA of the given file, or else of the variable, or else of the hub's login. */
-  public static @Nullable String certificates(URI hub, @Nullable String file, Terminal terminal) {
+  public static @Nullable String certificates(
+      URI hub, @Nullable String file, UserTerminal terminal) {
     return Optional.ofNullable(file)
-        .map(name -> HubSecrets.certificates("--ca-file", name, terminal))
+        .map(name -> CredentialText.certificates("--ca-file", name, terminal))
         .or(() ->
             variableFor(hub, CA_VARIABLE, terminal)
-                .map(name -> HubSecrets.certificates(CA_VARIABLE, name, terminal)))
+                .map(name -> CredentialText.certificates(CA_VARIABLE, name, terminal)))
         .or(() -> new StoredLogins(terminal).find(hub).map(StoredLogins.Login::ca))
         .orElse(null);
   }
 
   /** If the environment names a hub, its token and CA are not used for another one. */
-  private static Optional<String> variableFor(URI hub, String name, Terminal terminal) {
+  private static Optional<String> variableFor(URI hub, String name, UserTerminal terminal) {
     return terminal.variable(name).filter(_ -> hubOfVariable(terminal).orElse(hub).equals(hub));
   }
 
-  private static Optional<URI> hubOfVariable(Terminal terminal) {
+  private static Optional<URI> hubOfVariable(UserTerminal terminal) {
     return terminal.variable(URL_VARIABLE).map(text -> HubAddress.forTokens(URL_VARIABLE, text));
   }
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
-import io.upm.cli.support.Terminal;
+import io.upm.cli.support.UserTerminal;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -23,7 +23,7 @@ record HubProxy(String host, int port, @Nullable String authorization) {
   private static final int HTTP_PORT = 80;
   private static final int HTTPS_PORT = 443;
 
-  static Optional<HubProxy> select(URI hub, Terminal terminal) {
+  static Optional<HubProxy> select(URI hub, UserTerminal terminal) {
     String exceptions =
         terminal.variable("NO_PROXY").or(() -> terminal.variable("no_proxy")).orElse("");
     if (HubAddress.isLoopback(hub.getHost())

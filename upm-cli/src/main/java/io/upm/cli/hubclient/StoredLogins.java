@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
-import io.upm.cli.support.Terminal;
+import io.upm.cli.support.UserTerminal;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;
@@ -53,7 +53,7 @@ public final class StoredLogins {
 
   private final Path file;
 
-  public StoredLogins(Terminal terminal) {
+  public StoredLogins(UserTerminal terminal) {
     // The XDG specification says to ignore a relative path.
     this.file =
         terminal

@@ -3,7 +3,7 @@ package io.upm.cli.hubclient;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.InputFiles;
-import io.upm.cli.support.Terminal;
+import io.upm.cli.support.UserTerminal;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -38,9 +38,9 @@ public final class TokenInput {
 
   /** Reads the token from standard input, or asks for it. */
   public String read(String kind) {
-    Terminal terminal = Terminal.of(command);
+    UserTerminal terminal = UserTerminal.of(command);
     if (terminal.isInteractive()) {
-      return HubSecrets.token(kind, terminal.askSecret(kind + ": "));
+      return CredentialText.token(kind, terminal.askSecret(kind + ": "));
     }
     if (!piped) {
       throw new CliException(
@@ -48,7 +48,7 @@ public final class TokenInput {
           "there is no terminal to ask for the token. Pipe it into the command, and add"
               + " --token-stdin");
     }
-    return HubSecrets.token(
+    return CredentialText.token(
         "--token-stdin", InputFiles.read("--token-stdin", InputFiles.STANDARD_INPUT, terminal));
   }
 }

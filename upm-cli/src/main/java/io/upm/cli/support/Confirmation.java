@@ -43,7 +43,7 @@ public final class Confirmation {
   }
 
   private String ask(String prompt) {
-    Terminal terminal = Terminal.of(command);
+    UserTerminal terminal = UserTerminal.of(command);
     if (!terminal.isInteractive()) {
       throw new CliException(
           ExitCodes.USAGE,

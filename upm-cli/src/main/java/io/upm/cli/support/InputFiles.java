@@ -23,7 +23,7 @@ public final class InputFiles {
    *
    * @param option the option or variable that names the file
    */
-  public static String read(String option, String file, Terminal terminal) {
+  public static String read(String option, String file, UserTerminal terminal) {
     try (InputStream stream =
         file.equals(STANDARD_INPUT)
             ? terminal.standardInput()

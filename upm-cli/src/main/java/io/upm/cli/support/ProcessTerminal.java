@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** The real terminal and environment of this process. */
-public final class ProcessTerminal implements Terminal {
+public final class ProcessTerminal implements UserTerminal {
   @Override
   public boolean isInteractive() {
     Console console = System.console();

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 
 /** Renders the workflows, approval rules and webhooks. */
 public final class TicketSettingsText {
+  private static final int MAX_NAMED_EVENTS = 3;
+
   private TicketSettingsText() {}
 
   public static String workflows(List<JsonNode> workflows, StatusText.Options options) {
@@ -154,7 +156,7 @@ public final class TicketSettingsText {
             Column.of("NAME"),
             Column.flexible("RECEIVER"),
             Column.of("SIGNED"),
-            Column.flexible("EVENTS"),
+            Column.of("EVENTS"),
             Column.of("PENDING"),
             Column.of("LAST DELIVERY"));
     var failures = new ArrayList<String>();
@@ -166,7 +168,7 @@ public final class TicketSettingsText {
           field(webhook, "name"),
           field(webhook, "origin"),
           webhook.path("signed").asBoolean() ? "yes" : "no",
-          events.isEmpty() ? "all" : String.join(",", events),
+          describeEvents(events, options),
           field(webhook, "pending"),
           last.has("time")
               ? "%s %s ago"
@@ -181,5 +183,12 @@ public final class TicketSettingsText {
       }
     }
     return HubText.tableWithNotes(table, failures, options);
+  }
+
+  private static String describeEvents(List<String> events, StatusText.Options options) {
+    if (events.size() > MAX_NAMED_EVENTS && !options.wide()) {
+      return events.size() + " types";
+    }
+    return events.isEmpty() ? "all" : String.join(",", events);
   }
 }

@@ -87,6 +87,23 @@ public final class TicketText {
         .strip();
   }
 
+  /** Says which rules still lack approvals. */
+  public static String missingApprovals(JsonNode ticket) {
+    String rules =
+        ticket
+            .at("/approval/requirements")
+            .valueStream()
+            .filter(rule -> rule.path("approvedBy").size() < rule.path("approvals").asInt())
+            .map(rule ->
+                "Rule %s has %d of %s."
+                    .formatted(
+                        field(rule, "rule"),
+                        rule.path("approvedBy").size(),
+                        RunPlanText.approvals(rule)))
+            .collect(Collectors.joining(" "));
+    return rules.isEmpty() ? "It has all approvals that it needs." : rules;
+  }
+
   /** Says what a run is waiting for, and since when. It changes only if the run does. */
   public static String awaited(JsonNode ticket) {
     List<JsonNode> steps = ticket.at("/run/steps").valueStream().toList();
@@ -100,7 +117,7 @@ public final class TicketText {
                 steps.size(),
                 field(step, "title"),
                 HubText.time(step.path("started")),
-                message.isEmpty() ? field(ticket, "message") : message)
+                message)
             .strip();
       }
     }

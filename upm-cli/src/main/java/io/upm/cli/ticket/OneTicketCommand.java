@@ -43,9 +43,9 @@ abstract class OneTicketCommand extends HubClientCommand {
     return hub.send(HubRequest.post("/tickets/%s/decisions", number).body(body));
   }
 
-  /** Prints what the command has done, and the ticket's state. */
+  /** Prints what the command has done. The ticket's state follows only a moment later. */
   final int report(String done, JsonNode ticket) {
-    print(format.render(ticket, _ -> done + "\n" + TicketText.stateSentence(ticket)));
+    print(format.render(ticket, _ -> done));
     return ExitCodes.OK;
   }
 

@@ -55,9 +55,10 @@ final class TicketApproveCommand extends OneTicketCommand {
     JsonNode ticket =
         decide(
             hub, "approve", digest == null ? showAndConfirm(fetch(hub)) : digest.strip(), comment);
-    String done = "You have approved ticket %d.".formatted(number);
+    String done =
+        "You have approved ticket %d. %s".formatted(number, TicketText.missingApprovals(ticket));
     if (!waits) {
-      return report(done, ticket);
+      return report(done + "\n" + TicketWait.howToFollow(ticket), ticket);
     }
     note(done);
     return TicketWait.exitCode(awaitEnd(hub, ticket, wait));

@@ -37,7 +37,7 @@ final class TicketCancelCommand extends OneTicketCommand {
   protected int run(HubClient hub) throws InterruptedException {
     hub.send(HubRequest.post("/runs/%s/cancel", number));
     if (!waits) {
-      return report("The cancellation was requested.", fetch(hub));
+      return report("Ticket %d is being cancelled.".formatted(number), fetch(hub));
     }
     boolean cancelled = awaitEnd(hub, fetch(hub), wait).path("state").asText().equals("cancelled");
     return cancelled ? ExitCodes.OK : ExitCodes.FAILURE;

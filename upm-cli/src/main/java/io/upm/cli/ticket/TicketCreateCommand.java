@@ -109,12 +109,7 @@ final class TicketCreateCommand extends HubClientCommand {
     String number = Printable.field(ticket, "number");
     String created = "Ticket %s was created.".formatted(number);
     if (!waits) {
-      print(
-          format.render(
-              ticket,
-              _ ->
-                  "%s%n%s%nTo follow it, run: upm ticket wait %s"
-                      .formatted(created, TicketText.stateSentence(ticket), number)));
+      print(format.render(ticket, _ -> created + " " + TicketWait.howToFollow(ticket)));
       return ExitCodes.OK;
     }
     note(created);

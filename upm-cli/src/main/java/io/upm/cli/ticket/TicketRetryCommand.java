@@ -1,5 +1,6 @@
 package io.upm.cli.ticket;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.cli.hubclient.HubClient;
 import io.upm.cli.hubclient.HubRequest;
 import io.upm.cli.support.ExitCodes;
@@ -29,8 +30,11 @@ final class TicketRetryCommand extends OneTicketCommand {
   @Override
   protected int run(HubClient hub) throws InterruptedException {
     hub.send(HubRequest.post("/runs/%s/retry", number));
+    JsonNode ticket = fetch(hub);
     return waits
-        ? TicketWait.exitCode(awaitEnd(hub, fetch(hub), wait))
-        : report("The run continues at the step that failed.", fetch(hub));
+        ? TicketWait.exitCode(awaitEnd(hub, ticket, wait))
+        : report(
+            "Ticket %d is being retried. %s".formatted(number, TicketWait.howToFollow(ticket)),
+            ticket);
   }
 }

@@ -6,6 +6,7 @@ import io.upm.cli.hubclient.HubFailure;
 import io.upm.cli.hubclient.HubRequest;
 import io.upm.cli.support.DurationConverter;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.text.Printable;
 import io.upm.cli.text.TicketText;
 import io.upm.view.DurationText;
 import io.upm.view.operation.Poller;
@@ -33,6 +34,10 @@ final class TicketWait {
 
   static boolean hasEnded(JsonNode ticket) {
     return ENDED.contains(ticket.path("state").asText());
+  }
+
+  static String howToFollow(JsonNode ticket) {
+    return "To follow it, run: upm ticket wait " + Printable.field(ticket, "number");
   }
 
   static int exitCode(JsonNode ticket) {

@@ -68,7 +68,7 @@ final class WorkflowParameters {
     while (true) {
       // The key of a map may have dots, as a label's does.
       boolean isMap =
-          !parentSchema.has("properties") && isObject(parentSchema) && parentSchema != schema;
+          !parentSchema.has("properties") && isObject(parentSchema) && !rest.equals(name);
       String[] parts = isMap ? new String[] {rest} : rest.split("\\.", 2);
       String key = isMap ? rest : fieldName(parentSchema, parts[0], name);
       JsonNode property =

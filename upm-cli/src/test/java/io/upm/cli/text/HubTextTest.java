@@ -45,6 +45,17 @@ class HubTextTest {
   }
 
   @Test
+  void saysWhichApprovalsAreMissing() {
+    ObjectNode ticket = HubSamples.ticket();
+    assertThat(TicketText.missingApprovals(ticket))
+        .isEqualTo("Rule production has 1 of 2 approvals from group dba.");
+
+    ticket.withArray("/approval/requirements/0/approvedBy").add("dave");
+    assertThat(TicketText.missingApprovals(ticket))
+        .isEqualTo("It has all approvals that it needs.");
+  }
+
+  @Test
   void showsTheLists() {
     Golden.assertMatches("hub/lists.txt", lists(HubSamples.ticket(), HubSamples.settings()));
   }

@@ -5,13 +5,13 @@ import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The process's terminal, standard input and environment variables. Tests replace it. */
-public interface Terminal {
+public interface UserTerminal {
   /** The root command, which passes the terminal on to its subcommands. */
   interface Source {
-    Terminal terminal();
+    UserTerminal terminal();
   }
 
-  static Terminal of(CommandSpec command) {
+  static UserTerminal of(CommandSpec command) {
     return ((Source) command.root().userObject()).terminal();
   }
 

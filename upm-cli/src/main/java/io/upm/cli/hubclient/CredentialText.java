@@ -3,14 +3,14 @@ package io.upm.cli.hubclient;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.InputFiles;
-import io.upm.cli.support.Terminal;
 import io.upm.cli.support.TrustedCertificates;
+import io.upm.cli.support.UserTerminal;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Reads tokens and CA certificates. No message quotes a token. */
-public final class HubSecrets {
-  private HubSecrets() {}
+public final class CredentialText {
+  private CredentialText() {}
 
   /**
    * Returns a token without the blanks and quotes that copying adds.
@@ -34,7 +34,7 @@ public final class HubSecrets {
   }
 
   /** Returns the certificates of a PEM file. A private key in the same file is left out. */
-  public static String certificates(String option, String file, Terminal terminal) {
+  public static String certificates(String option, String file, UserTerminal terminal) {
     String pem =
         Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----")
             .matcher(InputFiles.read(option, file, terminal))
