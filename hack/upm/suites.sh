@@ -73,7 +73,7 @@ declare -A SUITE_INPUTS=([scripts]=:code [pages]=":pages examples hack/upm/check
 declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [mysql]=agent/mover [postgresql]=agent/mover
   [runtime]="crds upm-api/src/test $CLUSTER_INPUTS" [cli]="crds $CLI_FIXTURES $CLUSTER_INPUTS"
   [hub]="charts/upm crds hack/console hack/nodejs.sh $CLUSTER_INPUTS" [ApiFuzzIT]=hack/upm/test-servers.sh [OidcIT]=hack/upm/test-servers.sh
-  [HubJourneyIT]=examples/etcd-plugin
+  [HubJourneyIT]=examples/etcd-plugin [HubCliIT]="upm-cli/src/main upm-cli/pom.xml"
   [authors]="$ACCEPTANCE_SOURCES/author examples/etcd-plugin examples/replicas-plugin"
   [PagesIT]=":pages plugins/*/crds plugins/*/src/main" [NewPluginIT]=docs/plugins/authors.md [EtcdExampleIT]=examples/etcd-plugin
   [PostgresDisasterRecoveryIT]="docs/operate/disaster-recovery.md examples/unpack-backup.py"

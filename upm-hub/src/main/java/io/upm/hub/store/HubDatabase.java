@@ -41,7 +41,7 @@ public final class HubDatabase implements AutoCloseable {
   private final CompletableFuture<Boolean> closing = new CompletableFuture<>();
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
-  private HubDatabase(StoreBackend backend, EncryptionKey key, ChangeFeed feed) {
+  private HubDatabase(StoreBackend backend, StoreEncryptionKey key, ChangeFeed feed) {
     this.backend = backend;
     this.store = new StoreTransactions(backend);
     this.secrets = new HubSecrets(key);
@@ -56,7 +56,7 @@ public final class HubDatabase implements AutoCloseable {
    */
   public static HubDatabase open(
       StoreSettings settings, ChangeFeed feed, Supplier<Optional<String>> reasonToStayEmpty) {
-    EncryptionKey key = settings.key();
+    StoreEncryptionKey key = settings.key();
     var database = new HubDatabase(settings.openBackend(), key, feed);
     Thread.ofPlatform().name("store").daemon().start(() -> database.run(reasonToStayEmpty));
     return database;

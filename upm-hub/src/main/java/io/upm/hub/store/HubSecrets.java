@@ -29,10 +29,10 @@ public final class HubSecrets {
   private static final int NONCE_BYTES = 12;
   private static final int TAG_BITS = 128;
 
-  private final EncryptionKey current;
-  private final Map<String, EncryptionKey> keys = new ConcurrentHashMap<>();
+  private final StoreEncryptionKey current;
+  private final Map<String, StoreEncryptionKey> keys = new ConcurrentHashMap<>();
 
-  HubSecrets(EncryptionKey current) {
+  HubSecrets(StoreEncryptionKey current) {
     this.current = current;
     keys.put(current.id(), current);
   }
@@ -71,7 +71,7 @@ public final class HubSecrets {
 
   private Optional<String> tryOpen(String sealed) {
     Matcher parts = SEALED.matcher(sealed);
-    EncryptionKey key = parts.matches() ? keys.get(parts.group(1)) : null;
+    StoreEncryptionKey key = parts.matches() ? keys.get(parts.group(1)) : null;
     if (key == null) {
       return Optional.empty();
     }
@@ -86,7 +86,7 @@ public final class HubSecrets {
     }
   }
 
-  private static Cipher cipher(int mode, EncryptionKey key, byte[] startsWithNonce)
+  private static Cipher cipher(int mode, StoreEncryptionKey key, byte[] startsWithNonce)
       throws GeneralSecurityException {
     var cipher = Cipher.getInstance("AES/GCM/NoPadding");
     cipher.init(
@@ -96,19 +96,19 @@ public final class HubSecrets {
     return cipher;
   }
 
-  List<EncryptionKey> keys() {
+  List<StoreEncryptionKey> keys() {
     return List.copyOf(keys.values());
   }
 
   void loadRestoredKeys(Handle handle) {
     handle.select("SELECT sealed_key FROM store_keys").mapTo(String.class).list().stream()
         .flatMap(sealed -> tryOpen(sealed).stream())
-        .map(EncryptionKey::new)
+        .map(StoreEncryptionKey::new)
         .forEach(key -> keys.put(key.id(), key));
   }
 
-  void storeRestoredKeys(Handle handle, List<EncryptionKey> restored) {
-    for (EncryptionKey key : restored) {
+  void storeRestoredKeys(Handle handle, List<StoreEncryptionKey> restored) {
+    for (StoreEncryptionKey key : restored) {
       handle.execute("DELETE FROM store_keys WHERE key_id = ?", key.id());
       if (!key.equals(current)) {
         handle.execute(

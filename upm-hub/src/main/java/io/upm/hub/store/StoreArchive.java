@@ -42,7 +42,7 @@ public final class StoreArchive implements AutoCloseable {
   public static StoreArchive of(StoreSettings store, Instant now) {
     var archive = new StoreArchive();
     try {
-      List<EncryptionKey> keys =
+      List<StoreEncryptionKey> keys =
           store.mysql().isPresent() ? archive.copyMysql(store) : archive.copySqlite(store);
       archive.writeInfo(now, keys);
       return archive;
@@ -52,7 +52,7 @@ public final class StoreArchive implements AutoCloseable {
     }
   }
 
-  private List<EncryptionKey> copySqlite(StoreSettings store) {
+  private List<StoreEncryptionKey> copySqlite(StoreSettings store) {
     if (!Files.exists(store.sqliteFile())) {
       throw new MaintenanceFailure(
           "The hub has no data: %s is missing.".formatted(store.sqliteFile()));
@@ -66,13 +66,13 @@ public final class StoreArchive implements AutoCloseable {
       SqliteFence.remove(handle);
       copy.migrate();
       // A hub from before encryption keys has none.
-      return Files.exists(store.directory().resolve(EncryptionKey.FILE_NAME))
+      return Files.exists(store.directory().resolve(StoreEncryptionKey.FILE_NAME))
           ? keysOf(store, handle)
           : List.of();
     }
   }
 
-  private List<EncryptionKey> copyMysql(StoreSettings store) {
+  private List<StoreEncryptionKey> copyMysql(StoreSettings store) {
     try (var copy = new SqliteBackend(file);
         StoreBackend source = store.openBackend();
         Handle from = source.openForMaintenance()) {
@@ -92,13 +92,13 @@ public final class StoreArchive implements AutoCloseable {
     }
   }
 
-  private static List<EncryptionKey> keysOf(StoreSettings store, Handle handle) {
+  private static List<StoreEncryptionKey> keysOf(StoreSettings store, Handle handle) {
     var secrets = new HubSecrets(store.key());
     secrets.loadRestoredKeys(handle);
     return secrets.keys();
   }
 
-  private void writeInfo(Instant now, List<EncryptionKey> keys) {
+  private void writeInfo(Instant now, List<StoreEncryptionKey> keys) {
     var _ =
         use(handle -> {
           handle.execute("CREATE TABLE " + INFO + " (name TEXT NOT NULL, value TEXT NOT NULL)");
@@ -145,8 +145,8 @@ public final class StoreArchive implements AutoCloseable {
     return Instant.parse(info("time").getFirst());
   }
 
-  List<EncryptionKey> keys() {
-    return info("key").stream().map(EncryptionKey::new).toList();
+  List<StoreEncryptionKey> keys() {
+    return info("key").stream().map(StoreEncryptionKey::new).toList();
   }
 
   private List<String> info(String name) {

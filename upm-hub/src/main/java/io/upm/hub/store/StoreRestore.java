@@ -46,7 +46,7 @@ public final class StoreRestore {
     }
   }
 
-  static long load(StoreArchive archive, Handle target, EncryptionKey keyOfTarget) {
+  static long load(StoreArchive archive, Handle target, StoreEncryptionKey keyOfTarget) {
     target.execute("DELETE FROM store_replicas");
     new HubSecrets(keyOfTarget).storeRestoredKeys(target, archive.keys());
     return archive.use(source -> StoreTables.replaceData(source, target));

@@ -38,9 +38,9 @@ public record StoreSettings(Path directory, Optional<Mysql> mysql) {
         .orElseGet(() -> new SqliteBackend(sqliteFile()));
   }
 
-  EncryptionKey key() {
+  StoreEncryptionKey key() {
     return mysql
-        .map(server -> EncryptionKey.read(server.keyFile()))
-        .orElseGet(() -> EncryptionKey.inDirectory(directory));
+        .map(server -> StoreEncryptionKey.read(server.keyFile()))
+        .orElseGet(() -> StoreEncryptionKey.inDirectory(directory));
   }
 }

@@ -107,9 +107,9 @@ final class TicketAccess {
         services.clock().instant());
   }
 
-  Decider deciderFor(Ticket ticket, Account account) {
+  DecidingUser deciderFor(Ticket ticket, Account account) {
     boolean sees = mayInAll(account.caller(), HubPermission.VIEW, ticket);
-    return new Decider(
+    return new DecidingUser(
         account, sees, sees && mayInAll(account.caller(), HubPermission.OWN, ticket));
   }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param approvers the enabled accounts that have the names in the ticket's approvals
  */
 record TicketStanding(
-    Ticket ticket, List<Requirement> requirements, List<Decider> approvers, Instant now) {
+    Ticket ticket, List<Requirement> requirements, List<DecidingUser> approvers, Instant now) {
   /** What a user can decide. */
   enum Decision {
     APPROVE,
@@ -158,7 +158,7 @@ record TicketStanding(
   }
 
   /** Returns the refusal of a decision; nothing if the user may make it now. */
-  Optional<ApiProblem> whyNot(Decision decision, Decider decider) {
+  Optional<ApiProblem> whyNot(Decision decision, DecidingUser decider) {
     Optional<String> barred = whyBarred(decider);
     if (barred.isPresent()) {
       return barred.map(TicketStanding::forbidden);
@@ -185,7 +185,7 @@ record TicketStanding(
   }
 
   /** Whether the user's approval, or review, could count for a requirement and is not given yet. */
-  boolean couldStillDecide(Decider decider, Requirement requirement) {
+  boolean couldStillDecide(DecidingUser decider, Requirement requirement) {
     return whyBarred(decider).isEmpty()
         && qualifies(decider, requirement)
         && !ticket.decisions().approvals().contains(decider.user());
@@ -202,7 +202,7 @@ record TicketStanding(
         : asking;
   }
 
-  private Optional<String> whyBarred(Decider decider) {
+  private Optional<String> whyBarred(DecidingUser decider) {
     return whyNotIndependent(decider)
         .or(() ->
             ticket.decisions().retriedBy().contains(decider.user())
@@ -210,7 +210,7 @@ record TicketStanding(
                 : Optional.empty());
   }
 
-  private Optional<String> whyNotIndependent(Decider decider) {
+  private Optional<String> whyNotIndependent(DecidingUser decider) {
     Ticket.User requester = ticket.request().requester();
     if (requester.id().equals(decider.user().id())
         || requester.name().equalsIgnoreCase(decider.user().name())) {
@@ -225,7 +225,7 @@ record TicketStanding(
         : Optional.of("You may not view all targets of this change, so you can't decide on it.");
   }
 
-  private boolean qualifies(Decider decider, Requirement requirement) {
+  private boolean qualifies(DecidingUser decider, Requirement requirement) {
     String group = requirement.group();
     return whyNotIndependent(decider).isEmpty()
         && (group == null
@@ -233,7 +233,7 @@ record TicketStanding(
             : decider.account().caller().groups().contains(group) && !joinedLater(decider, group));
   }
 
-  private boolean joinedLater(Decider decider, @Nullable String group) {
+  private boolean joinedLater(DecidingUser decider, @Nullable String group) {
     return group != null
         && decider
             .account()
@@ -242,7 +242,7 @@ record TicketStanding(
             .isAfter(ticket.request().created());
   }
 
-  private String describeMissingRole(Decider decider, List<Requirement> candidates) {
+  private String describeMissingRole(DecidingUser decider, List<Requirement> candidates) {
     return candidates.stream()
         .filter(one -> joinedLater(decider, one.group()))
         .findFirst()

@@ -7,7 +7,7 @@ import io.upm.hub.api.Caller;
 import io.upm.hub.fleet.FleetServices;
 
 /** A ticket as one user, who may see it, has read it. */
-record ViewedTicket(TicketTable.Stored stored, Decider viewer, TicketAccess access) {
+record ViewedTicket(TicketTable.Stored stored, DecidingUser viewer, TicketAccess access) {
   /** Reads the ticket in a request's path. */
   static ViewedTicket of(FleetServices services, ApiCall call) {
     String text = call.path("ticket").strip().replaceFirst("^#", "");

@@ -119,7 +119,7 @@ record ApplyStep(
   private static String targetOf(RunPlan.Change change) {
     return "%s on %s"
         .formatted(
-            change.action(), PlanText.nameOf(change.cluster(), change.project(), change.object()));
+            change.action(), PlanDigestText.nameOf(change.cluster(), change.project(), change.object()));
   }
 
   /** An object counts as it was in the dry run, so that a change since then is noticed. */

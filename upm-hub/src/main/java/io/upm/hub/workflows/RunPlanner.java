@@ -105,7 +105,7 @@ final class RunPlanner {
       if (apply.effect().isPresent()) {
         StepRoutes.Call call = routes.resolve(apply.request(), keepingLateReferences(scope));
         changes.add(declared(step, apply.effect().get(), call, scope));
-        lines.addAll(PlanText.ofRequest(changes.getLast(), call, secrets));
+        lines.addAll(PlanDigestText.ofRequest(changes.getLast(), call, secrets));
       } else {
         Previewed previewed = preview(step, routes.resolve(apply.request(), scope));
         previews.put(step.name(), previewed);
@@ -222,18 +222,18 @@ final class RunPlanner {
   }
 
   private List<String> linesOf(Previewed previewed) {
-    var lines = new ArrayList<>(PlanText.ofRequest(previewed.shown(), previewed.call(), secrets));
+    var lines = new ArrayList<>(PlanDigestText.ofRequest(previewed.shown(), previewed.call(), secrets));
     previewed.uids().forEach((object, uid) -> lines.add("  %s has UID %s".formatted(object, uid)));
     lines.addAll(
-        PlanText.ofWrites(previewed.preview().effects(), previewed.change().varyingFields(), secrets));
-    lines.addAll(PlanText.ofPods(previewed.forecast()));
+        PlanDigestText.ofWrites(previewed.preview().effects(), previewed.change().varyingFields(), secrets));
+    lines.addAll(PlanDigestText.ofPods(previewed.forecast()));
     return lines;
   }
 
   /** An unknown effect counts as a replacement. A new UnitSet has no Pods to replace. */
   private static boolean replacesPods(PlannedChange change, ChangePreview.Forecast forecast) {
     return ACTIONS_THAT_END_PODS.contains(change.action())
-        || PlanText.replacesPods(forecast)
+        || PlanDigestText.replacesPods(forecast)
         || change.writes().stream()
             .anyMatch(write ->
                 write.verb() == ClusterWrite.Verb.DELETE
@@ -259,7 +259,7 @@ final class RunPlanner {
       JsonNode metadata = object.path("metadata");
       if (metadata.has("uid") && !object.path("kind").asText().equals("Pod")) {
         String name =
-            PlanText.nameOf(
+            PlanDigestText.nameOf(
                 change.cluster().name(),
                 metadata.path("namespace").asText(),
                 metadata.path("name").asText());

@@ -177,7 +177,7 @@ record RunTasks(
     }
     // A restart of the runtime must not cost the approvals.
     if (!planned.knowsAllPods()
-        && run.plan().text().lines().noneMatch(PlanText.UNKNOWN_PODS::equals)) {
+        && run.plan().text().lines().noneMatch(PlanDigestText.UNKNOWN_PODS::equals)) {
       throw ApplyStep.withoutForecast();
     }
     return Optional.of(new RunOutcome.PlanChanged(planned.plan()));

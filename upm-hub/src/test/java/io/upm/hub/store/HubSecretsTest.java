@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HubSecretsTest {
-  private final HubSecrets secrets = new HubSecrets(new EncryptionKey(StoreKeys.newSecret()));
+  private final HubSecrets secrets = new HubSecrets(new StoreEncryptionKey(StoreKeys.newSecret()));
 
   @Test
   void opensWhatItHasSealed() {
@@ -28,7 +28,7 @@ class HubSecretsTest {
   @Test
   void anotherKeyOrADamagedValueIsAProblemOfThatValueOnly() {
     String sealed = secrets.seal("password");
-    String foreign = new HubSecrets(new EncryptionKey(StoreKeys.newSecret())).seal("password");
+    String foreign = new HubSecrets(new StoreEncryptionKey(StoreKeys.newSecret())).seal("password");
 
     for (String bad :
         List.of(foreign, "password", sealed + "A", sealed + "AAAA", sealed.substring(0, 30))) {
@@ -41,12 +41,12 @@ class HubSecretsTest {
 
   @Test
   void theKeyIsCreatedOnceForItsOwnerOnly(@TempDir Path folder) throws IOException {
-    assertThat(EncryptionKey.inDirectory(folder)).isEqualTo(EncryptionKey.inDirectory(folder));
+    assertThat(StoreEncryptionKey.inDirectory(folder)).isEqualTo(StoreEncryptionKey.inDirectory(folder));
     Path file = folder.resolve("hub.key");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
 
     Files.writeString(file, "short");
-    assertThatThrownBy(() -> EncryptionKey.inDirectory(folder)).hasMessageContaining("32 to 128");
+    assertThatThrownBy(() -> StoreEncryptionKey.inDirectory(folder)).hasMessageContaining("32 to 128");
   }
 }

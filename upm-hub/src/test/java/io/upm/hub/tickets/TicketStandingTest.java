@@ -22,11 +22,11 @@ class TicketStandingTest {
   private static final Requirement TWO_DBAS =
       new Requirement("dbas", 2, "dba", null, /* allowEmergency= */ true);
   private static final Ticket TICKET = TicketSamples.ticket("ada", "Restart", TicketSamples.ORDERS);
-  private static final Decider BOB = decider("id-bob", "bob", Instant.EPOCH, Instant.EPOCH);
-  private static final Decider EVE = decider("id-eve", "eve", Instant.EPOCH, Instant.EPOCH);
+  private static final DecidingUser BOB = decider("id-bob", "bob", Instant.EPOCH, Instant.EPOCH);
+  private static final DecidingUser EVE = decider("id-eve", "eve", Instant.EPOCH, Instant.EPOCH);
 
-  private static Decider decider(String id, String name, Instant provisioned, Instant joined) {
-    return new Decider(
+  private static DecidingUser decider(String id, String name, Instant provisioned, Instant joined) {
+    return new DecidingUser(
         new Account(
             id,
             new Caller(name, List.of("dba"), "session", ""),
@@ -51,23 +51,23 @@ class TicketStandingTest {
   @Test
   void proceedsExactlyIfEnoughIndependentUsersHaveApproved() {
     var random = new Random(44);
-    List<Decider> dependent =
+    List<DecidingUser> dependent =
         List.of(
             decider("id-ada", "ada", Instant.EPOCH, Instant.EPOCH),
             decider("id-recreated", "ADA", Instant.EPOCH, Instant.EPOCH),
             decider("id-ada", "renamed", Instant.EPOCH, Instant.EPOCH),
             decider("id-new", "new", LATER, Instant.EPOCH),
             decider("id-joined", "joined", Instant.EPOCH, LATER),
-            new Decider(
+            new DecidingUser(
                 decider("id-blind", "blind", Instant.EPOCH, Instant.EPOCH).account(),
                 /* seesTargets= */ false,
                 /* ownsTargets= */ false));
-    List<Decider> all = Stream.concat(dependent.stream(), Stream.of(BOB, EVE)).toList();
+    List<DecidingUser> all = Stream.concat(dependent.stream(), Stream.of(BOB, EVE)).toList();
     for (int round = 0; round < 2000; round++) {
-      List<Decider> signers =
+      List<DecidingUser> signers =
           random.ints(random.nextInt(10), 0, all.size()).mapToObj(all::get).toList();
       Ticket ticket = TICKET;
-      for (Decider signer : signers) {
+      for (DecidingUser signer : signers) {
         ticket = ticket.approvedBy(signer.user());
       }
       var standing = new TicketStanding(ticket, List.of(OWNER, TWO_DBAS), signers, LATER);

@@ -3,7 +3,7 @@ package io.upm.hub.tickets;
 import io.upm.hub.api.AccountDirectory.Account;
 
 /** An enabled account, with the rights that it has now in all targets of one ticket. */
-record Decider(Account account, boolean seesTargets, boolean ownsTargets) {
+record DecidingUser(Account account, boolean seesTargets, boolean ownsTargets) {
   Ticket.User user() {
     return Ticket.User.of(account);
   }

@@ -13,13 +13,13 @@ import java.util.HexFormat;
  *
  * @param text random characters, from which the AES key is derived
  */
-record EncryptionKey(String text) {
+record StoreEncryptionKey(String text) {
   static final String FILE_NAME = "hub.key";
 
   private static final int MIN_LENGTH = 32;
   private static final int MAX_LENGTH = 128;
 
-  static EncryptionKey read(Path file) {
+  static StoreEncryptionKey read(Path file) {
     try {
       String text = Files.readString(file).strip();
       if (!text.matches("\\p{Graph}{%d,%d}".formatted(MIN_LENGTH, MAX_LENGTH))) {
@@ -27,14 +27,14 @@ record EncryptionKey(String text) {
             "The encryption key in %s is invalid. Use %d to %d random ASCII characters."
                 .formatted(file, MIN_LENGTH, MAX_LENGTH));
       }
-      return new EncryptionKey(text);
+      return new StoreEncryptionKey(text);
     } catch (IOException e) {
       throw new UncheckedIOException("The encryption key %s can't be read.".formatted(file), e);
     }
   }
 
   /** Reads the key in a folder, and creates it first if there is none. */
-  static EncryptionKey inDirectory(Path directory) {
+  static StoreEncryptionKey inDirectory(Path directory) {
     Path file = directory.resolve(FILE_NAME);
     if (!Files.exists(file)) {
       try {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * values that a planner chooses anew each time. If the request fixes such a value, the request's
  * own line covers it. It does no I/O.
  */
-final class PlanText {
+final class PlanDigestText {
   static final String UNKNOWN_PODS = "  the effect on Pods is not known";
 
   /** Prefixes of the fields that vary by themselves, by kind. */
@@ -36,7 +36,7 @@ final class PlanText {
   private static final Set<PlanView.Fate> REPLACING =
       Set.of(PlanView.Fate.REPLACED, PlanView.Fate.HELD_BACK, PlanView.Fate.REMOVED);
 
-  private PlanText() {}
+  private PlanDigestText() {}
 
   /** Returns the lines of a change's request, target and risk. */
   static List<String> ofRequest(RunPlan.Change change, StepRoutes.Call call, RunSecrets secrets) {
