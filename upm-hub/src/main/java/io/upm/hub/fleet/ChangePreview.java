@@ -28,8 +28,7 @@ public final class ChangePreview {
    *
    * @param before an empty object for a creation, as is {@code after} for a deletion
    */
-  public record Effect(
-      ClusterWrite write, JsonNode before, JsonNode after, List<String> warnings) {
+  public record Effect(ClusterWrite write, JsonNode before, JsonNode after, List<String> warnings) {
     public List<FieldChange> fields() {
       return write.verb() == ClusterWrite.Verb.DELETE
           ? List.of()

@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
@@ -22,7 +21,10 @@ final class TicketSearch {
 
   /** Returns every {@code CLUSTER/PROJECT} that has tickets. */
   static List<String> places(Handle handle) {
-    return handle.select("SELECT DISTINCT place FROM ticket_targets ORDER BY place").mapTo(String.class).list();
+    return handle
+        .select("SELECT DISTINCT place FROM ticket_targets ORDER BY place")
+        .mapTo(String.class)
+        .list();
   }
 
   /** Selects the user's own tickets, and those whose places are all viewable. */
@@ -64,7 +66,8 @@ final class TicketSearch {
           call.query("project").isEmpty() && call.query("name").isEmpty()
               ? "EXISTS (SELECT 1 FROM ticket_targets g WHERE g.ticket_id = t.id AND %s)"
               : "t.id IN (SELECT g.ticket_id FROM ticket_targets g WHERE %s)";
-      where(condition.formatted(String.join(" AND ", target.keySet())), List.copyOf(target.values()));
+      where(
+          condition.formatted(String.join(" AND ", target.keySet())), List.copyOf(target.values()));
     }
     var filter = ListFilter.of(call, FILTER_COLUMNS.keySet().toArray(String[]::new));
     filter

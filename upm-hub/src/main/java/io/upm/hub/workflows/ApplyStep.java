@@ -58,7 +58,7 @@ record ApplyStep(
       }
     } catch (ApiProblem problem) {
       auditFailure(auditEntry, problem);
- throw problem;
+      throw problem;
     }
     return new RunOutcome.Journaled(
         new WriteJournal(
@@ -119,7 +119,8 @@ record ApplyStep(
   private static String targetOf(RunPlan.Change change) {
     return "%s on %s"
         .formatted(
-            change.action(), PlanDigestText.nameOf(change.cluster(), change.project(), change.object()));
+            change.action(),
+            PlanDigestText.nameOf(change.cluster(), change.project(), change.object()));
   }
 
   /** An object counts as it was in the dry run, so that a change since then is noticed. */
@@ -225,7 +226,9 @@ record ApplyStep(
   }
 
   private void auditFailure(long entry, ApiProblem problem) {
-    services.audit().complete(entry, new ApiProblem(problem.reason(), run.secrets().message(problem.detail())));
+    services
+        .audit()
+        .complete(entry, new ApiProblem(problem.reason(), run.secrets().message(problem.detail())));
   }
 
   private static JsonNode read(UserCluster cluster, ClusterWrite write) {

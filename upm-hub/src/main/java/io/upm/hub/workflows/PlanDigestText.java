@@ -64,11 +64,16 @@ final class PlanDigestText {
   }
 
   /** Returns the lines of the writes, sorted, since their order may depend on the primary. */
-  static List<String> ofWrites(List<ChangePreview.Effect> effects, List<String> varyingFields, RunSecrets secrets) {
- return effects.stream().flatMap(effect -> ofWrite(effect, varyingFields, secrets)).sorted().toList();
+  static List<String> ofWrites(
+      List<ChangePreview.Effect> effects, List<String> varyingFields, RunSecrets secrets) {
+    return effects.stream()
+        .flatMap(effect -> ofWrite(effect, varyingFields, secrets))
+        .sorted()
+        .toList();
   }
 
-  private static Stream<String> ofWrite(ChangePreview.Effect effect, List<String> varyingFields, RunSecrets secrets) {
+  private static Stream<String> ofWrite(
+      ChangePreview.Effect effect, List<String> varyingFields, RunSecrets secrets) {
     ClusterWrite write = effect.write();
     boolean creates = write.verb() == ClusterWrite.Verb.CREATE;
     String object =
@@ -93,7 +98,10 @@ final class PlanDigestText {
             .map(field ->
                 "%s %s: %s -> %s"
                     .formatted(
-                        object, field.path(), orNone(secrets.value(field.before())), orNone(secrets.value(field.after())))));
+                        object,
+                        field.path(),
+                        orNone(secrets.value(field.before())),
+                        orNone(secrets.value(field.after())))));
   }
 
   /** Returns the Pods that are replaced, removed or resized, without their order. */

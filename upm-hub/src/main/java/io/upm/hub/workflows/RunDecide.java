@@ -369,19 +369,31 @@ final class RunDecide {
     due = null;
   }
 
+  /**
+   * A text ends when its later step has begun, not when that is done: its write may have happened,
+   * and advice such as starting the source of a move would then be unsafe.
+   */
   private boolean hasLeftSomething(int one) {
     Workflow.Step step = run.workflow().steps().get(one);
-    Status status = steps.get(one).status();
-    // After a retry, a step that had begun is pending until the run is cleared again.
-    boolean hasBegun =
-        status == Status.DONE
-            || (step.action() instanceof Workflow.Apply
-                ? one == index && journal != null
-                : status == Status.RUNNING || (status == Status.PENDING && attempt > 1));
-    return hasBegun
+    return hasBegun(one)
         && !step.remains().isEmpty()
         && (step.remainsUntil().isEmpty()
-            || steps.get(run.workflow().indexOf(step.remainsUntil())).status() != Status.DONE);
+            || !hasTakenEffect(run.workflow().indexOf(step.remainsUntil())));
+  }
+
+  private boolean hasBegun(int one) {
+    Status status = steps.get(one).status();
+    // After a retry, a step that had begun is pending until the run is cleared again.
+    return run.workflow().steps().get(one).action() instanceof Workflow.Apply
+        ? hasTakenEffect(one)
+        : status == Status.DONE
+            || status == Status.RUNNING
+            || (status == Status.PENDING && attempt > 1);
+  }
+
+  /** Whether a step is done, or is an apply whose writes may have been sent. */
+  private boolean hasTakenEffect(int one) {
+    return steps.get(one).status() == Status.DONE || (one == index && journal != null);
   }
 
   private void report(RunState reported, String text) {

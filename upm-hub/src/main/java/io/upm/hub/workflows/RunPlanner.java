@@ -222,10 +222,12 @@ final class RunPlanner {
   }
 
   private List<String> linesOf(Previewed previewed) {
-    var lines = new ArrayList<>(PlanDigestText.ofRequest(previewed.shown(), previewed.call(), secrets));
+    var lines =
+        new ArrayList<>(PlanDigestText.ofRequest(previewed.shown(), previewed.call(), secrets));
     previewed.uids().forEach((object, uid) -> lines.add("  %s has UID %s".formatted(object, uid)));
     lines.addAll(
-        PlanDigestText.ofWrites(previewed.preview().effects(), previewed.change().varyingFields(), secrets));
+        PlanDigestText.ofWrites(
+            previewed.preview().effects(), previewed.change().varyingFields(), secrets));
     lines.addAll(PlanDigestText.ofPods(previewed.forecast()));
     return lines;
   }
@@ -276,13 +278,17 @@ final class RunPlanner {
         plan.name(),
         plan.verb(),
         plan.fields().stream()
-            .map(field -> new PlanView.FieldChange(field.path(), secrets.value(field.before()), secrets.value(field.after())))
+            .map(field ->
+                new PlanView.FieldChange(
+                    field.path(), secrets.value(field.before()), secrets.value(field.after())))
             .toList(),
         plan.problems().stream().map(secrets::text).toList(),
         plan.notes().stream().map(secrets::text).toList(),
         plan.units(),
         plan.files().stream()
-            .map(file -> new PlanView.FileChange(file.units(), file.file(), file.lines().stream().map(secrets::text).toList()))
+            .map(file ->
+                new PlanView.FileChange(
+                    file.units(), file.file(), file.lines().stream().map(secrets::text).toList()))
             .toList());
   }
 

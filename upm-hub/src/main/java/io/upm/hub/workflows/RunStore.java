@@ -142,7 +142,8 @@ record RunStore(FleetServices services, RunSupervisor supervisor, Replica replic
   Optional<Blocker> lockTargets(RunLease lease, RunPlan plan) {
     List<String> targets =
         plan.changes().stream()
-            .map(change -> PlanDigestText.nameOf(change.cluster(), change.project(), change.object()))
+            .map(change ->
+                PlanDigestText.nameOf(change.cluster(), change.project(), change.object()))
             .distinct()
             .toList();
     return fenced(

@@ -36,7 +36,9 @@ public final class BrowserTestLink implements AutoCloseable {
 
   public static BrowserTestLink start(RecordedHub hub, Path folder) {
     var started = new BrowserTestLink(hub, folder);
-    var _ = started.poller.scheduleWithFixedDelay(started::followTokenFile, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    var _ =
+        started.poller.scheduleWithFixedDelay(
+            started::followTokenFile, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
     return started;
   }
 
@@ -56,7 +58,10 @@ public final class BrowserTestLink implements AutoCloseable {
     if (link != null) {
       link.close();
     }
-    link = token.isEmpty() ? null : links.start(new MemoryLinkStore().join(hub.anonymous().origin(), token));
+    link =
+        token.isEmpty()
+            ? null
+            : links.start(new MemoryLinkStore().join(hub.anonymous().origin(), token));
   }
 
   private String readToken() {

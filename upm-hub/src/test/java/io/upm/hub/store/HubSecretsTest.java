@@ -41,12 +41,14 @@ class HubSecretsTest {
 
   @Test
   void theKeyIsCreatedOnceForItsOwnerOnly(@TempDir Path folder) throws IOException {
-    assertThat(StoreEncryptionKey.inDirectory(folder)).isEqualTo(StoreEncryptionKey.inDirectory(folder));
+    assertThat(StoreEncryptionKey.inDirectory(folder))
+        .isEqualTo(StoreEncryptionKey.inDirectory(folder));
     Path file = folder.resolve("hub.key");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
 
     Files.writeString(file, "short");
-    assertThatThrownBy(() -> StoreEncryptionKey.inDirectory(folder)).hasMessageContaining("32 to 128");
+    assertThatThrownBy(() -> StoreEncryptionKey.inDirectory(folder))
+        .hasMessageContaining("32 to 128");
   }
 }

@@ -117,8 +117,8 @@ class WebhookDeliveryTest {
   @Test
   void anotherReplicaTakesOverOnlyAfterTheLeaseAndOldEventsAreDropped() {
     comment("old");
-    database.change(handle ->
-        WebhookTable.claim(handle, "chat", "dead replica", now, Duration.ofSeconds(30)));
+    database.change(
+        handle -> WebhookTable.claim(handle, "chat", "dead replica", now, Duration.ofSeconds(30)));
     deliverAfter(Duration.ofSeconds(29));
     assertThat(attempts()).isEmpty();
 

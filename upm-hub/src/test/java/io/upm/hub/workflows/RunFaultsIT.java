@@ -172,8 +172,7 @@ class RunFaultsIT {
     if (scenario.workflow().equals("start-database")) {
       cluster
           .server()
-          .patch(
-              PlayedOperator.pathOf("shop", "units/orders-2"), "{\"spec\":{\"startup\":false}}")
+          .patch(PlayedOperator.pathOf("shop", "units/orders-2"), "{\"spec\":{\"startup\":false}}")
           .orThrow();
     }
     long ticket = hub.startApproved(scenario.workflow(), scenario.parameters());
