@@ -65,7 +65,7 @@ public final class ClusterFeatures implements HubFeatures {
     this.fleet =
         new ClusterFleet(
             new FleetCluster(settings.clusterName(), decorator.apply(gateway), feed).start());
-    this.executor = new ChangeExecutor(audit, feed);
+    this.executor = new ChangeExecutor(audit);
     this.databases = new DatabaseFeatures(fleet, engines, audit, settings.prometheusUrl());
     var services =
         new FleetServices(

@@ -5,7 +5,6 @@ import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.AuditTrail;
-import io.upm.hub.api.ChangeFeed;
 import io.upm.view.plan.Redaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +20,7 @@ public final class ChangeExecutor {
   private final AuditTrail audit;
   private volatile ChangeApprovals approvals = (_, _) -> Optional.empty();
 
-  public ChangeExecutor(AuditTrail audit, ChangeFeed feed) {
+  public ChangeExecutor(AuditTrail audit) {
     this.audit = audit;
   }
 
@@ -33,7 +32,7 @@ public final class ChangeExecutor {
   /** Previews, requests or makes the change that a request asks for. */
   ApiReply handle(ApiCall call, ChangeRequest request, PlannedChange change) {
     if (call.dryRun()) {
-      return preview(call, request, change);
+      return preview(request, change);
     }
     ChangePreview preview = check(change);
     requireAllowed(change, preview, call.query("confirm"));
@@ -54,7 +53,7 @@ public final class ChangeExecutor {
   }
 
   /** Returns what a change would do, and which approvals it would need. */
-  ApiReply preview(ApiCall call, ChangeRequest request, PlannedChange change) {
+  ApiReply preview(ChangeRequest request, PlannedChange change) {
     ChangePreview preview = ChangePreview.of(change);
     ChangeReport report = ChangeReport.of("planned", change, preview, preview.forecast(), null);
     if (preview.managedBy().isPresent()) {

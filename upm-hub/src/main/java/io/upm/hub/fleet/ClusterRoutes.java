@@ -47,7 +47,7 @@ public final class ClusterRoutes {
         path,
         translating(call ->
             executor.preview(
-                call, ChangeRequest.of(method, changePath, call), planner.plan(call))));
+                ChangeRequest.of(method, changePath, call), planner.plan(call))));
   }
 
   public void post(String path, Planner planner) {

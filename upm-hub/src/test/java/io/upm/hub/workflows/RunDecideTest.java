@@ -204,6 +204,9 @@ class RunDecideTest {
     private void checkEnding() {
       RunProgress progress = run.progress();
       assertThat(writes).noneMatch(marker -> marker.contains("never"));
+      if (writes.stream().anyMatch(marker -> marker.contains("second"))) {
+        assertThat(progress.remains()).doesNotContain("First is kept.");
+      }
       if (progress.state() == RunState.DONE) {
         assertThat(Stream.of("first", "second"))
             .allMatch(step -> writes.stream().filter(one -> one.contains(step)).count() >= 3);

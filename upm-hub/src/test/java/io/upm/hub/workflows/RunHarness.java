@@ -107,7 +107,7 @@ final class RunHarness implements AutoCloseable {
     fleet.add(new FleetCluster("remote", this::send, feed).start());
     AuditTrail audit = new InterruptedAudit(new AuditLog(database, feed, fleet, this::now));
     var engines = new EngineCatalog();
-    var clusterRoutes = new ClusterRoutes(new ApiRoutes(), new ChangeExecutor(audit, feed));
+    var clusterRoutes = new ClusterRoutes(new ApiRoutes(), new ChangeExecutor(audit));
     databases = new DatabaseFeatures(fleet, engines, audit, Optional.empty());
     databases.addTo(clusterRoutes);
     new PluginRoutes(fleet, engines).addTo(clusterRoutes);
