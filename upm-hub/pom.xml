@@ -80,6 +80,15 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <id>unused-dependencies</id>
+            <configuration>
+              <ignoredUnusedDeclaredDependencies combine.children="append">
+                <!-- Flyway finds it as a service. -->
+                <dependency>org.flywaydb:flyway-mysql</dependency>
+              </ignoredUnusedDeclaredDependencies>
+            </configuration>
+          </execution>
+          <execution>
             <id>libraries</id>
             <phase>package</phase>
             <goals><goal>copy-dependencies</goal></goals>
