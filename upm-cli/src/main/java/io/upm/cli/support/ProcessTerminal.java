@@ -15,12 +15,13 @@ public final class ProcessTerminal implements UserTerminal {
 
   @Override
   public String ask(String prompt) {
-    return Objects.requireNonNullElse(System.console().readLine("%s", prompt), "");
+    return Objects.requireNonNullElse(
+        Objects.requireNonNull(System.console()).readLine("%s", prompt), "");
   }
 
   @Override
   public String askSecret(String prompt) {
-    char[] answer = System.console().readPassword("%s", prompt);
+    char[] answer = Objects.requireNonNull(System.console()).readPassword("%s", prompt);
     return answer == null ? "" : new String(answer);
   }
 
