@@ -377,13 +377,23 @@ class MoveApiIT {
     }
 
     @Test
-    void startsTheSourceOnlyWithAConfirmationAndThenFailsTheMove() {
+    void startsTheSourceOnlyWhenTheTargetIsStoppedAndThenFailsTheMove() {
       hibernateSource();
       create("", Map.of()).ok();
       Map<String, String> start = Map.of("operation", "start");
+      eventually(() ->
+          assertProblem(
+              owner.post(ORDERS + "/operations?dryRun", start), Reason.CONFLICT, "there first"));
+      assertProblem(
+          owner.patch(ORDERS, json("{'spec':{'hibernate':false}}")),
+          Reason.CONFLICT,
+          "operation start");
 
-      assertThat(owner.post(ORDERS + "/operations?dryRun", start).text())
-          .contains("both will accept writes");
+      observe("sandbox/unitsets/orders", ",'state':'Hibernated'");
+
+      eventually(() ->
+          assertThat(owner.post(ORDERS + "/operations?dryRun", start).text())
+              .contains("both will accept writes"));
       assertProblem(
           owner.post(ORDERS + "/operations", start), Reason.CONFIRMATION_REQUIRED, "orders");
       owner.post(ORDERS + "/operations?confirm=orders", start).ok();

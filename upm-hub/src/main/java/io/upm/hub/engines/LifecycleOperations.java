@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The operations that restart, stop, start, hibernate and pause a UnitSet or one of its units. */
-record LifecycleOperations(RequestedSet set, Snapshot snapshot) {
+record LifecycleOperations(RequestedSet set, Snapshot snapshot, MovedSourceGuard moves) {
   List<SetOperation> all() {
     return List.of(restart(), stop(), start(), hibernate(), pause(), resume());
   }
@@ -128,11 +128,13 @@ record LifecycleOperations(RequestedSet set, Snapshot snapshot) {
                       command("start", target).flag("--accept-data-loss", acceptDataLoss));
           // The mark goes first, so that a move that is still running can't continue.
           MoveMark.of(set.set())
-              .ifPresent(mark ->
-                  change
-                      .write(set.patch(MoveMark.removal()))
-                      .warn(mark.startWarning(set.name()))
-                      .confirmWith(set.name()));
+              .ifPresent(mark -> {
+                moves.requireTargetStopped(mark, set.name());
+                change
+                    .write(set.patch(MoveMark.removal()))
+                    .warn(mark.startWarning(set.name()))
+                    .confirmWith(set.name());
+              });
           if (set.spec().hibernate()) {
             hibernationObstacle()
                 .or(() ->

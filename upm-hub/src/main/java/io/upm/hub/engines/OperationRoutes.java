@@ -68,10 +68,10 @@ record OperationRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
     routes.delete(OPERATIONS + "/{id}", this::cancel);
   }
 
-  private static List<SetOperation> operations(RequestedSet set, Snapshot snapshot) {
+  private List<SetOperation> operations(RequestedSet set, Snapshot snapshot) {
     return Stream.of(
             TopologyOperations.of(set, snapshot),
-            new LifecycleOperations(set, snapshot).all(),
+            new LifecycleOperations(set, snapshot, new MovedSourceGuard(sets.fleet())).all(),
             new CapacityOperations(set, snapshot).all(),
             ActionOperations.of(set, snapshot).all())
         .flatMap(List::stream)

@@ -25,6 +25,7 @@ import io.upm.link.FeedItem;
 import io.upm.link.gateway.ObjectFacts;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
+import io.upm.view.operation.MoveMark;
 import io.upm.view.operation.SetDeletion;
 import io.upm.view.operation.SetEdit;
 import io.upm.view.operation.SetRollout;
@@ -133,6 +134,14 @@ record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
           throw ApiProblem.conflict(
               "%s is the proxy of %s, which would revert this change. Change spec.proxy there."
                   .formatted(set.name(), database));
+        });
+    MoveMark.of(set.set())
+        .filter(_ -> set.spec().hibernate() && spec.has("hibernate"))
+        .filter(_ -> !spec.path("hibernate").asBoolean())
+        .ifPresent(mark -> {
+          throw ApiProblem.conflict(
+              "%s hibernates because it was moved to %s. Use the operation start, which checks that database first."
+                  .formatted(set.name(), mark.target()));
         });
     ObjectNode patch = HubJson.object().set("spec", spec);
     PlannedChange change =
