@@ -2809,6 +2809,7 @@ components:
         readyUnits: {type: integer}
         paused: {type: boolean}
         stopped: {type: string}
+        movedTo: {type: string, description: CLUSTER/PROJECT if it is the source of a move.}
     UnitStatus:
       type: object
       description: A unit.

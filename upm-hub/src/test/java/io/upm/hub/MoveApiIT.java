@@ -283,6 +283,8 @@ class MoveApiIT {
 
     @Test
     void requiresTheBucketAndItsKeyInTheTarget() {
+      assertProblem(
+          admin.get(ORDERS + CHECK.replace("sandbox", "nope")), Reason.INVALID, "no project nope");
       patch("sandbox/backupstores/west", "{'spec':{'bucket':'other'}}");
       assertRefused("no backup store for the bucket backups");
 

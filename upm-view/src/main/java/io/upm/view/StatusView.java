@@ -45,6 +45,7 @@ public record StatusView(
    * @param paused whether spec changes are paused
    * @param stopped {@code Stopped}, {@code Hibernating} or {@code Hibernated} if the user stopped
    *     the whole set; otherwise empty
+   * @param movedTo {@code CLUSTER/PROJECT} if the set is the source of a move; otherwise empty
    */
   public record Subject(
       String kind,
@@ -57,7 +58,8 @@ public record StatusView(
       int wantedUnits,
       int readyUnits,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) String stopped) {
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String stopped,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String movedTo) {
     public boolean wasStopped() {
       return !stopped.isEmpty();
     }

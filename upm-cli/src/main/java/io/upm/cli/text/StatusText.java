@@ -310,6 +310,12 @@ public final class StatusText {
 
   private List<String> stopNotice() {
     Subject set = view.subject();
+    if (set.wasStopped() && !set.movedTo().isEmpty()) {
+      return wrapped(
+          "",
+          "The UnitSet was stopped in order to move it to %s. Check that database first: both must never run at the same time."
+              .formatted(set.movedTo()));
+    }
     // A proxy is started with its database.
     return set.wasStopped() && !set.mode().equals("proxy")
         ? wrapped(

@@ -83,7 +83,18 @@ public final class RequestFields {
 
   /** Returns a version without the "v" that people put before it. */
   public Optional<String> version(String name) {
+    requireNoFraction(name);
     return text(name).map(text -> text.replaceFirst("^[vV](?=\\d)", ""));
+  }
+
+  /** Refuses a JSON number for a text, if its digits may be lost: 17.10 arrives as 17.1. */
+  public void requireNoFraction(String name) {
+    if (values.path(name).isDouble()) {
+      throw ApiProblem.invalid(
+          path(name),
+          "%s was sent as a number, which loses its trailing zeros. Put it in quotes."
+              .formatted(values.path(name).asText()));
+    }
   }
 
   public String requiredVersion(String name) {

@@ -116,6 +116,12 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
             .filter(store -> store.getSpec().bucket().equals(bucket))
             .map(store -> store.getMetadata().getName())
             .toList();
+    if (stores.isEmpty() && !cluster.cluster().projectNames().contains(project)) {
+      throw ApiProblem.invalid(
+          "targetProject",
+          "Cluster %s has no project %s. Create it first, with a backup store for the bucket %s."
+              .formatted(cluster.name(), project, bucket));
+    }
     if (stores.isEmpty()) {
       throw ApiProblem.conflict(
           "%s has no backup store for the bucket %s, through which the data moves. Create one there, with the same encryption key and a prefix of its own."

@@ -181,13 +181,13 @@ record MoveTargetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
           return Conditions.isTrue(conditions, ConditionTypes.READY)
               ? Stream.empty()
               : Stream.of(
-                  "%s %s is not ready yet. %s"
+                  "%s %s is not ready yet: %s"
                       .formatted(
                           object.getKind(),
                           object.getMetadata().getName(),
                           Conditions.find(conditions, ConditionTypes.READY)
                               .map(Condition::getMessage)
-                              .orElse(""))
+                              .orElse("it has no status"))
                       .strip());
         })
         .findFirst();

@@ -230,6 +230,7 @@ record ParameterSchema(ObjectNode json) {
   }
 
   private static Optional<String> readText(RequestFields values, String name, JsonNode schema) {
+    values.requireNoFraction(name);
     if (schema.has("enum")) {
       return values.choice(name, choices(schema));
     }

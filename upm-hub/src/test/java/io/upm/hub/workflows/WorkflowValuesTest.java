@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.hub.api.HubJson;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.fleet.ClusterWrite;
 import java.util.function.Function;
@@ -131,6 +132,12 @@ class WorkflowValuesTest {
   void namesTheParameterThatIsInvalid(String values, String message) {
     assertThatThrownBy(() -> FORM.read(yaml("{" + values + "}")))
         .hasMessageStartingWith("parameters." + message);
+  }
+
+  @Test
+  void refusesAVersionThatHasLostItsTrailingZero() {
+    assertThatThrownBy(() -> FORM.read(HubJson.object().put("name", 17.10)))
+        .hasMessageStartingWith("parameters.name: 17.1 was sent as a number");
   }
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.Conditions.DesiredCondition;
+import io.upm.api.Names;
 import io.upm.api.Reasons;
 import io.upm.api.Unit;
 import io.upm.api.UnitSetStatus;
@@ -79,10 +80,14 @@ final class SetConditions {
       return DesiredCondition.not(READY, problemReason(), describeProblems());
     }
     if (Hibernation.isComplete(view)) {
+      String target = view.set().getMetadata().getAnnotations().get(Names.ANNOTATION_MOVED_TO);
       return DesiredCondition.not(
           READY,
           Reasons.HIBERNATED,
-          "the set is hibernated; to resume it: upm start " + view.set().getMetadata().getName());
+          target == null
+              ? "the set is hibernated; to resume it: upm start "
+                  + view.set().getMetadata().getName()
+              : "the set is hibernated, because it was moved to " + target);
     }
     List<Unit> unready = view.units().stream().filter(unit -> !UnitState.isReady(unit)).toList();
     long ready = view.units().size() - unready.size();

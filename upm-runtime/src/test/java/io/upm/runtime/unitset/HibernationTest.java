@@ -3,8 +3,10 @@ package io.upm.runtime.unitset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.api.Conditions;
+import io.upm.api.Names;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,6 +48,18 @@ class HibernationTest {
     assertThat(hibernating()).hasSize(3);
     assertThat(world.set.getStatus().state()).isEqualTo("Hibernated");
     assertThat(Conditions.isTrue(world.set.getStatus().conditions(), "Progressing")).isFalse();
+  }
+
+  @Test
+  void theSourceOfAMoveNamesItsTargetInsteadOfHowToStartIt() {
+    hibernate();
+    world.set.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_MOVED_TO, "west/shop"));
+    world.run();
+
+    assertThat(
+            Conditions.find(world.set.getStatus().conditions(), "Ready").orElseThrow().getMessage())
+        .contains("moved to west/shop")
+        .doesNotContain("upm start");
   }
 
   @Test

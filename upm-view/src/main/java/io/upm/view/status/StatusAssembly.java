@@ -6,6 +6,7 @@ import io.upm.api.BackupSchedule;
 import io.upm.api.BindingStatus;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
+import io.upm.api.Names;
 import io.upm.api.ProvisionStatus;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
@@ -89,7 +90,8 @@ public final class StatusAssembly {
         spec.units(),
         status == null ? 0 : status.readyUnits(),
         spec.pause(),
-        stoppedState());
+        stoppedState(),
+        set.getMetadata().getAnnotations().getOrDefault(Names.ANNOTATION_MOVED_TO, ""));
   }
 
   /** Returns how the user has stopped the whole set; empty if it should run. */
@@ -135,7 +137,8 @@ public final class StatusAssembly {
         units.size(),
         Math.toIntExact(units.stream().filter(UnitRow::ready).count()),
         /* paused= */ false,
-        /* stopped= */ "");
+        /* stopped= */ "",
+        /* movedTo= */ "");
   }
 
   private static TopologyRow topologyRow(GenericKubernetesResource topology) {

@@ -40,6 +40,7 @@ class StatusAssemblyTest {
                 2,
                 2,
                 false,
+                "",
                 ""));
   }
 
