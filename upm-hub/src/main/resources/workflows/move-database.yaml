@@ -114,7 +114,8 @@ steps:
       storageClass: ${parameters.storageClass}
     remains: >-
       ${parameters.name} in ${parameters.cluster} has all data, and may be stopped. Unless ${parameters.name} exists in
-      ${steps.check.value.targetCluster}/${steps.check.value.targetProject}, you can resume service on the source:
+      ${steps.check.value.targetCluster}/${steps.check.value.targetProject}, you can resume service on the source. Add --emergency and
+      --reason if that can't wait for an approval:
       upm ticket create start-database --set cluster=${parameters.cluster} --set project=${parameters.project}
       --set name=${parameters.name}
     remainsUntil: create

@@ -478,10 +478,13 @@ class TicketsIT extends WithTickets {
     long number = ticketOf(scale(owner, ""));
     awaitState(number, "awaitingApproval");
     assertHas(ticket(number), "{'canDecide':true}");
+    assertProblem(decide(viewer, number, "approve"), Reason.FORBIDDEN, "owner");
     try {
       connection.cut();
       eventually(() -> assertHas(named(admin.get("/clusters"), "local"), "{'reachable':false}"));
       assertThat(owner.get("/tickets").each("number")).contains("" + number);
+      assertProblem(
+          decide(viewer, number, "approve"), Reason.CLUSTER_UNAVAILABLE, "can't be checked");
       decide(admin, number, "approve").ok();
       eventually(() -> assertThat(ticket(number).path("message").asText()).contains("unreachable"));
     } finally {

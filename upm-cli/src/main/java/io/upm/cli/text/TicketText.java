@@ -227,7 +227,9 @@ public final class TicketText {
   private static List<String> nextCommands(JsonNode ticket) {
     String number = field(ticket, "number");
     var commands = new ArrayList<String>();
-    if (!ticket.path("canDecide").asBoolean()) {
+    if (!ticket.path("canDecide").asBoolean() && ticket.path("awaitsReview").asBoolean()) {
+      commands.add("An approver must review it: upm ticket review " + number);
+    } else if (!ticket.path("canDecide").asBoolean()) {
       Optional.of(field(ticket, "whyNotDecide"))
           .filter(why -> !why.isEmpty())
           .ifPresent(commands::add);

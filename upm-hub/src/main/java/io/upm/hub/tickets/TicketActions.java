@@ -94,8 +94,7 @@ record TicketActions(FleetServices services, Runs runs, TicketHistory history) {
   private boolean tryToDecide(Caller caller, ViewedTicket viewed, NewDecision decision) {
     Ticket checked = viewed.ticket();
     viewed
-        .standing()
-        .whyNot(decision.kind(), viewed.viewer())
+        .whyNot(decision.kind())
         .ifPresent(refusal -> {
           throw refusal;
         });

@@ -114,8 +114,7 @@ record TicketRoutes(
   private Detail detailOf(ViewedTicket viewed) {
     Ticket ticket = viewed.ticket();
     TicketStanding standing = viewed.standing();
-    Optional<ApiProblem> refusal =
-        standing.awaited().flatMap(decision -> standing.whyNot(decision, viewed.viewer()));
+    Optional<ApiProblem> refusal = standing.awaited().flatMap(viewed::whyNot);
     TicketTable.StoredPlan plan =
         services.database().read(handle -> TicketTable.planOf(handle, ticket.number()));
     RunView run = runOf(viewed);

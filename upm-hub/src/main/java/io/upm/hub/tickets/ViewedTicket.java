@@ -5,6 +5,7 @@ import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.Caller;
 import io.upm.hub.fleet.FleetServices;
+import java.util.Optional;
 
 /** A ticket as one user, who may see it, has read it. */
 record ViewedTicket(TicketTable.Stored stored, DecidingUser viewer, TicketAccess access) {
@@ -42,6 +43,25 @@ record ViewedTicket(TicketTable.Stored stored, DecidingUser viewer, TicketAccess
 
   TicketStanding standing() {
     return access.standingOf(ticket());
+  }
+
+  /**
+   * Returns why the user can't make a decision. A role that can't be checked isn't reported as
+   * missing, because a client takes that for final.
+   */
+  Optional<ApiProblem> whyNot(TicketStanding.Decision decision) {
+    return standing()
+        .whyNot(decision, viewer)
+        .map(refusal ->
+            access
+                .unreachableClusterOf(ticket())
+                .filter(_ -> refusal.reason() == ApiProblem.Reason.FORBIDDEN && !mayControl())
+                .map(cluster ->
+                    new ApiProblem(
+                        ApiProblem.Reason.CLUSTER_UNAVAILABLE,
+                        "Cluster %s is unreachable, so your rights there can't be checked. Decide when it is back."
+                            .formatted(cluster)))
+                .orElse(refusal));
   }
 
   /** Whether the user may cancel and retry its run. */
