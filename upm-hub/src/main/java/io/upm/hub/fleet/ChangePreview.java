@@ -204,8 +204,22 @@ public final class ChangePreview {
     }
     var warnings = new ArrayList<>(warnings());
     warnings.addAll(missing);
+    objects.forEach(plan -> unchangedImageWarning(plan).ifPresent(warnings::add));
     objects.forEach(plan -> warnings.removeAll(plan.notes()));
     return new Forecast(objects, warnings, missing.isEmpty());
+  }
+
+  /** An image that is set without the placeholder for the version hides a new version. */
+  static Optional<String> unchangedImageWarning(ObjectPlan plan) {
+    boolean keepsAllPods =
+        !plan.units().isEmpty()
+            && plan.units().stream().allMatch(unit -> unit.fate() == PlanView.Fate.KEPT);
+    return plan.fields().stream()
+        .filter(field -> keepsAllPods && field.path().equals("spec.version"))
+        .findFirst()
+        .map(field ->
+            "No Pod is replaced, so %s keeps running its current image, although its version will read %s. Set spec.image, or change the chart's imageOverrides."
+                .formatted(plan.name(), field.after()));
   }
 
   private boolean isVisible(ObjectPlan plan) {

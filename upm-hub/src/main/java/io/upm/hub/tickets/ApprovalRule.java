@@ -37,22 +37,38 @@ record ApprovalRule(
   private static final String NAME = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?";
 
   /**
-   * The kinds of changes to clusters, so that a misspelled action doesn't silently match nothing.
+   * The actions of changes to clusters, so that a misspelled one doesn't silently match nothing.
+   * Plugins name their own operations.
    */
-  static final List<String> SUBJECTS =
+  private static final List<String> ACTIONS =
       List.of(
-          "backup",
-          "backup-policy",
-          "backup-store",
-          "database",
-          "database-user",
-          "move",
-          "operation",
-          "parameters",
-          "plugin",
-          "project",
-          "role",
-          "unitset");
+          "backup-policy.remove",
+          "backup-policy.set",
+          "backup-store.create",
+          "backup-store.delete",
+          "backup.create",
+          "backup.discard",
+          "database-user.change",
+          "database-user.create",
+          "database-user.delete",
+          "database.create",
+          "database.delete",
+          "move.*",
+          "operation.*",
+          "parameters.change",
+          "plugin.install",
+          "plugin.remove",
+          "plugin.rollback",
+          "plugin.upgrade",
+          "project.change",
+          "project.create",
+          "project.delete",
+          "role.grant",
+          "role.revoke",
+          "unitset.change",
+          "unitset.create",
+          "unitset.delete",
+          "unitset.restore");
 
   /** Reads the schema {@code ApprovalRuleSpec}. */
   static ApprovalRule read(String name, JsonNode body) {
@@ -80,12 +96,7 @@ record ApprovalRule(
             fields.labels("projectLabels"),
             readNames(fields, "clusters", NAME, "names of clusters"),
             readNames(fields, "projects", NAME, "names of projects"),
-            readNames(
-                fields,
-                "actions",
-                "\\*|(%s)\\.(\\*|[-a-z0-9_.]{1,100}\\*?)".formatted(String.join("|", SUBJECTS)),
-                "actions such as unitset.delete or operation.*, which start with one of "
-                    + String.join(", ", SUBJECTS)),
+            readActions(fields),
             fields.flag("mayLoseData").orElse(false),
             fields.flag("replacesPods").orElse(false),
             TimeWindow.read(fields, "during").orElse(null),
@@ -101,6 +112,17 @@ record ApprovalRule(
           "A rule with 0 approvals and no window has no effect. Ask for an approval, or set a window.");
     }
     return rule;
+  }
+
+  private static List<String> readActions(RequestFields fields) {
+    String allowed = "a prefix that ends with *, or one of " + String.join(", ", ACTIONS);
+    List<String> actions = readNames(fields, "actions", "\\*|[-a-z0-9_.]{1,120}\\*?", allowed);
+    for (String action : actions) {
+      if (ACTIONS.stream().noneMatch(known -> fits(known, action) || fits(action, known))) {
+        throw ApiProblem.notAllowed("actions", action, allowed);
+      }
+    }
+    return actions;
   }
 
   private static List<String> readNames(

@@ -99,6 +99,7 @@ class RequirementTest {
             "{'approvals':11}", "approvals",
             "{'approvals':1,'actions':['restart']}", "actions",
             "{'approvals':1,'actions':['unitsets.delete']}", "actions",
+            "{'approvals':1,'actions':['unitset.chnage']}", "actions",
             "{'approvals':1,'project':'shop'}", "project",
             "{'approvals':1,'projectLabels':{'env':'a b'}}", "projectLabels.env",
             "{'approvals':1,'group':'approved:shop'}", "group")
@@ -110,16 +111,19 @@ class RequirementTest {
   @Test
   void rulesCanNameEveryActionOfTheRoutes() throws IOException {
     var action =
-        Pattern.compile("(?:\\.change\\(|new PlannedChange\\(\\s*[^,]+,)\\s*\"([a-z-]+)\\.");
-    var subjects = new TreeSet<String>();
+        Pattern.compile("(?:\\.change\\(|new PlannedChange\\(\\s*[^,]+,)\\s*\"([a-z-]+\\.[a-z-]*)");
+    var actions = new TreeSet<String>();
     try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         action
             .matcher(Files.readString(file))
             .results()
-            .forEach(match -> subjects.add(match.group(1)));
+            .forEach(match -> actions.add(match.group(1)));
       }
     }
-    assertThat(subjects).contains("unitset", "role").isSubsetOf(ApprovalRule.SUBJECTS);
+    assertThat(actions)
+        .contains("unitset.change", "role.grant")
+        .allSatisfy(
+            one -> TicketSamples.rule("r", "{'approvals':1,'actions':['%s']}".formatted(one)));
   }
 }
