@@ -8,6 +8,7 @@ import io.upm.hub.store.StoreArchive;
 import io.upm.hub.store.StoreMigration;
 import io.upm.hub.store.StoreRestore;
 import io.upm.hub.store.StoreSettings;
+import io.upm.hub.tickets.RestoredTickets;
 import io.upm.hub.workflows.RestoredRuns;
 import java.io.IOException;
 import java.io.InputStream;
@@ -86,6 +87,7 @@ final class HubMaintenance {
                 AuditMaintenance.continueChain(
                     archive, restored, Intent.inHub("hub.restore", "hub", summary, ""));
                 RestoredSessions.endAll(restored);
+                RestoredTickets.skipNumbers(restored);
                 int runs = RestoredRuns.suspend(restored, time, Instant.now());
                 if (runs > 0) {
                   report.accept(

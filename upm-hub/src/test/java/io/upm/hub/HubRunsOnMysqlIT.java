@@ -13,6 +13,7 @@ import io.upm.hub.recorded.RecordedHub;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,16 @@ class HubRunsOnMysqlIT {
           HubTestClient again = restarted.signInAgain("admin");
           eventually().until(() -> again.get(run).ok().path("state").asText().equals("cancelled"));
           again.post(run + "/retry", tree("{}")).problem(Reason.CONFLICT);
+          assertThat(again.get(run).ok().path("remains")).isEmpty();
+          JsonNode later =
+              again
+                  .post(
+                      "/tickets",
+                      tree(
+                          "{'workflow':'restart','notBefore':'%s','parameters':{'cluster':'local','project':'shop','name':'orders'}}"
+                              .formatted(Instant.now().plusSeconds(3600))))
+                  .ok();
+          assertThat(later.path("number").asInt()).isGreaterThan(1000);
         }
         assertThat(generationOf(cluster)).isEqualTo(generation + 1);
         assertThat(backupsOfRuns(cluster)).hasSize(1);

@@ -3,6 +3,7 @@ package io.upm.hub;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.Names;
 import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.recorded.RecordedCluster;
 import io.upm.hub.recorded.RecordedHub;
@@ -376,6 +377,17 @@ class MoveApiIT {
                   .encodeToString(RecordedCluster.SECRET.getBytes(StandardCharsets.UTF_8)));
       assertUnchanged(() -> create("", Map.of()).ok());
       assertHas(admin.get(MOVES + "/orders").ok(), "{'done':false,'failed':false}");
+    }
+
+    @Test
+    void neverAdvisesToDeleteATargetThatCameFromThisSource() {
+      hibernateSource();
+      create("", Map.of()).ok();
+      patch(
+          "shop/unitsets/orders",
+          "{'metadata':{'annotations':{'%s':'0/1'}}}".formatted(Names.ANNOTATION_MOVED_POSITION));
+
+      assertProblem(create("", Map.of()), Reason.CONFLICT, "has already been moved");
     }
 
     @Test

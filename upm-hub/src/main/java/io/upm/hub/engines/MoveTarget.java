@@ -166,7 +166,12 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
   }
 
   private void checkName(List<String> obstacles) {
-    if (cluster.find(UnitSet.class, objects.project(), source.name()).isPresent()
+    Optional<UnitSet> existing = cluster.find(UnitSet.class, objects.project(), source.name());
+    if (existing.filter(this::cameFromSource).isPresent()) {
+      obstacles.add(
+          "%s has already been moved to %s, and may have newer writes there. Check which of the two is current before you delete one."
+              .formatted(source.name(), place()));
+    } else if (existing.isPresent()
         || !UnitSetRoutes.claimsOf(cluster, objects.project(), source.name()).isEmpty()) {
       obstacles.add(
           "%s has a database %s, or its volumes, and a move never overwrites data. Delete it with its volumes, or choose another project."
@@ -244,10 +249,13 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
   }
 
   private boolean isCopy(UnitSet set, String position) {
+    return cameFromSource(set) && recoveryTarget(set).equals(position);
+  }
+
+  private boolean cameFromSource(UnitSet set) {
     return objects
-            .origin()
-            .equals(set.getMetadata().getAnnotations().get(Names.ANNOTATION_MOVED_FROM))
-        && recoveryTarget(set).equals(position);
+        .origin()
+        .equals(set.getMetadata().getAnnotations().get(Names.ANNOTATION_MOVED_FROM));
   }
 
   /** Returns where the restore of a set ends; empty if it wasn't restored to a position. */

@@ -143,8 +143,11 @@ final class RunDecide {
       case RunOutcome.Failed failed -> draft.fail(failed.message(), failed.redo());
       case RunOutcome.Refused refused -> draft.failWrite(refused.message());
       case RunOutcome.Cancelled cancelled -> draft.cancel(cancelled.notes());
-      case RunOutcome.Abandoned abandoned ->
-          draft.end(RunState.CANCELLED, Status.CANCELLED, abandoned.message());
+      case RunOutcome.Abandoned abandoned -> {
+        draft.end(RunState.CANCELLED, Status.CANCELLED, abandoned.message());
+        // The run may have gone further than the store says, so its advice could be wrong.
+        draft.remains.clear();
+      }
     }
     return draft.decision();
   }
