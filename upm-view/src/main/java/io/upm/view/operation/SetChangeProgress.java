@@ -82,7 +82,13 @@ public final class SetChangeProgress {
     }
     if (set.getSpec().hibernate() || units.stream().anyMatch(unit -> !unit.getSpec().running())) {
       return Optional.of(
-          "%s has stopped units. To complete the change, run: upm start %s".formatted(name, where));
+          MoveMark.of(set)
+              .map(mark ->
+                  "%s was stopped in order to move it to %s. Check the database there."
+                      .formatted(name, mark.target()))
+              .orElse(
+                  "%s has stopped units. To complete the change, run: upm start %s"
+                      .formatted(name, where)));
     }
     return strategy.onDelete() || strategy.partition() > 0
         ? Optional.of(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.Names;
 import io.upm.api.StorageSpec;
 import io.upm.api.UnitSet;
 import io.upm.view.Snapshot;
@@ -12,6 +13,7 @@ import io.upm.view.Snapshots;
 import io.upm.view.ViewException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SetChangeProgressTest {
@@ -37,6 +39,19 @@ class SetChangeProgressTest {
             .build());
 
     assertThat(SetChangeProgress.isDone(snapshot)).isFalse();
+  }
+
+  @Test
+  void neverAdvisesToStartTheSourceOfAMove() {
+    UnitSet set = Snapshots.healthy().set().orElseThrow();
+    set.setSpec(set.getSpec().toBuilder().hibernate(true).build());
+    assertThat(SetChangeProgress.holdsChanges(set, List.of()).orElseThrow()).contains("upm start");
+
+    set.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_MOVED_TO, "west/shop"));
+
+    assertThat(SetChangeProgress.holdsChanges(set, List.of()).orElseThrow())
+        .contains("west/shop")
+        .doesNotContain("upm start");
   }
 
   @Test
