@@ -104,7 +104,7 @@ async function measureCuts() {
     const [deleted, failed] = [2 * round, 2 * round + 1].map((number) => `${unitSetsIn(projectOf(number))}/db-${number}`);
     const condition = { type: 'Ready', status: 'False', reason: 'Benchmark', message: `Cut ${round}.`, lastTransitionTime: new Date().toISOString() };
     await fleet('PATCH', deleted, { metadata: { finalizers: null } });
-    await fleet('DELETE', deleted, {});
+    await fleet('DELETE', deleted);
     await fleet('PATCH', `${failed}/status`, { status: { state: 'Degraded', conditions: [condition] } });
     const expected = await rowsInCluster();
     await sleep(2300 * round);

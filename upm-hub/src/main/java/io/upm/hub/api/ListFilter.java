@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The parameter {@code filter} of a list, in lower case.
@@ -43,8 +42,21 @@ public record ListFilter(List<String> words, Map<String, List<String>> terms) {
   }
 
   public boolean isFoundIn(String... texts) {
-    return words.stream()
-        .allMatch(word ->
-            Stream.of(texts).anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(word)));
+    for (String word : words) {
+      if (!isInAny(word, texts)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** This runs for each of thousands of rows, so it creates no stream. */
+  private static boolean isInAny(String word, String... texts) {
+    for (String text : texts) {
+      if (text.toLowerCase(Locale.ROOT).contains(word)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

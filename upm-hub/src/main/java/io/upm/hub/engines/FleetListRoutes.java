@@ -58,24 +58,27 @@ record FleetListRoutes(ClusterFleet fleet, SetStatusReader statuses) {
     routes.get("/problems", this::problems);
   }
 
-  private List<UnitSetRow> visibleRows(List<FleetCluster> clusters, Caller caller) {
+  /** The rows are created one at a time, so that a large fleet doesn't fill the heap for a page. */
+  private Stream<UnitSetRow> visibleRows(List<FleetCluster> clusters, Caller caller) {
+    record Visible(FleetCluster cluster, Set<String> projects) {}
     Instant now = Instant.now();
     return ClusterFleet.inParallel(
             clusters,
-            cluster -> {
-              Set<String> projects =
-                  Set.copyOf(
-                      cluster
-                          .reviews()
-                          .projectsWith(caller, HubPermission.VIEW, cluster.projectNames()));
-              return cluster.sets().entrySet().stream()
-                  .filter(entry -> projects.contains(FleetCluster.namespaceOf(entry.getKey())))
-                  .map(entry -> UnitSetRow.of(cluster, entry.getKey(), entry.getValue(), now))
-                  .toList();
-            })
+            cluster ->
+                new Visible(
+                    cluster,
+                    Set.copyOf(
+                        cluster
+                            .reviews()
+                            .projectsWith(caller, HubPermission.VIEW, cluster.projectNames()))))
         .stream()
-        .flatMap(List::stream)
-        .toList();
+        .filter(visible -> !visible.projects().isEmpty())
+        .flatMap(visible ->
+            visible.cluster().sets().entrySet().stream()
+                .filter(
+                    entry -> visible.projects().contains(FleetCluster.namespaceOf(entry.getKey())))
+                .map(entry ->
+                    UnitSetRow.of(visible.cluster(), entry.getKey(), entry.getValue(), now)));
   }
 
   private ApiReply list(ApiCall call) {
@@ -88,23 +91,21 @@ record FleetListRoutes(ClusterFleet fleet, SetStatusReader statuses) {
                 "filter", value, Stream.of(SetHealth.values()).map(SetHealth::text).toList()));
     List<FleetCluster> clusters =
         fleet.all().stream().filter(cluster -> filter.allows("cluster", cluster.name())).toList();
-    List<UnitSetRow> matching =
-        visibleRows(clusters, call.caller()).stream().filter(row -> row.matches(filter)).toList();
+    Stream<UnitSetRow> matching =
+        visibleRows(clusters, call.caller()).filter(row -> row.matches(filter));
     return ApiReply.ok(
-        ListPage.of(UnitSetRow.sorted(matching, call.query("sort").orElse("health")), call));
+        ListPage.of(matching, UnitSetOrder.of(call.query("sort").orElse("health")), call));
   }
 
   private ApiReply problems(ApiCall call) {
-    List<UnitSetRow> rows = visibleRows(fleet.all(), call.caller());
+    List<UnitSetRow> rows = visibleRows(fleet.all(), call.caller()).toList();
     var counts = new LinkedHashMap<String, Long>();
     Stream.of(SetHealth.values())
         .forEach(health ->
             counts.put(health.text(), rows.stream().filter(row -> row.health() == health).count()));
     ListPage<UnitSetRow> page =
         ListPage.of(
-            UnitSetRow.sorted(
-                rows.stream().filter(row -> row.health().isProblem()).toList(), "health"),
-            call);
+            rows.stream().filter(row -> row.health().isProblem()), UnitSetOrder.of("health"), call);
     Set<String> withBackups =
         fleet.all().stream()
             .flatMap(cluster -> cluster.engines().values().stream())
