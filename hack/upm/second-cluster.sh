@@ -1,4 +1,5 @@
 # shellcheck shell=bash
+# shellcheck disable=SC2030,SC2031 # in_second changes UPM_CLUSTER only for its command
 # "./upm up --clusters 2": a second cluster, whose link connects it to the hub in the first, and a database to move between them.
 
 CLUSTERS=1
