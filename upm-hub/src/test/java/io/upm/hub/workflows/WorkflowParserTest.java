@@ -42,7 +42,7 @@ class WorkflowParserTest {
                     .name())
             .isEqualTo(name));
     String manual = Files.readString(Path.of("../docs/hub/workflows.md"));
-    assertThat(kinds(parse(manual.split("```(yaml)?", -1)[1])))
+    assertThat(kinds(parse(manual.split("```(yml)?", -1)[1])))
         .containsExactly("plan", "approve", "waitUntil", "apply", "await", "apply", "await");
   }
 
