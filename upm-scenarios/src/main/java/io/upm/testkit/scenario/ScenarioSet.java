@@ -269,10 +269,13 @@ public final class ScenarioSet {
         "status mentions \"%s\"".formatted(words), () -> problemWith(words).orElseThrow());
   }
 
+  /** Ignores line breaks, and the list of connection Secrets, which a healthy set has too. */
   Optional<String> problemWith(String words) {
     return Optional.of(run.engine.status(this))
         .filter(status -> status.exitCode() != 0)
         .map(CommandResult::output)
+        .map(text -> text.replaceAll("(?m)^Connection Secrets:.*$", ""))
+        .map(text -> text.replaceAll("\\s+", " "))
         .filter(text -> text.contains(words));
   }
 
