@@ -61,12 +61,12 @@ public final class CutLog implements AgentAction<CutLog.Parameters> {
     this.clock = clock;
   }
 
-  /** The engine is normally down. If it is running, it must not be stopped for this action. */
   @Override
   public boolean internal() {
     return true;
   }
 
+  /** The engine is normally down. If it is running, it must not be stopped for this action. */
   @Override
   public ActionDescriptor<Parameters> descriptor() {
     return new ActionDescriptor<>(NAME, Parameters.class, true, Engine.ANY, false);

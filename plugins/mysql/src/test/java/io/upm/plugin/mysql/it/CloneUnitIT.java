@@ -53,7 +53,7 @@ class CloneUnitIT {
       donor.run("CREATE TABLE shop.t (n INT PRIMARY KEY, what TEXT)");
       donor.run("INSERT INTO shop.t VALUES (1, 'naïve 🦆')");
       // A copy holds what its donor follows.
-      donor.run("CHANGE REPLICATION SOURCE TO SOURCE_HOST = '192.0.2.1', SOURCE_USER = 'nobody'");
+      donor.run("CHANGE REPLICATION SOURCE TO SOURCE_HOST = '127.0.0.2', SOURCE_USER = 'nobody'");
       assertThatThrownBy(() -> ReplicaBackups.backUp(unit, new FolderStore(unit.box()), null))
           .hasMessageStartingWith("unit db-1 has no transactions and isn't connected to a source");
       unit.stop();

@@ -42,7 +42,7 @@ class GtidPurgeIT {
       assertThat(executed(unit)).isEqualTo(second.values().get("gtidExecuted"));
 
       unit.run(
-          "CHANGE REPLICATION SOURCE TO SOURCE_HOST = '192.0.2.1', SOURCE_USER = 'nobody',"
+          "CHANGE REPLICATION SOURCE TO SOURCE_HOST = '127.0.0.2', SOURCE_USER = 'nobody',"
               + " SOURCE_AUTO_POSITION = 1");
       unit.run("START REPLICA IO_THREAD");
       assertThatThrownBy(() -> run(unit, MORE + ":8"))

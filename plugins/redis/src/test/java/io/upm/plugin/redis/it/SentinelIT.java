@@ -116,12 +116,12 @@ final class SentinelIT {
 
   /** Sentinels that find it before UPM does must not take it for another server. */
   private static void keepsAnnouncement(RedisLoop loop, RedisUnit replica) {
-    replica.call("CONFIG", "SET", "replica-announce-ip", "192.0.2.7");
+    replica.call("CONFIG", "SET", "replica-announce-ip", "127.0.0.7");
     replica.call("CONFIG", "REWRITE");
     replica.probe();
     replica.crash();
     replica.restart();
-    assertThat(replica.call("CONFIG", "GET", "replica-announce-ip")).contains("192.0.2.7");
+    assertThat(replica.call("CONFIG", "GET", "replica-announce-ip")).contains("127.0.0.7");
     loop.settle();
   }
 
