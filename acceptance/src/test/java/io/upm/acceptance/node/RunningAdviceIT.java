@@ -174,9 +174,21 @@ class RunningAdviceIT {
 
     assertThat(set.ask("SETRANGE", "large", "300000000", "x")).isEqualTo("300000001");
     set.change("{\"resources\": {\"limits\": {\"memory\": \"256Mi\"}}}");
-    upm.await(set.name(), remedy("MEMORY", "ended ")).edit("s/memory: 256Mi/memory: 640Mi/");
+    awaitOutOfMemory(set).edit("s/memory: 256Mi/memory: 640Mi/");
     upm.awaitWell(set.name());
     assertThat(set.ask("STRLEN", "large")).isEqualTo("300000001");
+  }
+
+  /** Depending on the node's cgroups, the kernel kills the engine alone or its whole container. */
+  private Advised.Line awaitOutOfMemory(SmallRedis set) {
+    List<String> causes = List.of("ended by signal 9", "OOMKilled");
+    return upm.await(
+        set.name(),
+        causes,
+        status ->
+            causes.stream()
+                .flatMap(cause -> remedy("MEMORY", cause).in(status).stream())
+                .findFirst());
   }
 
   private void pair() {
@@ -202,7 +214,7 @@ class RunningAdviceIT {
     Advised.shell("upm unfence pair-0 -n " + cluster.namespace, "");
     // The set hands the writes over by itself now, and the command is not to race with it.
     cluster.await("pair-1 is removed", () -> cluster.find("Unit", "pair-1").isEmpty());
-    assertThat(advice.type("upm switchover")).contains("pair-0 is the primary");
+    assertThat(advice.type("upm switchover")).containsPattern("pair-0 is (already )?the primary");
     upm.awaitWell(set.name());
     DataSafety.verify(
         "the acknowledged key is there",
