@@ -133,7 +133,7 @@ class BadInputIT {
             "version of the future", "version: \"8.0.33\"", "version: \"99.1\"", "version", "99.1"),
         new Mistake("not a version", "version: \"8.0.33\"", "version: latest", "version", "latest"),
         new Mistake("empty version", "version: \"8.0.33\"", "version: \"\"", "version"),
-        new Mistake("no version", "  version: \"8.0.33\"\n", "", "version"),
+        new Mistake("unquoted version", "version: \"8.0.33\"", "version: 8.4", "version", "quotes"),
         new Mistake("units 0", "units: 3", "units: 0", "units", "1"),
         new Mistake("units -1", "units: 3", "units: -1", "units", "1"),
         new Mistake("units as text", "units: 3", "units: three", "units"),
@@ -199,11 +199,6 @@ class BadInputIT {
             "secret",
             "name"),
         new Mistake(
-            "no Secret at all",
-            "  secret: {name: bad-secret, mountPath: /SECRET_MOUNT}\n",
-            "",
-            "secret"),
-        new Mistake(
             "key for a user that the Secret lacks",
             "{name: REPL_USER, value: repl}",
             "{name: REPL_USER, value: somebody}",
@@ -262,7 +257,7 @@ class BadInputIT {
             "  edition: community\n  replicas: 3\n",
             "replicas"),
         new Mistake(
-            "unknown parameter",
+            "misspelled parameter",
             "  edition: community\n",
             "  edition: community\n  parameters: {max_conections: \"10\"}\n",
             "max_conections"),

@@ -42,7 +42,7 @@ class KilledChangesIT {
         killAfter(round, cluster);
         awaitValue(cluster, database, "max_connections", connections);
         if (round % 3 == 2) {
-          want(cluster, Map.of("max_connections", "7", "optimizer_switch", "no_such=on"));
+          want(cluster, Map.of("max_connections", "17", "optimizer_switch", "no_such=on"));
           killAfter(round, cluster);
           cluster.await("it is refused", () -> "Refused".equals(reason(cluster)));
           awaitValue(cluster, database, "max_connections", connections);

@@ -202,7 +202,9 @@ class ReplicatedSetIT {
     } finally {
       killing.set(false);
     }
-    assertThat(serviceNames()).doesNotContain(SET + "-3-svc", SET + "-4-svc");
+    cluster.await(
+        "surplus Services gone",
+        () -> serviceNames().stream().noneMatch(Set.of(SET + "-3-svc", SET + "-4-svc")::contains));
   }
 
   /** There, and back: each time by what a user edits in the topology. */
