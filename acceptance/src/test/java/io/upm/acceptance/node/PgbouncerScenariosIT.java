@@ -8,8 +8,6 @@ import static io.upm.acceptance.node.ProxiedSet.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -152,7 +150,6 @@ class PgbouncerScenariosIT extends ProxyScenarios {
   void bothSidesUseTlsAndABadCipherIsRolledBack(@TempDir Path folder) throws Exception {
     createCertificate(folder);
     useCertificate();
-    awaitOwnCertificate();
     set.setProxyField(
         "parameters",
         Map.of(
@@ -184,22 +181,6 @@ class PgbouncerScenariosIT extends ProxyScenarios {
     assertThat(answers(verified)).isTrue();
     set.setProxyField("parameters", Map.of());
     awaitLoginsAtAllUnits();
-  }
-
-  /** The Pods mount UPM's default certificate at the same path until they are replaced. */
-  private void awaitOwnCertificate() {
-    cluster.await(
-        "all units mount the Secret tls",
-        () ->
-            cluster.list("Unit").stream()
-                .map(unit -> cluster.pod(unit.getMetadata().getName()).orElse(null))
-                .allMatch(pod -> pod != null && mountsOwnSecret(pod) && Readiness.isPodReady(pod)));
-    set.awaitHealthy();
-  }
-
-  private static boolean mountsOwnSecret(Pod pod) {
-    return pod.getSpec().getVolumes().stream()
-        .anyMatch(one -> one.getSecret() != null && "tls".equals(one.getSecret().getSecretName()));
   }
 
   private String file(String pod, String name) {

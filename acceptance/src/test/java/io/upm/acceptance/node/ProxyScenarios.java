@@ -8,6 +8,7 @@ import static io.upm.acceptance.node.ProxiedSet.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.upm.testkit.engine.TestCertificate;
 import java.nio.file.Files;
@@ -275,10 +276,13 @@ abstract class ProxyScenarios {
         () ->
             cluster.list("Unit").stream()
                 .map(unit -> cluster.pod(unit.getMetadata().getName()).orElse(null))
-                .allMatch(pod ->
-                    pod != null
-                        && pod.getSpec().toString().contains("/CERT_MOUNT")
-                        && Readiness.isPodReady(pod)));
+                .allMatch(pod -> pod != null && mountsOwnSecret(pod) && Readiness.isPodReady(pod)));
     set.awaitHealthy();
+  }
+
+  /** Until it is replaced, a Pod mounts UPM's default certificate at the same path. */
+  private static boolean mountsOwnSecret(Pod pod) {
+    return pod.getSpec().getVolumes().stream()
+        .anyMatch(one -> one.getSecret() != null && "tls".equals(one.getSecret().getSecretName()));
   }
 }
