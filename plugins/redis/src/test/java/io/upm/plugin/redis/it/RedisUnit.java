@@ -53,6 +53,12 @@ final class RedisUnit implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Duration ANSWER = Duration.ofSeconds(20);
 
+  /**
+   * RequiredTlsIT, which runs in parallel, forwards the usual TLS port on the loopback address. The
+   * plugin tries that port while its own server is down, and would reach that test's server.
+   */
+  static final int TLS_PORT = 6390;
+
   private final EngineBox box;
   private final Instance instance;
   private final EngineLifecycle lifecycle;
@@ -71,7 +77,10 @@ final class RedisUnit implements AutoCloseable {
 
   /** A container without a server in it yet. */
   static RedisUnit make(String image, String mode, int ordinal) {
-    return make(image, RedisInstances.anInstance().mode(mode).ordinal(ordinal), new RedisPlugin());
+    return make(
+        image,
+        RedisInstances.anInstance().mode(mode).ordinal(ordinal).tlsPort(TLS_PORT),
+        new RedisPlugin());
   }
 
   /** A Sentinel of its own for the RedisReplication {@code db}; it runs, and knows nothing. */

@@ -58,13 +58,12 @@ final class TlsIT {
 
       TestCertificate renewed = TestCertificate.make(folder);
       RedisUnit unit = units.getFirst();
-      assertThat(certificate.isShownAt(unit.box().address(), RedisEngine.TLS.number())).isTrue();
+      assertThat(certificate.isShownAt(unit.box().address(), RedisUnit.TLS_PORT)).isTrue();
       renewed.write(unit.certificates());
       await()
           .atMost(RedisUnit.PATIENCE)
           .until(() ->
-              unit.probe().ready()
-                  && renewed.isShownAt(unit.box().address(), RedisEngine.TLS.number()));
+              unit.probe().ready() && renewed.isShownAt(unit.box().address(), RedisUnit.TLS_PORT));
     } finally {
       units.forEach(RedisUnit::close);
     }
@@ -99,14 +98,14 @@ final class TlsIT {
           String.valueOf(RedisEngine.busPort(units.getFirst().instance())));
 
       boolean knowsBoth = LocalImages.version(image).atLeast("7.2");
-      int port = knowsBoth ? RedisEngine.TLS.number() : owner.endpoint().port();
+      int port = knowsBoth ? RedisUnit.TLS_PORT : owner.endpoint().port();
       await()
           .atMost(RedisUnit.PATIENCE)
           .untilAsserted(() ->
               assertThat(
                       TestCertificate.ask(
                           units.getFirst().box().address(),
-                          RedisEngine.TLS.number(),
+                          RedisUnit.TLS_PORT,
                           List.of("AUTH app", "GET a")))
                   .isEqualTo("-MOVED 15495 db-1.example:" + port));
     } finally {
@@ -121,6 +120,6 @@ final class TlsIT {
   }
 
   private static boolean encrypts(RedisUnit unit) {
-    return unit.call("INFO", "replication").contains("master_port:" + RedisEngine.TLS.number());
+    return unit.call("INFO", "replication").contains("master_port:" + RedisUnit.TLS_PORT);
   }
 }
