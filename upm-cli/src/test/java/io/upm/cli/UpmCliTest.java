@@ -2,11 +2,16 @@ package io.upm.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +105,46 @@ class UpmCliTest {
     assertThat(err.toString())
         .contains("--context: the kubeconfig has no context \"two\". Available contexts: one");
     assertThat(execute("get", "--kubeconfig", file.toString(), "--context", "one")).isEqualTo(4);
+  }
+
+  @Test
+  void requestsImpersonateTheUserThatTheKubeconfigNames(@TempDir Path folder) throws IOException {
+    var requests = new CopyOnWriteArrayList<Headers>();
+    var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          requests.add(exchange.getRequestHeaders());
+          exchange.sendResponseHeaders(403, -1);
+          exchange.close();
+        });
+    server.start();
+    Path file =
+        Files.writeString(
+            folder.resolve("config"),
+            """
+            apiVersion: v1
+            kind: Config
+            current-context: one
+            contexts: [{name: one, context: {cluster: c, user: limited}}]
+            clusters: [{name: c, cluster: {server: "http://127.0.0.1:%d"}}]
+            users:
+            - {name: other, user: {as: nobody}}
+            - {name: limited, user: {as: viewer, as-groups: [dba, staff]}}
+            """
+                .formatted(server.getAddress().getPort()));
+    try {
+      assertThat(execute("get", "--kubeconfig", file.toString())).isNotZero();
+    } finally {
+      server.stop(0);
+    }
+
+    assertThat(requests)
+        .isNotEmpty()
+        .allSatisfy(headers -> {
+          assertThat(headers.get("Impersonate-User")).containsExactly("viewer");
+          assertThat(headers.get("Impersonate-Group")).containsExactly("dba", "staff");
+        });
   }
 
   @Test

@@ -1,13 +1,17 @@
 package io.upm.cli.support;
 
+import io.fabric8.kubernetes.api.model.NamedAuthInfo;
 import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -39,7 +43,7 @@ public final class Connection {
    */
   public KubernetesClient open() {
     var config =
-        new ConfigBuilder(config())
+        new ConfigBuilder(withImpersonation(config()))
             .withConnectionTimeout(5_000)
             .withRequestTimeout(10_000)
             .withRequestRetryBackoffLimit(1)
@@ -70,6 +74,29 @@ public final class Connection {
           "--kubeconfig: file %s doesn't exist or is not readable".formatted(kubeconfig));
     }
     return requireContext(Config.fromKubeconfig(context, kubeconfig.toFile()));
+  }
+
+  /**
+   * Applies the fields {@code as}, {@code as-groups} and {@code as-user-extra} of the context's
+   * user. The client library ignores them, so commands would have more rights than kubectl has.
+   */
+  private static Config withImpersonation(Config config) {
+    NamedContext current = config.getCurrentContext();
+    File file = config.getFileWithAuthInfo();
+    if (current == null || current.getContext() == null || file == null) {
+      return config;
+    }
+    KubeConfigUtils.parseConfig(file).getUsers().stream()
+        .filter(user -> Objects.equals(user.getName(), current.getContext().getUser()))
+        .map(NamedAuthInfo::getUser)
+        .filter(user -> user != null && user.getAs() != null)
+        .findFirst()
+        .ifPresent(user -> {
+          config.setImpersonateUsername(user.getAs());
+          config.setImpersonateGroups(user.getAsGroups().toArray(String[]::new));
+          config.setImpersonateExtras(user.getAsUserExtra());
+        });
+    return config;
   }
 
   /** Rejects an unknown context, which would otherwise silently select another cluster. */
