@@ -9,7 +9,7 @@ import org.jdbi.v3.core.Handle;
  */
 record TicketHistory(Optional<URI> publicUrl) {
   /**
-   * @param locked by this transaction, anew for each event
+   * @param locked by this transaction, again for each event
    */
   void record(Handle transaction, TicketTable.Stored locked, Ticket changed, TicketEvent event) {
     Ticket ticket = changed.updatedAt(event.time());

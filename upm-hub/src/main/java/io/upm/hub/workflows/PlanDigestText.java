@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * Writes the lines that an approval covers. They change if the effect changes, and don't while only
  * time passes. So they have no summaries, which may name the current primary, and none of the
- * values that a planner chooses anew each time. If the request fixes such a value, the request's
+ * values that a planner chooses again each time. If the request fixes such a value, the request's
  * own line covers it. It does no I/O.
  */
 final class PlanDigestText {

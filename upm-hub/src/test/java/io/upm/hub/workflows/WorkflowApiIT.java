@@ -21,8 +21,7 @@ class WorkflowApiIT {
 
   @Test
   void aSavedWorkflowRunsOnAfterItsReplicaIsKilled(@TempDir Path folder) throws Exception {
-    String source =
-        Files.readString(Path.of("../docs/hub/workflows.md")).split("```(yml)?", -1)[1];
+    String source = Files.readString(Path.of("../docs/hub/workflows.md")).split("```(yml)?", -1)[1];
     try (RecordedCluster cluster = RecordedCluster.open();
         RecordedHub first = RecordedHub.start(cluster, folder)) {
       var operator = new PlayedOperator(cluster.server());
