@@ -143,7 +143,7 @@ needs_second_cluster() { runs_on_nodes "$1" && has_tag "${1#*/}" two-clusters; }
 
 needs_hub_mysql() { [[ $1 =~ ^hub/(HubMysql|HubMigration|HubRunsOnMysql)IT$ ]]; }
 
-needs_browser() { [[ $1 == hub/ConsoleIT ]] || { runs_on_nodes "$1" && has_tag "${1#*/}" hub; }; }
+needs_browser() { [[ $1 == hub/Console*IT ]] || { runs_on_nodes "$1" && has_tag "${1#*/}" hub; }; }
 
 runs_on_nodes() { [[ $1 == nodes/* || $1 == alone/* ]]; }
 
