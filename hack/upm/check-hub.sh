@@ -110,6 +110,7 @@ check "… but not the hub's other integration tests" not_says " hub/OidcIT " ec
 check "tests on nodes don't install the hub" not_says load_hub steps_of_tests smoke
 check "… unless they need it" says " load_hub " steps_of_tests HubJourneyIT
 check "the console's browser tests get a browser" says " browser " steps_of_tests ConsoleIT
+check "… also those of the tickets" says " browser " steps_of_tests ConsoleTicketsIT
 check "… and the hub's unit tests don't" not_says " browser " steps_of_tests HubApiIT
 check "a change in the console runs its browser tests" chooses upm-hub/console/package.json hub/ConsoleIT
 check "… and the journey on nodes" says /HubJourneyIT chosen_by upm-hub/console/package.json
