@@ -58,6 +58,10 @@ async function screenshot(page: Page, name: string) {
   await page.screenshot({ path: join(folder, `${name}.png`), fullPage, animations: 'disabled', caret: 'initial' });
 }
 
+// Chromium aborts its requests when a network interface of this machine changes, which happens whenever another suite
+// starts a container. The page has to recover from that, as it does from a refused request.
+const TOLERATED_ERRORS = /status of 4\d\d|net::ERR_NETWORK_CHANGED/;
+
 /**
  * Opens a page of the console in a fresh profile, signed out if the account is null. The page closes with the test,
  * which fails if there was a console error, an uncaught exception or a violation of the content security policy.
@@ -95,7 +99,7 @@ export async function openAs(
   let lastText = '';
   onTestFailed(() => console.log(`The page showed:\n${lastText}`));
   onTestFinished(async ({ task }) => {
-    const unexpected = errors.filter((text) => !/status of 4\d\d/.test(text) && !expectedErrors?.test(text));
+    const unexpected = errors.filter((text) => !TOLERATED_ERRORS.test(text) && !expectedErrors?.test(text));
     if (task.result?.state === 'fail') {
       lastText = (await page.locator('body').innerText()).replace(/\s+/g, ' ').slice(0, 2000);
       await screenshot(page, `failed-${task.name.replace(/\W+/g, '-')}`);
