@@ -89,17 +89,7 @@ class UpmCliTest {
 
   @Test
   void aContextThatIsNotThereLeadsToNoOtherCluster(@TempDir Path folder) throws IOException {
-    Path file =
-        Files.writeString(
-            folder.resolve("config"),
-            """
-            apiVersion: v1
-            kind: Config
-            current-context: one
-            contexts: [{name: one, context: {cluster: c, user: u}}]
-            clusters: [{name: c, cluster: {server: "http://127.0.0.1:1"}}]
-            users: [{name: u, user: {}}]
-            """);
+    Path file = Kubeconfigs.unreachable(folder);
 
     assertThat(execute("get", "--kubeconfig", file.toString(), "--context", "two")).isEqualTo(2);
     assertThat(err.toString())
@@ -157,14 +147,7 @@ class UpmCliTest {
   void aSyntaxErrorInAManifestNeedsNoCluster(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("a.yaml"), "metadata:\n\tname: a\n");
 
-    Path config =
-        Files.writeString(
-            folder.resolve("config"),
-            """
-            current-context: one
-            contexts: [{name: one, context: {cluster: c}}]
-            clusters: [{name: c, cluster: {server: "http://127.0.0.1:1"}}]
-            """);
+    Path config = Kubeconfigs.unreachable(folder);
 
     assertThat(execute("plan", "-f", file.toString(), "--kubeconfig", config.toString()))
         .isEqualTo(1);

@@ -2,6 +2,7 @@ package io.upm.cli.author;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.cli.Kubeconfigs;
 import io.upm.cli.UpmCli;
 import io.upm.host.archive.PluginArchive;
 import io.upm.runtime.engine.ToyZip;
@@ -180,17 +181,7 @@ class PluginAuthorTest {
   @Test
   void nothingIsBuiltForNoCluster() throws IOException {
     Path project = project("1.0.0");
-    Path nowhere =
-        Files.writeString(
-            directory.resolve("kubeconfig"),
-            """
-            apiVersion: v1
-            kind: Config
-            current-context: one
-            contexts: [{name: one, context: {cluster: c, user: u}}]
-            clusters: [{name: c, cluster: {server: "http://127.0.0.1:1"}}]
-            users: [{name: u, user: {}}]
-            """);
+    Path nowhere = Kubeconfigs.unreachable(directory);
 
     assertThat(run("try", project.toString(), "--kubeconfig", nowhere.toString())).isEqualTo(4);
 
