@@ -194,12 +194,13 @@ final class EvictionsIT extends TopologyScene {
     assertThat(evict("lone-0"))
         .contains("429", "lone-0-data is being deleted", "upm status lone-0");
 
-    claims
-        .withName("lone-0-data")
-        .edit(claim -> {
-          claim.getMetadata().setFinalizers(List.of());
-          return claim;
-        });
+    change(() ->
+        claims
+            .withName("lone-0-data")
+            .edit(claim -> {
+              claim.getMetadata().setFinalizers(List.of());
+              return claim;
+            }));
   }
 
   @Test
@@ -272,8 +273,8 @@ final class EvictionsIT extends TopologyScene {
     return node;
   }
 
-  /** Kubernetes writes to new nodes, too. */
-  private static void change(Callable<Node> edit) {
+  /** Retries conflicts, because Kubernetes' controllers also update new nodes and PVCs. */
+  private static <T> void change(Callable<T> edit) {
     await()
         .ignoreExceptionsInstanceOf(KubernetesClientException.class)
         .until(edit, Objects::nonNull);
