@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -105,6 +106,12 @@ abstract class GrowthScenario {
   private void grow(Cluster cluster) {
     cluster.edit("UnitSet", SET, spec -> spec.put("units", 3));
     awaitStatus(cluster, replicatedMode, "defaults", "mode");
+    // The first unit may restart after the others have joined, so each step has its own timeout.
+    for (String unit : List.of(SET + "-1", SET + "-2")) {
+      cluster.await(
+          unit + " Ready",
+          () -> cluster.find("Unit", unit).isPresent() && cluster.is("Unit", unit, "Ready"));
+    }
     cluster.awaitReady(SET, 3);
     awaitStatus(cluster, "Ready", "state");
   }

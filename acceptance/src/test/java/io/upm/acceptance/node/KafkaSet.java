@@ -66,6 +66,10 @@ final class KafkaSet implements AutoCloseable {
   KafkaSet(Cluster cluster, String manifest) {
     this.cluster = cluster;
     cluster.apply(manifest);
+    // Brokers start after their controllers. On a busy machine, both together exceed one timeout.
+    if (cluster.find("UnitSet", QUORUM).isPresent()) {
+      cluster.awaitReady(QUORUM, 3);
+    }
     awaitWell(3);
     cluster.apply(DECLARED);
     cluster.await(
