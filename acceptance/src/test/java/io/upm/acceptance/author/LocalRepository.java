@@ -9,6 +9,9 @@ import java.util.Objects;
 /**
  * A Maven repository as an author of a plugin has it: all that this machine's holds, and of UPM
  * what was just built, in place of what somebody once installed.
+ *
+ * <p>It may lack Maven's own plugins, because UPM's modules can come from the build cache without a
+ * run of Maven. So the first build with it must not be offline.
  */
 public final class LocalRepository {
   private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();

@@ -21,8 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
- * The project that {@code upm plugin init} makes is built outside of this one, offline, against
- * UPM's artifacts in a local repository, and passes the TCK without an edit.
+ * The project that {@code upm plugin init} creates is built outside of this one, against UPM's
+ * artifacts in a local repository, and passes the TCK without an edit. After that it builds
+ * offline.
  */
 @Tag("authors")
 class PluginProjectIT {
@@ -45,6 +46,7 @@ class PluginProjectIT {
     Files.createDirectories(Objects.requireNonNull(config.getParent()));
     Files.writeString(config, "-Dmaven.repo.local=%s\n".formatted(repository));
 
+    run("build", project.toString());
     run("build", project.toString(), "--offline");
 
     assertThat(out.toString()).contains("TCK       config, life cycle proven by ");
@@ -67,6 +69,6 @@ class PluginProjectIT {
     var words = new String[arguments.length + 1];
     words[0] = "plugin";
     System.arraycopy(arguments, 0, words, 1, arguments.length);
-    assertThat(tool.execute(words)).as(err.toString()).isZero();
+    assertThat(tool.execute(words)).as("%s%s", out, err).isZero();
   }
 }

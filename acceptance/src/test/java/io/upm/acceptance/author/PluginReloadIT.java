@@ -202,13 +202,7 @@ class PluginReloadIT {
     Path said = directory.resolve("maven");
     Process maven =
         new ProcessBuilder(
-                "mvn",
-                "-q",
-                "-B",
-                "--offline",
-                "-Dmaven.repo.local=" + repository,
-                "-DskipTests",
-                "package")
+                "mvn", "-q", "-B", "-Dmaven.repo.local=" + repository, "-DskipTests", "package")
             .directory(project.toFile())
             .redirectErrorStream(true)
             .redirectOutput(said.toFile())

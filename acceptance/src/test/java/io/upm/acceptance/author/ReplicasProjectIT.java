@@ -19,7 +19,7 @@ import picocli.CommandLine;
 
 /**
  * {@code examples/replicas-plugin}, which {@code docs/plugins/replicas.md} explains, is built
- * outside of this project, offline, and passes its tests and the TCK.
+ * outside of this project, and passes its tests and the TCK.
  */
 @Tag("authors")
 class ReplicasProjectIT {
@@ -52,9 +52,9 @@ class ReplicasProjectIT {
     CommandLine tool = UpmCli.commandLine();
     tool.setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
 
-    int code = tool.execute("plugin", "build", project.toString(), "--offline");
+    int code = tool.execute("plugin", "build", project.toString());
 
-    assertThat(code).as(err.toString()).isZero();
+    assertThat(code).as("%s%s", out, err).isZero();
     assertThat(out.toString())
         .contains("TCK       config, life cycle, actions, topology proven by ");
   }

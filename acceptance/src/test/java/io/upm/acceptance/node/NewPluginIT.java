@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Every command of {@code docs/plugins/authors.md} as it stands there, from a project that doesn't
  * exist to a database on the node. Adapted is only what belongs to this machine: the registry is
- * one of its own and without TLS, Maven is offline, and Debian's image has another name.
+ * one of its own and without TLS, UPM's artifacts are this checkout's, and Debian's image has
+ * another name.
  */
 @Tag("base-image")
 @Tag("docs")
@@ -52,7 +53,7 @@ class NewPluginIT {
       for (List<String> command : PageCommands.of("plugins/authors.md")) {
         run(adapted(command, host));
         if (command.contains("init")) {
-          stayOffline();
+          useArtifactsOfThisCheckout();
         }
         if (command.getLast().equals("my-engine") && command.contains("try")) {
           use(cluster);
@@ -152,13 +153,13 @@ class NewPluginIT {
     }
   }
 
-  private void stayOffline() throws IOException {
+  private void useArtifactsOfThisCheckout() throws IOException {
     Path repository =
         LocalRepository.make(
             Files.createDirectories(root.resolve("repository")), LocalRepository.upmVersion());
     Path config = home.resolve("my-engine/.mvn/maven.config");
     Files.createDirectories(Objects.requireNonNull(config.getParent()));
-    Files.writeString(config, "--offline\n-Dmaven.repo.local=%s\n".formatted(repository));
+    Files.writeString(config, "-Dmaven.repo.local=%s\n".formatted(repository));
   }
 
   /** One that leads into a namespace. */
