@@ -13,9 +13,10 @@ import java.util.function.Supplier;
 final class History<S extends Record, R, O> {
   /**
    * The topology must converge within this many reconciliations after the last fault, and again
-   * after the last write.
+   * after the last write. One wait can use many of them: a failover that is abandoned after a
+   * minute takes 240.
    */
-  private static final int MAX_RECONCILIATIONS = 400;
+  private static final int MAX_RECONCILIATIONS = 600;
 
   /** The same limit in virtual time, for a loop that has stopped reconciling. */
   private static final Duration MAX_CONVERGENCE_TIME = Duration.ofHours(2);
