@@ -226,12 +226,15 @@ final class MysqlDecide {
             .orElse("restore its data, or make every server reachable"));
   }
 
-  /** Never advises re-cloning the only copy of the data from an empty source. */
+  /**
+   * Never advises re-cloning the only copy of the data from an empty source. Transactions under its
+   * new {@code server_uuid} don't show that it has data: a FLUSH by a monitoring tool is one.
+   */
   private static String adviceOnReplacedData(ReachableServer source, ReachableServer survivor) {
     String promote =
         ("restore its data; or promote %1$s instead: upm promote --to %1$s" + " --accept-data-loss")
             .formatted(survivor.name());
-    return source.state().isNewlyInitialized()
+    return source.executed().withoutOrigin(source.uuid()).isEmpty()
         ? promote
         : MessageText.truncate(
             "%s; or rebuild %s, which discards %s"

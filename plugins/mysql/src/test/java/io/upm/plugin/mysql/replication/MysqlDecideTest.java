@@ -181,6 +181,28 @@ class MysqlDecideTest extends DecideScene {
   }
 
   @Test
+  void doesNotAdviseRebuildingAReplicaFromAnEmptySourceThatRanFlush() {
+    running("rpl_async").server("a").restart(true);
+    model.server("a").uuid = MysqlModel.uuid("new");
+    model.server("a").has(gtids("new", 1, 1));
+
+    assertThat(advice()).contains("upm promote --to b").doesNotContain("rebuild");
+  }
+
+  @Test
+  void offersToRebuildAReplicaFromASourceThatWasRestoredFromAnOlderBackup() {
+    running("rpl_async").server("a").restart(true);
+    model.server("a").uuid = MysqlModel.uuid("restored");
+    model.server("a").has(gtids("a", 1, 5));
+
+    assertThat(advice()).contains("or rebuild b, which discards " + gtids("a", 6, 9));
+  }
+
+  private String advice() {
+    return ((Decision.WaitFor) next()).unblock();
+  }
+
+  @Test
   void acceptsASourceThatCameBackWithAllData() {
     running("rpl_semi_sync").server("a").restart(true);
     model.server("a").uuid = MysqlModel.uuid("restored");

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -57,6 +58,16 @@ class MysqlReplicationSimulationTest {
         .as("what was come across")
         .containsEntry("histories", HISTORIES)
         .containsKeys(mode.equals("rpl_semi_sync") ? FAILOVER : SWITCHOVER);
+  }
+
+  /**
+   * In the first history, a source loses its disk and then runs FLUSH. In the second, a failover is
+   * abandoned after a minute, and only then can the user restore the source.
+   */
+  @ParameterizedTest
+  @CsvSource({"rpl_async, 43128", "rpl_semi_sync, 23999"})
+  void recoversInRareHistories(String mode, long seed) {
+    assertThat(simulation(mode).run(seed, 1).failure()).isEmpty();
   }
 
   /** Whose commits wait for one or two of the others. */

@@ -8,8 +8,8 @@ import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 
 /**
- * Who does as {@code waitingFor} says: looks at the data of the servers that it names, and builds
- * one anew that lacks some of what clients were told is safe, or has more than the source.
+ * A user who follows the advice in {@code waitingFor}: compares the data of the servers that it
+ * names, and re-clones one that lacks acknowledged writes or has errant transactions.
  */
 final class User {
   private static final Pattern REBUILD = Pattern.compile("rebuild \\w+|restore its data");
@@ -41,19 +41,27 @@ final class User {
         .filter(server ->
             hasMore(server, best)
                 || !server.rows.equals(best.rows)
+                || needsRestore(server, best, awaited)
                 || awaited.unblock().contains("delete"))
         // "a" is a word, too, so that more may seem to be named than are.
         .min(Comparator.comparing(this::isComplete).thenComparing(server -> !hasMore(server, best)))
         .ifPresent(server -> {
           if (hasOnlyFlushed(server, best)) {
             throw new IllegalStateException(
-                "%s is to be built anew, and somebody only flushed something there: %s"
+                "%s is to be re-cloned, but its only errant transactions are FLUSH: %s"
                     .formatted(server.name, awaited.predicate()));
           }
-          world.note("the user builds %s anew from %s", server.name, best.name);
-          world.count("built anew");
+          world.note("the user re-clones %s from %s", server.name, best.name);
+          world.count("re-cloned by the user");
           server.copy(best, ids.applyAsInt(server));
         });
+  }
+
+  /** Whether it is a source with a new data directory that still lacks transactions. */
+  private static boolean needsRestore(
+      SimulatedMysql server, SimulatedMysql best, Decision.WaitFor awaited) {
+    return awaited.predicate().startsWith(server.name + " has the data that it had as the source")
+        && hasMore(best, server);
   }
 
   /** Be it only transactions without rows. */
