@@ -61,11 +61,11 @@ class MysqlReplicationSimulationTest {
   }
 
   /**
-   * In the first history, a source loses its disk and then runs FLUSH. In the second, a failover is
-   * abandoned after a minute, and only then can the user restore the source.
+   * In the first two histories, a source loses its disk and then runs FLUSH. In the third, a
+   * failover is abandoned after a minute, and only then can the user restore the source.
    */
   @ParameterizedTest
-  @CsvSource({"rpl_async, 43128", "rpl_semi_sync, 23999"})
+  @CsvSource({"rpl_async, 43128", "rpl_semi_sync, 24333", "rpl_semi_sync, 23999"})
   void recoversInRareHistories(String mode, long seed) {
     assertThat(simulation(mode).run(seed, 1).failure()).isEmpty();
   }

@@ -41,12 +41,12 @@ final class User {
         .filter(server ->
             hasMore(server, best)
                 || !server.rows.equals(best.rows)
-                || needsRestore(server, best, awaited)
+                || (isReplacedSource(server, awaited) && hasMore(best, server))
                 || awaited.unblock().contains("delete"))
         // "a" is a word, too, so that more may seem to be named than are.
         .min(Comparator.comparing(this::isComplete).thenComparing(server -> !hasMore(server, best)))
         .ifPresent(server -> {
-          if (hasOnlyFlushed(server, best)) {
+          if (hasOnlyFlushed(server, best) && !isReplacedSource(server, awaited)) {
             throw new IllegalStateException(
                 "%s is to be re-cloned, but its only errant transactions are FLUSH: %s"
                     .formatted(server.name, awaited.predicate()));
@@ -57,11 +57,9 @@ final class User {
         });
   }
 
-  /** Whether it is a source with a new data directory that still lacks transactions. */
-  private static boolean needsRestore(
-      SimulatedMysql server, SimulatedMysql best, Decision.WaitFor awaited) {
-    return awaited.predicate().startsWith(server.name + " has the data that it had as the source")
-        && hasMore(best, server);
+  /** Whether it is a source with a new data directory, which is restored for what it lacks. */
+  private static boolean isReplacedSource(SimulatedMysql server, Decision.WaitFor awaited) {
+    return awaited.predicate().startsWith(server.name + " has the data that it had as the source");
   }
 
   /** Be it only transactions without rows. */
