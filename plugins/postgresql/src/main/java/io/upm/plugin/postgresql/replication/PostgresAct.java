@@ -118,15 +118,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
       case PostgresSteps.FOLLOW ->
           alter((session, state) ->
               followPrimary(session, state, step.node(), step.argument(PostgresSteps.UPSTREAM)));
-      case PostgresSteps.SET_SYNCHRONOUS_STANDBYS ->
-          alter((session, _) ->
-              alterSystem(
-                  session,
-                  Map.of(
-                      SYNCHRONOUS_STANDBY_NAMES,
-                      step.argument(PostgresSteps.SYNCHRONOUS_STANDBYS),
-                      StandbyStart.DATA_MARKER,
-                      inSyncMarker())));
+      case PostgresSteps.SET_SYNCHRONOUS_STANDBYS -> alter(this::setSynchronousStandbys);
       case PostgresSteps.MARK_IN_SYNC ->
           alter((session, _) ->
               alterSystem(session, Map.of(StandbyStart.DATA_MARKER, inSyncMarker())));
@@ -134,6 +126,24 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
       case PostgresSteps.RECONCILE_SLOTS -> alter(this::reconcileSlots);
       case PostgresSteps.UNBLOCK_REPLAY -> alter(this::unblockReplay);
       default -> throw noSuchStep();
+    }
+  }
+
+  private void setSynchronousStandbys(PostgresSession session, PostgresState state)
+      throws SQLException {
+    refuseIfOutdated(state);
+    alterSystem(
+        session,
+        Map.of(
+            SYNCHRONOUS_STANDBY_NAMES,
+            step.argument(PostgresSteps.SYNCHRONOUS_STANDBYS),
+            StandbyStart.DATA_MARKER,
+            inSyncMarker()));
+  }
+
+  private void refuseIfOutdated(PostgresState state) {
+    if (PostgresSteps.isOutdated(step, state)) {
+      throw changed("its role or its synchronous_standby_names has changed");
     }
   }
 
@@ -208,6 +218,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
 
   private void promoteServer(List<String> followers) {
     alter((session, state) -> {
+      refuseIfOutdated(state);
       alterSystem(
           session,
           Map.of(

@@ -9,6 +9,7 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Call;
 import io.upm.spi.topology.Decision.Perform;
+import io.upm.spi.topology.Step;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +41,7 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
   static final String EPOCH = "epoch";
   static final String NAMES = "names";
   static final String SYNCHRONOUS_STANDBYS = "awaited";
+  static final String OBSERVED_COMMITS = "observedCommits";
   static final String TIMELINE = "timeline";
   static final String UPSTREAM = "upstream";
   static final String DROP = "drop";
@@ -70,6 +72,21 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
             slotName(server));
   }
 
+  /**
+   * Whether the step sets {@code synchronous_standby_names}, and the server's role or setting has
+   * changed since the step was decided. The quorum changes within an epoch, so the epoch alone
+   * would let a paused runtime restore an earlier, weaker setting.
+   */
+  static boolean isOutdated(Step step, PostgresState state) {
+    String observed = step.arguments().get(OBSERVED_COMMITS);
+    return observed != null && !observed.equals(describeCommits(state));
+  }
+
+  private static String describeCommits(PostgresState state) {
+    String role = state.is(PostgresState.ReceiverState.PRIMARY) ? "primary" : "standby";
+    return role + ":" + state.commits().synchronousStandbyNames();
+  }
+
   Decision stopReceiving(List<ReachableServer> servers, String reason) {
     return step(
         STOP_RECEIVING, servers.getFirst(), Map.of(NAMES, Respondent.names(servers, ",")), reason);
@@ -86,6 +103,8 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
             Integer.toString(timeline),
             SYNCHRONOUS_STANDBYS,
             synchronousStandbys,
+            OBSERVED_COMMITS,
+            describeCommits(server.state()),
             NAMES,
             Respondent.names(followers, ","));
     return step(
@@ -104,7 +123,7 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
     return step(
         SET_SYNCHRONOUS_STANDBYS,
         primary,
-        Map.of(SYNCHRONOUS_STANDBYS, setting),
+        Map.of(SYNCHRONOUS_STANDBYS, setting, OBSERVED_COMMITS, describeCommits(primary.state())),
         "commits must wait for " + (setting.isEmpty() ? "no standby" : setting));
   }
 

@@ -8,11 +8,16 @@ import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.replication.PostgresReplication;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Peer;
 import io.upm.spi.instance.ProcessRunner;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Nodes;
+import io.upm.spi.topology.Step;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -80,6 +85,31 @@ class PostgresModeSwitchIT {
       first.kill();
       loop.until(_ -> !loop.primary().equals(first) && loop.memory().intent().isEmpty());
       assertThat(loop.primary().value("SELECT count(*) FROM t")).isEqualTo("" + rows);
+    }
+  }
+
+  @Test
+  void refusesLateStepsThatWouldWeakenTheSynchronousStandbys() {
+    List<PostgresUnit> units = units(3, PostgresEngine.SYNC);
+    units.forEach(PostgresUnit::start);
+    try (var loop = new PostgresLoop(units)) {
+      var steps = new ArrayList<Step>();
+      loop.until(decision -> {
+        if (decision instanceof Decision.Perform(Step step)
+            && step.arguments().containsKey("awaited")) {
+          steps.add(step);
+        }
+        return decision instanceof Decision.Nothing;
+      });
+      assertThat(steps).extracting(Step::kind).contains("promote", "await-standbys");
+
+      Nodes nodes = loop.nodes(units.stream().map(PostgresUnit::endpoint).toList());
+      for (Step step : steps) {
+        assertThatThrownBy(() -> new PostgresReplication().act(step, loop.spec(), nodes))
+            .hasMessageContaining("synchronous_standby_names has changed");
+      }
+
+      assertThat(loop.primary().value(STANDBY_NAMES)).isEqualTo("ANY 1 (upm_pg_1,upm_pg_2)");
     }
   }
 

@@ -169,6 +169,9 @@ final class ModelPostgresSet
     if (!step.argument("life").equals(server.name + server.life) || !stamp(server, step)) {
       throw GuardedStep.changed(step, "it is another");
     }
+    if (PostgresSteps.isOutdated(step, read(server.name))) {
+      throw GuardedStep.changed(step, "its role or its synchronous standbys have changed");
+    }
     switch (step.kind()) {
       case PostgresSteps.PROMOTE -> promote(server, step);
       case PostgresSteps.FOLLOW -> follow(server, step.argument(PostgresSteps.UPSTREAM));

@@ -74,6 +74,15 @@ class PostgresSimulationTest {
         .isEmpty();
   }
 
+  /**
+   * A replaced runtime promotes the primary again, after commits have begun to wait for standbys.
+   */
+  @Test
+  void keepsTheSynchronousStandbysAfterALatePromotion() {
+    assertThat(run(PostgresEngine.SYNC, 3, new PostgresReplication()::decide, 16_054, 1).failure())
+        .isEmpty();
+  }
+
   /** Those left out take three faults in one moment: {@link InSyncStandbyTest} has them. */
   @Tag("mutants")
   @ParameterizedTest
