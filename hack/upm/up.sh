@@ -106,12 +106,15 @@ missing_builds() {
   fi
 }
 
-# A folder for each run; the last ten are kept.
+# Creates the folder of this run. The last ten are kept, and those of commands that are still running.
 new_logs() {
-  local logs
+  local logs old
   logs=$UPM_CACHE/logs/$(date +%Y%m%d-%H%M%S)-$1
   mkdir -p "$logs"
-  find "$UPM_CACHE/logs" -mindepth 1 -maxdepth 1 -type d | sort -r | tail -n +11 | xargs -r rm -rf
+  echo "$$" >"$logs/.pid"
+  while read -r old; do
+    [[ -s $old/.pid && -d /proc/$(<"$old/.pid") ]] || rm -rf "$old"
+  done < <(find "$UPM_CACHE/logs" -mindepth 1 -maxdepth 1 -type d | sort -r | tail -n +11)
   echo "$logs"
 }
 
