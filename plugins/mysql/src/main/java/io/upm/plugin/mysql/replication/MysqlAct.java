@@ -66,7 +66,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
       case MysqlSteps.RESET_REPLICA -> alter(MysqlChanges::resetReplica);
       case MysqlSteps.SEMI_SYNC_SOURCE ->
           alter((session, state) ->
-              MysqlChanges.setSemiSyncSource(session, flag(MysqlSteps.ENABLED)));
+              MysqlChanges.switchSemiSyncSource(session, state, flag(MysqlSteps.ENABLED)));
       case MysqlSteps.SEMI_SYNC_REPLICA -> setSemiSyncReplica(flag(MysqlSteps.ENABLED));
       default -> throw noSuchStep();
     }

@@ -197,17 +197,26 @@ final class MysqlChanges {
 
   /**
    * Disables source-side semi-sync on a read-only server. Otherwise the applier of an old source
-   * would wait forever for replicas of its own, and couldn't be stopped. No client is waiting
-   * there, because a server becomes read-only only after pending commits have finished.
+   * would wait forever for replicas of its own, and couldn't be stopped.
    */
   static void disableSemiSyncOnReadOnly(MysqlSession session, MysqlServerState state)
       throws SQLException {
     if (state.isReadOnly() && state.semiSync().sourceEnabled()) {
+      SourceDrain.disconnectPossibleCommitters(session, state);
       setSemiSyncSource(session, false);
     }
   }
 
-  static void setSemiSyncSource(MysqlSession session, boolean enabled) throws SQLException {
+  static void switchSemiSyncSource(MysqlSession session, MysqlServerState state, boolean enabled)
+      throws SQLException {
+    if (!enabled && state.isReadOnly()) {
+      disableSemiSyncOnReadOnly(session, state);
+    } else {
+      setSemiSyncSource(session, enabled);
+    }
+  }
+
+  private static void setSemiSyncSource(MysqlSession session, boolean enabled) throws SQLException {
     session.run("SET GLOBAL rpl_semi_sync_source_enabled = ?", enabled ? 1 : 0);
   }
 

@@ -11,7 +11,7 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.Set;
 
-/** Drains the old source in a switchover, so that it can commit nothing more. */
+/** Drains an old source, so that it can commit nothing more. */
 final class SourceDrain {
   /** Prepared XA transactions outlive their client, and show thread id 0. */
   private static final String OPEN_WRITE_TRANSACTIONS =
@@ -45,6 +45,18 @@ final class SourceDrain {
       }
     }
     return session.executed();
+  }
+
+  /**
+   * Disconnects the clients of a read-only server if it has an open write transaction, which can
+   * only be XA or the applier's. This must precede disabling semi-sync, which would acknowledge an
+   * {@code XA COMMIT} that the new source never gets.
+   */
+  static void disconnectPossibleCommitters(MysqlSession session, MysqlServerState state)
+      throws SQLException {
+    if (state.semiSync().waiting() > 0 || !session.rows(OPEN_WRITE_TRANSACTIONS).isEmpty()) {
+      MysqlClients.disconnectAll(session, session.value("SELECT SUBSTRING_INDEX(USER(), '@', 1)"));
+    }
   }
 
   /**

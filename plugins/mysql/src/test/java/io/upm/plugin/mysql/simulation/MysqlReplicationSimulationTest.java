@@ -70,6 +70,11 @@ class MysqlReplicationSimulationTest {
     assertThat(simulation(mode).run(seed, 1).failure()).isEmpty();
   }
 
+  @Test
+  void doesNotAcknowledgeAnXaCommitOnTheOldSource() {
+    assertThat(simulation("rpl_semi_sync").run(30_638, 1).failure()).isEmpty();
+  }
+
   /** Whose commits wait for one or two of the others. */
   @Test
   void keepsThemWithFiveServers() {

@@ -171,11 +171,17 @@ final class SimulatedMysql {
     return replicas >= needed;
   }
 
+  /**
+   * No client gets an acknowledgement, and coordinators resolve their XA transactions elsewhere.
+   */
+  void disconnectClients() {
+    clients.clear();
+    prepared.clear();
+  }
+
   void crash() {
     life++;
-    clients.clear();
-    // Rolled back by who coordinates them.
-    prepared.clear();
+    disconnectClients();
     acknowledged.clear();
     waits = false;
     receiving.crash();

@@ -210,7 +210,12 @@ final class Statements {
           server.receiving.forget();
         }
       }
-      case "semi-sync-source" -> server.setWaits(enabled(step));
+      case "semi-sync-source" -> {
+        if (!enabled(step) && server.readOnly) {
+          server.disconnectClients();
+        }
+        server.setWaits(enabled(step));
+      }
       case "semi-sync-replica" -> semiSyncReplica(server, step);
       default -> throw new IllegalArgumentException("there is no step " + step.kind());
     }
