@@ -25,6 +25,7 @@ record NodeDrain(ElasticsearchSituation situation, ClusterState clusterState) {
         .or(this::awaitShardRelocation)
         .or(this::excludeAbsentVoters)
         .or(this::excludeVoters)
+        .or(new JoiningUnits(situation, clusterState)::await)
         .or(this::releaseDrainedUnits);
   }
 

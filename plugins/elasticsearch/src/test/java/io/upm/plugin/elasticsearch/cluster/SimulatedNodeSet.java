@@ -46,6 +46,7 @@ final class SimulatedNodeSet {
   Memory memory = Memory.EMPTY;
   Optional<String> activity = Optional.empty();
   Optional<String> consent = Optional.empty();
+  Instant now = Instant.EPOCH;
   int units;
   int bootstraps;
 
@@ -267,7 +268,7 @@ final class SimulatedNodeSet {
             ? Reading.unknown(Instant.EPOCH, "No master")
             : Reading.of(clusterState(nodes, master), Instant.EPOCH),
         Map.of(),
-        Instant.EPOCH);
+        now);
   }
 
   private ClusterState clusterState(List<String> nodes, String master) {
