@@ -37,6 +37,9 @@ final class SemiSyncQuorum {
    */
   static final String REQUIRED_ACKS = "promise";
 
+  /** The members that an earlier observation showed not to replicate. */
+  private static final NamesFact INACTIVE = new NamesFact("inactive");
+
   private final MysqlSituation situation;
   private final ReachableServer source;
 
@@ -102,7 +105,7 @@ final class SemiSyncQuorum {
 
   /** Clears the quorum, for a source whose past replicas are unknown. */
   static Memory cleared(Memory memory) {
-    return memory.without(MEMBERS, REQUIRED_ACKS);
+    return INACTIVE.into(memory.without(MEMBERS, REQUIRED_ACKS), Set.of());
   }
 
   /** Adds replicas to the quorum. This must be persisted before they start to replicate. */
@@ -113,7 +116,12 @@ final class SemiSyncQuorum {
     }
     var quorum = new SemiSyncQuorum(situation, source);
     var all = new TreeSet<>(quorum.members.orElseGet(TreeSet::new));
-    return all.addAll(replicas) ? quorum.persistMembers(all) : Optional.empty();
+    if (all.addAll(replicas)) {
+      return quorum.persistMembers(all);
+    }
+    Set<String> inactive = INACTIVE.in(situation.memory());
+    inactive.removeAll(replicas);
+    return quorum.persistInactive(inactive);
   }
 
   /**
@@ -137,17 +145,37 @@ final class SemiSyncQuorum {
             new Remember(rest, "commits no longer require an acknowledgement from a replica"));
   }
 
-  /** Removes members that no longer replicate, once enough of the others are in sync. */
+  /**
+   * Removes members that no longer replicate, once enough of the others are in sync.
+   *
+   * <p>This takes two observations. The servers are read at slightly different times, so a member
+   * may have acknowledged a commit after the source was read, and stopped before it was read
+   * itself. Only the next observation proves that the others have that commit.
+   */
   static Optional<Decision> removeInactiveMembers(
       MysqlSituation situation, ReachableServer source) {
     var quorum = new SemiSyncQuorum(situation, source);
     var remaining = new TreeSet<>(quorum.members.orElseGet(TreeSet::new));
-    boolean fewer = remaining.removeIf(name -> !quorum.mayReceive(name));
+    var inactive = new TreeSet<>(remaining);
+    inactive.removeIf(quorum::mayReceive);
+    remaining.removeAll(inactive);
     boolean enough =
         recordedRequiredAcks(situation.memory())
             .map(needed -> quorum.countInSync(remaining) >= needed)
             .orElse(true);
-    return fewer && enough ? quorum.persistMembers(remaining) : Optional.empty();
+    return quorum
+        .persistInactive(inactive)
+        .or(() ->
+            !inactive.isEmpty() && enough ? quorum.persistMembers(remaining) : Optional.empty());
+  }
+
+  /** Returns empty if these names are recorded already. */
+  private Optional<Decision> persistInactive(Set<String> names) {
+    return INACTIVE.note(
+        situation.memory(),
+        names,
+        "each member of the semi-sync quorum may replicate",
+        "replication has stopped on ");
   }
 
   /** Adds servers that replicate although this runtime didn't start their replication. */
@@ -162,10 +190,11 @@ final class SemiSyncQuorum {
     return members.filter(all::equals).isPresent() ? Optional.empty() : persistMembers(all);
   }
 
+  /** Also forgets which members were inactive, because this may precede their restart. */
   private Optional<Decision> persistMembers(Set<String> names) {
     return Optional.of(
         new Remember(
-            situation.memory().with(MEMBERS, String.join(",", names)),
+            INACTIVE.into(situation.memory(), Set.of()).with(MEMBERS, String.join(",", names)),
             names.isEmpty()
                 ? "no server replicates from %s".formatted(source.name())
                 : "%s may acknowledge the commits of %s"

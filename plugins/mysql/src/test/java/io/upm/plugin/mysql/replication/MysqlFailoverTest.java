@@ -168,6 +168,18 @@ class MysqlFailoverTest extends DecideScene {
     assertThat(model.memory.source()).contains("b");
   }
 
+  /** It may have acknowledged a commit after the source was read, and ended before it was read. */
+  @Test
+  void aReplicaThatOnlyOneObservationShowedToBeGoneIsMissed() {
+    lose("c");
+    model.server("c").gone = true;
+    model.apply(model.decide());
+
+    lose("a");
+
+    waitsFor("c may have commits that no other server has");
+  }
+
   /** A server that ends refuses connections seconds before its receiver stops. */
   @Test
   void oneThatRefusesConnectionsAndIsStillSentCommitsIsMissed() {
