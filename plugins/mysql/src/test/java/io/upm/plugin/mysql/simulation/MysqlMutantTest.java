@@ -7,6 +7,7 @@ import io.upm.plugin.mysql.replication.MysqlObservation;
 import io.upm.plugin.mysql.replication.MysqlReplication;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec;
 import io.upm.testkit.simulation.Simulation;
+import io.upm.testkit.simulation.World;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,9 +41,16 @@ class MysqlMutantTest {
       MysqlMutant mutant) {
     var decider = mutant.of(new MysqlReplication()::decide);
     return new Simulation<>(
-        world ->
-            new Servers(world, "rpl_semi_sync", List.of("a", "b", "c"), mutant.skipsTheLastCheck()),
+        world -> serversFor(mutant, world),
         mutant.isSafe() ? Promptness.of(decider) : decider,
         MysqlReplicationSimulationTest.TROUBLED);
+  }
+
+  private static Servers serversFor(MysqlMutant mutant, World world) {
+    List<String> names = List.of("a", "b", "c");
+    // With semi-sync, a second guard keeps an old source from acknowledging an XA commit.
+    return mutant == MysqlMutant.OVERLOOKS_PREPARED_TRANSACTIONS
+        ? new Servers(world, "rpl_async", names, false).withOnlyXa()
+        : new Servers(world, "rpl_semi_sync", names, mutant.skipsTheLastCheck());
   }
 }

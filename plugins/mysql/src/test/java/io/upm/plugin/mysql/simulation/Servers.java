@@ -80,6 +80,12 @@ final class Servers implements Engines<MysqlReplicationSpec, MysqlServerState, M
     servers.values().forEach(server -> server.start());
   }
 
+  /** Makes every write an XA transaction. */
+  Servers withOnlyXa() {
+    servers.values().forEach(server -> server.writesPerXa = 1);
+    return this;
+  }
+
   private int nextId(SimulatedMysql server) {
     return sameIds ? server.serverId : ++ids;
   }

@@ -17,7 +17,7 @@ import java.util.Map;
  */
 final class SimulatedMysql {
   /** One write in so many is an XA transaction. */
-  private static final int XA = 40;
+  int writesPerXa = 40;
 
   final String name;
   final Receiving receiving;
@@ -109,7 +109,7 @@ final class SimulatedMysql {
     if (!world.network().runs(name) || readOnly) {
       return;
     }
-    if (world.chance().oneIn(XA)) {
+    if (world.chance().oneIn(writesPerXa)) {
       prepared.set(row);
       world.after(Pauses.commit(world.chance()), () -> commitPrepared(row));
     } else {
