@@ -29,9 +29,9 @@ remove_tests() {
     note "the tests' resources are kept"
 }
 
-# What the tests' containers left: the socket, its network and state.
+# What the tests' containers left: the socket, its network and state. All test runs on this machine share them.
 remove_containers() {
-  [[ $UPM_CLUSTER == upmtest ]] || return 0
+  if [[ $UPM_CLUSTER != upmtest ]] || other_tests_are_running; then return; fi
   if [[ -e /run/upm-podman.sock || -d $UPM_CACHE/podman ]]; then "$REPO/images/podman-setup" down; fi
 }
 
