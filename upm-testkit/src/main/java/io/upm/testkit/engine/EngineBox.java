@@ -260,34 +260,13 @@ public final class EngineBox implements ProcessRunner, AutoCloseable {
 
   private static int runOnHost(Object... command) {
     try {
-      return awaitExit(
+      return Processes.awaitExit(
           new ProcessBuilder(Stream.of(command).map(Object::toString).toList())
               .redirectOutput(Redirect.DISCARD)
               .redirectError(Redirect.DISCARD)
               .start());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  /**
-   * Waits uninterruptibly. {@link Process#onExit} would need a thread of the common pool, whose
-   * only thread on two cores may be waiting for this one.
-   */
-  private static int awaitExit(Process process) {
-    boolean interrupted = false;
-    try {
-      while (true) {
-        try {
-          return process.waitFor();
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
     }
   }
 

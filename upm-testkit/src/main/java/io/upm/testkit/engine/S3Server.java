@@ -122,6 +122,6 @@ public final class S3Server implements AutoCloseable {
   @Override
   public void close() {
     process.destroyForcibly();
-    process.onExit().join();
+    Processes.awaitExit(process);
   }
 }
