@@ -78,6 +78,11 @@ spec:
                       - port
                     type: object
                   type: array
+                masterEligible:
+                  description: "The master-eligible Units whose Pods are on a node, including those that are being removed."
+                  items:
+                    type: string
+                  type: array
                 members:
                   description: The Units that stay.
                   items:

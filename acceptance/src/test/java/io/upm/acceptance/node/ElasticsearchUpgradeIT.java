@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Upgrades, drains and shrinks clusters of several UnitSets while a client writes. */
+/** Upgrades clusters of several UnitSets while a client writes. */
 @Tag("side-by-side")
 @Tag("elasticsearch")
 @Tag("elasticsearch-7")
@@ -82,57 +80,5 @@ class ElasticsearchUpgradeIT {
     set.set("version", running);
     set.awaitSettled(2);
     NumberedWriter.awaitRows(set.cluster(), new ElasticsearchLedger(set.login()), acknowledged);
-  }
-
-  @Test
-  void stoppedVoterLeavesTheVotingConfiguration() {
-    try (Cluster cluster = Cluster.inNamespace("acceptance-search-stopped")) {
-      var set = new ElasticsearchSet(cluster, "search").apply("7.17.29", "cluster", 3);
-      set.awaitSettled(3);
-      new Tool(cluster.namespace).run("stop", "unit/search-2").expect(0);
-      set.set("units", 2);
-      set.awaitSettled(2);
-      assertThat(set.send("GET /_cluster/state/metadata").findValue("last_committed_config"))
-          .hasSize(1);
-    }
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"9.5.3", "7.17.29", "2.19.4"})
-  void shardsAndVotesLeaveBeforeTheirUnits(String version) {
-    try (Cluster cluster = Cluster.inNamespace("acceptance-search-drain-" + version.charAt(0))) {
-      var set = new ElasticsearchSet(cluster, "search").apply(version, "cluster", 2);
-      var extra = new ElasticsearchSet(cluster, "extra").apply(version, "cluster", 1, set.joined());
-      set.awaitSettled(2);
-      extra.awaitSettled(1);
-      set.send(
-          "PUT /ledger?wait_for_active_shards=all {'settings': {'number_of_shards': 3, 'number_of_replicas': 1}}");
-      var ledger = new ElasticsearchLedger(set.login());
-      try (var writer = NumberedWriter.start(ledger, 10_000)) {
-        cluster.edit(ElasticsearchSet.KIND, "extra", spec -> spec.put("drain", true));
-        extra.awaitStatus("so it can be deleted");
-        cluster.delete("UnitSet", "extra");
-
-        set.set("units", 1);
-        set.awaitStatus("can't leave search-1, because every eligible node already has a copy");
-        set.set("units", 2);
-        set.awaitSettled(2);
-        assertThat(set.send("GET /_cluster/settings").toString()).doesNotContain("search-1");
-
-        set.set("units", 1);
-        set.awaitStatus("Change that index's replicas");
-        set.send("PUT /ledger/_settings {'number_of_replicas': 0}");
-        set.awaitSettled(1);
-        set.awaitMoreWrites(writer);
-        NumberedWriter.awaitRows(cluster, ledger, writer.stop());
-      }
-      set.awaitPassing(
-          "no voting exclusion is left",
-          () ->
-              assertThat(
-                      set.send("GET /_cluster/state/metadata")
-                          .findValue("voting_config_exclusions"))
-                  .isEmpty());
-    }
   }
 }

@@ -103,6 +103,23 @@ class ScaleInTest {
   }
 
   @Test
+  void pluginSeesTheZoneOfASurplusUnitUntilItIsGone() {
+    String topology = "spec/topology={mode: pair}";
+    var world = new SetWorld(topology);
+    world.topology = Optional.of(new TopologyState(true, "", "db-0"));
+    world.run();
+
+    world.topology = Optional.of(new TopologyState(false, "db-1 follows db-0", "db-0"));
+    world.edit("spec/units=2", topology).run();
+    assertThat(((TopologyStep.Apply) world.topologyStep).set().zones()).containsKey("db-2");
+
+    world.topology = Optional.of(new TopologyState(true, "", "db-0"));
+    world.run();
+    assertThat(((TopologyStep.Apply) world.topologyStep).set().zones())
+        .containsOnlyKeys("db-0", "db-1");
+  }
+
+  @Test
   void removesNoUnitThatTheTopologyStillHas() {
     String topology = "spec/topology={mode: pair}";
     var world = new SetWorld(topology);

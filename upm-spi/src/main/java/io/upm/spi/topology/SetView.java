@@ -20,7 +20,8 @@ import java.util.Optional;
  *     TopologyManager#successor} must take over first
  * @param outside the external address of each unit that has its own external Service, by unit name
  * @param zones the zone of each unit's node, by unit name; an empty string for a node without a
- *     zone, and no entry while the Pod is unscheduled
+ *     zone, and no entry while the Pod is unscheduled. A unit that is being removed keeps its entry
+ *     until its Pod is gone
  * @param backend {@code spec.topology.backend}; always present in the mode of a proxy
  */
 public record SetView(

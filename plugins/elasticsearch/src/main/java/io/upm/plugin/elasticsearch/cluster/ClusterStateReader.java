@@ -34,6 +34,9 @@ record ClusterStateReader(RestApi api, ElasticsearchClusterSpec spec) {
 
   private static final String NOT_RECOVERED_BLOCK = "1";
 
+  /** The id or name in a voting exclusion whose node was not in the cluster when it was added. */
+  private static final String ABSENT = "_absent_";
+
   /**
    * Reads the allocation filter before the routing table. An excluded unit that has no shard in
    * that table then can't get one later.
@@ -60,7 +63,7 @@ record ClusterStateReader(RestApi api, ElasticsearchClusterSpec spec) {
         queriedUnit,
         health.text("status"),
         Set.copyOf(names.values()),
-        readVotingState(state, nameOf),
+        readVotingState(state, names),
         shards,
         excluded,
         runningOperation,
@@ -93,7 +96,8 @@ record ClusterStateReader(RestApi api, ElasticsearchClusterSpec spec) {
     return shards;
   }
 
-  private VotingState readVotingState(JsonValue state, UnaryOperator<String> nameOf) {
+  private VotingState readVotingState(JsonValue state, Map<String, String> names) {
+    UnaryOperator<String> nameOf = id -> names.getOrDefault(id, id);
     JsonValue coordination = api.get(COORDINATION_PATH).at("metadata", "cluster_coordination");
     // The nodes API is asked, because OpenSearch's cluster state doesn't list node roles.
     Set<String> eligible =
@@ -107,8 +111,22 @@ record ClusterStateReader(RestApi api, ElasticsearchClusterSpec spec) {
             .map(nameOf)
             .collect(Collectors.toSet()),
         coordination.items("voting_config_exclusions").stream()
-            .map(exclusion -> exclusion.text("node_name"))
+            .map(exclusion -> excludedNode(exclusion, names))
             .collect(Collectors.toSet()));
+  }
+
+  /**
+   * Returns the name of the node that an exclusion applies to. It returns the id if the name is
+   * unknown, or if a node with a new volume has that name now.
+   */
+  static String excludedNode(JsonValue exclusion, Map<String, String> namesById) {
+    String id = exclusion.text("node_id");
+    String name = exclusion.text("node_name");
+    if (id.equals(ABSENT)) {
+      return name;
+    }
+    return namesById.getOrDefault(
+        id, name.equals(ABSENT) || namesById.containsValue(name) ? id : name);
   }
 
   private static Optional<String> runningOperation(JsonValue state, JsonValue health) {

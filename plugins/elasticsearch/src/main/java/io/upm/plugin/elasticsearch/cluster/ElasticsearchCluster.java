@@ -211,6 +211,9 @@ public final class ElasticsearchCluster
                 .flatMap(spec -> spec.allMembers().stream())
                 .filter(member -> !stayingOrReleased.contains(member.name()))
                 .toList(),
+            NodeMode.of(set.mode()).isMasterEligible()
+                ? set.zones().keySet().stream().sorted().toList()
+                : List.of(),
             set.restarting(),
             current.filter(ElasticsearchClusterSpec::drain).isPresent(),
             current.filter(ElasticsearchClusterSpec::allowUnavailableShards).isPresent(),

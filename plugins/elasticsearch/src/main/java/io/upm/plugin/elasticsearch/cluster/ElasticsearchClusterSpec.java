@@ -29,6 +29,9 @@ public record ElasticsearchClusterSpec(
     @JsonPropertyDescription("The Units that stay.") @NotEmpty List<ElasticsearchMember> members,
     @JsonPropertyDescription("The Units that are removed once they have no shard and no vote.")
         List<ElasticsearchMember> leaving,
+    @JsonPropertyDescription(
+            "The master-eligible Units whose Pods are on a node, including those that are being removed.")
+        List<String> masterEligible,
     @JsonPropertyDescription("The Unit that is about to be restarted or removed.")
         Optional<String> restarting,
     @JsonPropertyDescription(
@@ -48,6 +51,7 @@ public record ElasticsearchClusterSpec(
   public ElasticsearchClusterSpec {
     members = List.copyOf(members);
     leaving = List.copyOf(leaving);
+    masterEligible = List.copyOf(masterEligible);
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.upm.spi.topology.Reading;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Combines the spec, the observation and the memory, and answers the questions that the decisions
@@ -36,6 +37,13 @@ record ElasticsearchSituation(
 
   List<String> stayingUnits() {
     return ElasticsearchClusterSpec.names(spec.members());
+  }
+
+  /** Returns the units that are being drained, and those that have been released. */
+  Set<String> drainedUnits() {
+    Set<String> names = RELEASED.in(memory);
+    names.addAll(spec.drainingUnits());
+    return names;
   }
 
   Optional<Health> agentHealth(String unit) {

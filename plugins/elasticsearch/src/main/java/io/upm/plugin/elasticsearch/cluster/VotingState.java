@@ -7,7 +7,8 @@ import java.util.Set;
  * name.
  *
  * @param voters the committed voting configuration; a voter that has left appears by its node id
- * @param exclusions the voting configuration exclusions
+ * @param exclusions the voting configuration exclusions; a node whose name is unknown appears by
+ *     its id
  */
 record VotingState(
     String master, Set<String> masterEligible, Set<String> voters, Set<String> exclusions) {}

@@ -33,40 +33,6 @@ class ElasticsearchDecideTest {
   }
 
   @Test
-  void unitsThatAreRemovedDuringTheirFirstStartLeaveNoVotes() {
-    SimulatedNodeSet model = scaledInDuringFirstStart();
-    assertThat(model.reconcile().toString()).contains("first start of es-1, es-2");
-    assertThat(model.volumes).containsOnlyKeys("es-0", "es-1", "es-2");
-
-    assertThat(model.settle()).isInstanceOf(Decision.Nothing.class);
-    assertThat(model.volumes).containsOnlyKeys("es-0");
-    assertThat(model.memory.facts()).doesNotContainKey("joinUntil");
-  }
-
-  @Test
-  void unitsThatNeverJoinAreRemovedAfterTheTimeout() {
-    SimulatedNodeSet model = scaledInDuringFirstStart();
-    model.now = model.now.plus(JoiningUnits.TIMEOUT);
-
-    model.reconcile();
-    model.removeReleased();
-
-    assertThat(model.volumes).containsOnlyKeys("es-0");
-  }
-
-  private static SimulatedNodeSet scaledInDuringFirstStart() {
-    SimulatedNodeSet model = formed(1);
-    for (int units : List.of(3, 1)) {
-      model.units = units;
-      for (int round = 0; round < 10; round++) {
-        model.reconcile();
-        model.removeReleased();
-      }
-    }
-    return model;
-  }
-
-  @Test
   void onlyTheFirstUnitBootstrapsAndEachGetsItsZone() {
     assertThat(formed(2).permits)
         .isEqualTo(

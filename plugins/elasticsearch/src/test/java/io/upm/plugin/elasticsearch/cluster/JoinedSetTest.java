@@ -24,6 +24,7 @@ class JoinedSetTest {
             Optional.of("masters"),
             List.of(member),
             List.of(),
+            List.of(),
             Optional.empty(),
             false,
             false,

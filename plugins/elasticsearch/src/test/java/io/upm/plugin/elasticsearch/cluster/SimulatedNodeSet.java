@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
 
 /**
@@ -42,11 +43,14 @@ final class SimulatedNodeSet {
   final Set<String> copies = new TreeSet<>();
   final Set<String> excluded = new TreeSet<>();
   final Set<String> votingExclusions = new TreeSet<>();
+
+  /** The data nodes of other UnitSets. */
+  final Set<String> otherNodes = new TreeSet<>();
+
   final List<String> recoveries = new ArrayList<>();
   Memory memory = Memory.EMPTY;
   Optional<String> activity = Optional.empty();
   Optional<String> consent = Optional.empty();
-  Instant now = Instant.EPOCH;
   int units;
   int bootstraps;
 
@@ -93,6 +97,10 @@ final class SimulatedNodeSet {
     return decision;
   }
 
+  Set<String> voterNames() {
+    return Set.copyOf(voters.values());
+  }
+
   TopologyReport report() {
     return manager.report(spec(), observe(), memory);
   }
@@ -134,7 +142,11 @@ final class SimulatedNodeSet {
         .filter(unit -> volumes.get(unit).clusterUuid().isEmpty())
         .forEach(this::join);
     List<String> eligible =
-        nodes().stream().filter(unit -> !votingExclusions.contains(unit)).toList();
+        nodes().stream()
+            .filter(unit ->
+                !votingExclusions.contains(unit)
+                    && !votingExclusions.contains(volumes.get(unit).id()))
+            .toList();
     if (!eligible.isEmpty()
         && (eligible.size() >= 3
             || voters.values().stream().anyMatch(votingExclusions::contains))) {
@@ -173,8 +185,14 @@ final class SimulatedNodeSet {
         excluded.addAll(names);
       }
       case ElasticsearchSteps.EXCLUDE_VOTERS -> votingExclusions.addAll(names);
-      case ElasticsearchSteps.EXCLUDE_ABSENT_VOTERS -> names.forEach(voters::remove);
-      default -> votingExclusions.clear();
+      case ElasticsearchSteps.EXCLUDE_ABSENT_VOTERS -> {
+        names.forEach(voters::remove);
+        votingExclusions.addAll(names);
+      }
+      default -> {
+        votingExclusions.clear();
+        votingExclusions.addAll(names);
+      }
     }
   }
 
@@ -225,8 +243,8 @@ final class SimulatedNodeSet {
         SetView.of("es", "cluster", endpoints)
             .build()
             .withZones(
-                endpoints.stream()
-                    .collect(Collectors.toMap(Endpoint::name, unit -> "zone-of-" + unit.name())));
+                volumes.keySet().stream()
+                    .collect(Collectors.toMap(unit -> unit, unit -> "zone-of-" + unit)));
     spec =
         manager
             .specFor(set, spec, memory)
@@ -236,6 +254,7 @@ final class SimulatedNodeSet {
                     next.joins(),
                     next.members(),
                     next.leaving(),
+                    next.masterEligible(),
                     next.restarting(),
                     false,
                     false,
@@ -268,7 +287,15 @@ final class SimulatedNodeSet {
             ? Reading.unknown(Instant.EPOCH, "No master")
             : Reading.of(clusterState(nodes, master), Instant.EPOCH),
         Map.of(),
-        now);
+        Instant.EPOCH);
+  }
+
+  /** Replaces the ids of the nodes that are in the cluster with their names. */
+  private Set<String> namesOf(Set<String> ids, List<String> nodes) {
+    return ids.stream()
+        .map(id ->
+            nodes.stream().filter(unit -> volumes.get(unit).id().equals(id)).findFirst().orElse(id))
+        .collect(Collectors.toSet());
   }
 
   private ClusterState clusterState(List<String> nodes, String master) {
@@ -287,20 +314,16 @@ final class SimulatedNodeSet {
                         "",
                         copy < copies.size() ? "NODE_LEFT" : "INDEX_CREATED"))
             .toList();
-    Set<String> voterNames =
-        voters.keySet().stream()
-            .map(id ->
-                nodes.stream()
-                    .filter(unit -> volumes.get(unit).id().equals(id))
-                    .findFirst()
-                    .orElse(id))
-            .collect(Collectors.toSet());
     return new ClusterState(
         uuid,
         master,
         List.of("red", "yellow", "green").get(active.size()),
-        Set.copyOf(nodes),
-        new VotingState(master, Set.copyOf(nodes), voterNames, Set.copyOf(votingExclusions)),
+        Stream.concat(nodes.stream(), otherNodes.stream()).collect(Collectors.toSet()),
+        new VotingState(
+            master,
+            Set.copyOf(nodes),
+            namesOf(voters.keySet(), nodes),
+            namesOf(votingExclusions, nodes)),
         shards,
         Set.copyOf(excluded),
         activity,
