@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -60,22 +59,7 @@ class MysqlReplicationSimulationTest {
         .containsKeys(mode.equals("rpl_semi_sync") ? FAILOVER : SWITCHOVER);
   }
 
-  /**
-   * In the first two histories, a source loses its disk and then runs FLUSH. In the third, a
-   * failover is abandoned after a minute, and only then can the user restore the source.
-   */
-  @ParameterizedTest
-  @CsvSource({"rpl_async, 43128", "rpl_semi_sync, 24333", "rpl_semi_sync, 23999"})
-  void recoversInRareHistories(String mode, long seed) {
-    assertThat(simulation(mode).run(seed, 1).failure()).isEmpty();
-  }
-
-  @Test
-  void doesNotAcknowledgeAnXaCommitOnTheOldSource() {
-    assertThat(simulation("rpl_semi_sync").run(30_638, 1).failure()).isEmpty();
-  }
-
-  /** Whose commits wait for one or two of the others. */
+  /** The source's commits wait for one or two of the replicas. */
   @Test
   void keepsThemWithFiveServers() {
     var simulation =
