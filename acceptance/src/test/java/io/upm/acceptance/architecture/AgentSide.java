@@ -18,12 +18,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * All code of a plugin that a released agent can come to run, found by following calls (rapid type
- * analysis). Java links a call when it is first made, so to load a plugin and try it would miss
- * what only a rare branch does.
+ * Finds all code of a plugin that a released agent can run, by following calls (rapid type
+ * analysis). Java links a call when it first runs, so loading and trying the plugin would miss the
+ * calls in rare branches.
  */
 final class AgentSide {
-  /** What the released SPI has, and only the runtime asks. */
+  /** Methods of the released SPI that only the runtime calls. */
   private static final Set<String> RUNTIME_ONLY =
       Set.of(
           "EnginePlugin.topologies",
@@ -41,7 +41,7 @@ final class AgentSide {
   private final Set<String> unlinked = new TreeSet<>();
 
   /**
-   * @param own how the names of the classes begin whose code is followed
+   * @param own the name prefix of the classes whose calls are followed
    */
   AgentSide(JavaClass plugin, String own, ReleasedSpi released) {
     this.own = own;
@@ -55,12 +55,12 @@ final class AgentSide {
     }
   }
 
-  /** What it needs and the released SPI lacks, each with the calls that lead there. */
+  /** Returns the types and members that the released SPI lacks, each with its call chain. */
   Set<String> unlinked() {
     return unlinked;
   }
 
-  /** Names of the classes that it loads. */
+  /** Returns the names of the plugin classes that the agent loads. */
   List<String> classes() {
     return loaded.stream().map(JavaClass::getName).toList();
   }
@@ -98,7 +98,7 @@ final class AgentSide {
     code.getInstanceofChecks().forEach(check -> load(check.getRawType(), way));
     for (var named : code.getReferencedClassObjects()) {
       load(named.getRawType(), way);
-      // The agent makes the parameters of actions by reflection.
+      // The agent creates the parameter records of actions by reflection.
       if (named.getRawType().isRecord()) {
         named.getRawType().getConstructors().forEach(each -> reach(each, way));
       }
@@ -123,7 +123,10 @@ final class AgentSide {
     }
   }
 
-  /** Goes by names: bridges have other parameters, and too much is better than too little. */
+  /**
+   * Resolves virtual calls by method name only. Bridge methods have other parameter types, and
+   * following too many methods is safer than following too few.
+   */
   private void dispatch(JavaClass type, String way) {
     var asked = new ArrayList<String>();
     above(type)

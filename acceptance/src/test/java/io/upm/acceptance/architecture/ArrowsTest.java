@@ -161,7 +161,7 @@ class ArrowsTest {
         .check(upm);
   }
 
-  /** So any client can use it, and no plugin code runs there. */
+  /** This lets any client use the view module, and keeps plugin code out of it. */
   @Test
   void viewNeedsOnlyTheApiAndTheKubernetesClient() {
     classes()
@@ -227,7 +227,7 @@ class ArrowsTest {
         .check(upm);
   }
 
-  /** Every package counts on its own: a module's root package and nested packages, too. */
+  /** Each package is its own slice, including a module's root package and nested packages. */
   @ParameterizedTest
   @ValueSource(strings = {"io.upm.view..", "io.upm.runtime..", "io.upm.cli.."})
   void packagesAreFreeOfCycles(String module) {

@@ -74,7 +74,7 @@ record CompiledNames(List<ClassModel> classes, Set<String> tableMetrics) {
     return strings;
   }
 
-  /** For each record the names of its components, and for each enum those of its constants. */
+  /** Returns the component names of each record and the constant names of each enum. */
   List<Set<String>> memberNames() {
     return classes.stream()
         .map(CompiledNames::memberNames)

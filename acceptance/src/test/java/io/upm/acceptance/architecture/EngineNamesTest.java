@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Code that serves every engine names none. Comments may, as examples. */
+/** Engine-independent code must not name an engine. Its comments may, as examples. */
 class EngineNamesTest {
   private static final Pattern ENGINE =
       Pattern.compile(

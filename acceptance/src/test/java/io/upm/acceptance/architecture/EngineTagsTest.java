@@ -32,7 +32,7 @@ class EngineTagsTest {
   private static final Map<String, String> ADD_ONS =
       Map.of("mysql-router", "mysql", "proxysql", "mysql", "pgbouncer", "postgresql");
 
-  /** The tags of further images of an engine, and that engine. */
+  /** Maps the tag of each additional image to its engine. */
   private static final Map<String, String> IMAGE_TAGS =
       Map.of(
           "mysql-9.7",
@@ -51,7 +51,10 @@ class EngineTagsTest {
   private static final Set<String> OTHER_TAGS =
       Set.of("quick", "side-by-side", "base-image", "docs", "scenarios", "hub", "two-clusters");
 
-  /** Code that needs a tag. For all other plugins, that is the name of the plugin's folder. */
+  /**
+   * Maps a tag to the pattern of code that needs it. For all other plugins, the pattern is the name
+   * of the plugin's folder.
+   */
   private static final Map<String, String> USAGE =
       Map.of(
           // Some helpers use MySQL without naming it.

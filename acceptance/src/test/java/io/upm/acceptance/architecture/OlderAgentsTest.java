@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An upgrade replaces no Pod, so today's plugins are loaded by agents with the released SPI. */
+/**
+ * Checks that today's plugins run in agents that have the released SPI, because an upgrade of UPM
+ * replaces no Pod.
+ */
 class OlderAgentsTest {
   private static final String PLUGINS = "io.upm.plugin.";
 
@@ -56,7 +59,7 @@ class OlderAgentsTest {
 
     assertThat(side.unlinked()).isEmpty();
     assertThat(side.classes()).anyMatch(name -> name.endsWith("Lifecycle"));
-    // To verify a class, Java loads others, also for methods that are never called.
+    // Bytecode verification loads further classes, even for methods that are never called.
     var loader = new WithoutLaterTypes(released);
     for (String name : side.classes()) {
       assertThat(Class.forName(name, true, loader).getClassLoader()).isSameAs(loader);
@@ -92,7 +95,7 @@ class OlderAgentsTest {
     }
   }
 
-  /** Defines the plugins' classes anew, and doesn't find types that the SPI got later. */
+  /** Loads the plugins' classes itself, and hides the SPI types added since the release. */
   private static final class WithoutLaterTypes extends ClassLoader {
     private final ReleasedSpi released;
 

@@ -43,7 +43,7 @@ class ReleasedNamesTest {
         .isEmpty();
   }
 
-  /** Keys of facts and intents, step kinds, labels, file names and metric names. */
+  /** Covers the keys of facts and intents, step kinds, labels, file names and metric names. */
   @ParameterizedTest
   @MethodSource("storedNames")
   void storedStringsStay(Path list) throws IOException {
@@ -83,7 +83,7 @@ class ReleasedNamesTest {
     return CompiledNames.read(REPOSITORY, entries(list, "module"));
   }
 
-  /** The rest of each line that begins with the keyword. */
+  /** Returns the rest of each line that begins with the keyword. */
   private static List<String> entries(Path list, String keyword) throws IOException {
     return lines(list).stream()
         .filter(line -> line.startsWith(keyword + " "))

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /**
  * The SPI of the oldest agent that may still run.
  *
- * @param names of its public types and members, as {@code upm-spi/api/released.api} has them
+ * @param names its public types and members, as listed in {@code upm-spi/api/released.api}
  */
 record ReleasedSpi(Set<String> names) {
   private static final String PACKAGE = "io.upm.spi.";
@@ -26,12 +26,12 @@ record ReleasedSpi(Set<String> names) {
             .collect(Collectors.toSet()));
   }
 
-  /** Whether a type is one of the SPI that came later. */
+  /** Whether the type was added to the SPI after the release. */
   boolean lacks(String type) {
     return type.startsWith(PACKAGE) && !names.contains(type);
   }
 
-  /** Whether a field, constructor or method is one of the SPI that came later. */
+  /** Whether the field, constructor or method was added to the SPI after the release. */
   boolean lacks(JavaMember member) {
     return member.getOwner().getName().startsWith(PACKAGE) && !names.contains(name(member));
   }

@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What CONTRIBUTING.md asks of files. */
+/** Checks the rules for source files in CONTRIBUTING.md. */
 class SourceFilesTest {
   private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
 
-  /** A stack trace or a jump by name leads to one file. */
+  /** A class name in a stack trace or an IDE search must lead to exactly one file. */
   @Test
   void noTwoClassesHaveTheSameName() throws IOException {
     var byName =

@@ -11,9 +11,9 @@ public final class LocalPrograms {
   private LocalPrograms() {}
 
   /**
-   * Where one is, or its name alone, for whichever is on the path.
+   * Returns the path of a built program, or else its bare name for a lookup in the PATH.
    *
-   * @param project what it was built from
+   * @param project the project that the program was built from
    */
   public static String find(String project, String name) {
     String cache =

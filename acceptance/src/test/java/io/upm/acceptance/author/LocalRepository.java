@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A Maven repository as an author of a plugin has it: all that this machine's holds, and of UPM
- * what was just built, in place of what somebody once installed.
+ * Creates a local Maven repository like a plugin author's. It links to this machine's repository,
+ * but has UPM's freshly built artifacts instead of any that were installed earlier.
  *
  * <p>It may lack Maven's own plugins, because UPM's modules can come from the build cache without a
  * run of Maven. So the first build with it must not be offline.
@@ -20,7 +20,7 @@ public final class LocalRepository {
           System.getProperty(
               "maven.repo.local", System.getProperty("user.home") + "/.m2/repository"));
 
-  /** Folders by artifact. */
+  /** Maps each artifact id to its module's folder. */
   private static final Map<String, String> ARTIFACTS =
       Map.of(
           "upm-spi",
@@ -41,7 +41,7 @@ public final class LocalRepository {
     return Objects.requireNonNull(System.getProperty("upm.version"), "system property upm.version");
   }
 
-  /** Whether the jars are there. */
+  /** Whether the jars of all artifacts have been built. */
   static boolean isBuilt(String version) {
     return ARTIFACTS.keySet().stream().allMatch(artifact -> Files.exists(jar(artifact, version)));
   }
@@ -54,7 +54,7 @@ public final class LocalRepository {
     return folder(artifact).resolve("target").resolve("%s-%s.jar".formatted(artifact, version));
   }
 
-  /** Fills a directory. */
+  /** Creates the repository in the directory, and returns the directory. */
   public static Path make(Path directory, String version) throws IOException {
     Path group = directory.resolve("io").resolve("upm");
     Files.createDirectories(group);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Nodes over the network, one after the other, that ask for no password. */
+/** Calls nodes sequentially over the network. The nodes must not require a password. */
 record OneByOne(List<Node> all) implements Nodes {
   static OneByOne of(List<Endpoint> endpoints) {
     return new OneByOne(

@@ -41,8 +41,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The plugins of this repository that are built outside of its build, packaged as their pages say,
- * and used with their real engines, leave nothing behind. That of MySQL has its own test.
+ * Checks that unloading a standalone plugin leaks nothing. The plugins are built outside of UPM's
+ * build, packaged as documented, and used with their real engines. The MySQL plugin has its own
+ * test.
  */
 @Tag("authors")
 class PluginReloadIT {
@@ -75,7 +76,7 @@ class PluginReloadIT {
     Path project = directory.resolve("project");
     copy(Path.of("..", "examples", "etcd-plugin"), project);
     PluginArchive archive = packaged(project);
-    // Nobody joins, and its usual port for that may be another one's here.
+    // No member joins, and the default peer port may be in use on this machine.
     String peers = "listen-peer-urls=http://%s:%d".formatted(LOOPBACK, freePort());
     Instance instance = instance(archive, Map.of("client", freePort()));
 
@@ -83,9 +84,9 @@ class PluginReloadIT {
   }
 
   /**
-   * What is used.
+   * The engine instance under test.
    *
-   * @param rewrite what of the configuration can't be as it is on this machine
+   * @param rewrite adapts the rendered configuration to this machine
    */
   private record Subject(Instance instance, UnaryOperator<String> rewrite) {}
 
@@ -100,7 +101,10 @@ class PluginReloadIT {
     }
   }
 
-  /** As an agent does: files, volume, process; and then it waits until the engine serves. */
+  /**
+   * Renders the configuration, initializes the data directory and starts the engine, as an agent
+   * does. Then waits until the engine is ready.
+   */
   private Process start(PluginArchive archive, Subject subject) throws IOException {
     Instance instance = subject.instance();
     Path config = Files.createDirectories(instance.layout().config());
@@ -153,7 +157,7 @@ class PluginReloadIT {
         });
   }
 
-  /** As the runtime does, with the types that only the plugin knows. */
+  /** Calls the topology manager as the runtime does, without knowing the plugin's types. */
   @SuppressWarnings("unchecked")
   private static void manageTopology(
       LoadedPlugin plugin, TopologyManager<?, ?> topology, Instance instance) {
@@ -196,7 +200,7 @@ class PluginReloadIT {
         List.of());
   }
 
-  /** Its own tests have passed elsewhere. */
+  /** Packages the project without running its tests, which other tests cover. */
   private PluginArchive packaged(Path project) throws IOException, InterruptedException {
     Path repository = LocalRepository.make(directory.resolve("repository"), UPM);
     Path said = directory.resolve("maven");

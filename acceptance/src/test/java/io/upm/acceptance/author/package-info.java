@@ -1,2 +1,2 @@
-/** Plugins that are made and built outside of this repository. */
+/** Tests of plugins that are created and built outside of this repository. */
 package io.upm.acceptance.author;

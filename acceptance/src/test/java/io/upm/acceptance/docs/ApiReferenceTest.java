@@ -15,12 +15,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The API reference is what the CRDs say; {@code -Dupm.docs.update=true} writes it anew. */
+/**
+ * Checks that the API reference matches the CRDs. {@code -Dupm.docs.update=true} regenerates it.
+ */
 class ApiReferenceTest {
   private static final Path PAGE = Path.of("..", "docs", "reference", "api.md");
   private static final YAMLMapper YAML = new YAMLMapper();
 
-  /** Kubernetes describes its own types. */
+  /** Fields with Kubernetes' own types, which the reference names but doesn't expand. */
   private static final Map<String, String> FOREIGN =
       Map.ofEntries(
           Map.entry("spec.env", "core/v1 EnvVar"),
@@ -65,7 +67,7 @@ class ApiReferenceTest {
     return text.toString();
   }
 
-  /** Those of the runtime, and those that plugins bring. */
+  /** Returns the CRD files of the runtime and of the plugins. */
   private static List<Path> crds() throws IOException {
     var crds = new ArrayList<Path>(yaml(Path.of("..", "crds")));
     try (Stream<Path> plugins = Files.list(Path.of("..", "plugins"))) {

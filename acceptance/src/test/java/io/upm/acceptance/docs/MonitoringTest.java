@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Dashboards and alerts of the chart, as files; that their metrics exist is seen on a node. */
+/** Checks the chart's dashboard and alert files. Node tests check that their metrics exist. */
 class MonitoringTest {
   @Test
   void everyAlertSaysWhatToDo() throws IOException {
@@ -46,7 +46,7 @@ class MonitoringTest {
     assertThat(ids).doesNotHaveDuplicates().hasSizeGreaterThan(10);
   }
 
-  /** A misspelt one would stay silent for ever. */
+  /** An alert on a misspelled metric would never fire. */
   @ParameterizedTest
   @CsvSource({
     "elasticsearch,20",

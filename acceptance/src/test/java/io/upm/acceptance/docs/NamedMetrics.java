@@ -48,7 +48,7 @@ public final class NamedMetrics {
         .toList();
   }
 
-  /** All of them. */
+  /** Returns the metrics of all dashboards and alerts. */
   public static Set<String> named() throws IOException {
     var names = new TreeSet<String>();
     for (Path file : Stream.concat(DASHBOARDS.stream(), Stream.of(RULES)).toList()) {

@@ -11,7 +11,10 @@ public final class PageCommands {
 
   private PageCommands() {}
 
-  /** Each line outside of fences that is indented by four spaces, in words; none has quotes. */
+  /**
+   * Returns the words of each line that is indented by four spaces and outside of code fences.
+   * Quoted arguments are not supported.
+   */
   public static List<List<String>> of(String page) {
     try {
       return Files.readString(Path.of("..", "docs", page))

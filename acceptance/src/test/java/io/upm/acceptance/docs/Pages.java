@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** The pages that users read, and the manifests in them. */
 public final class Pages {
-  /** Says that a block holds settings of the chart instead of manifests. */
+  /** The first line of a block that holds chart values instead of manifests. */
   public static final String VALUES = "# values.yaml";
 
   private static final Path ROOT = Path.of("..");
@@ -24,7 +24,7 @@ public final class Pages {
   /**
    * One block of YAML.
    *
-   * @param place page and number of the block in it
+   * @param place the page, and the block's number on that page
    */
   public record Block(String place, String text) {
     @Override
@@ -33,7 +33,7 @@ public final class Pages {
     }
   }
 
-  /** README and everything in docs, without what is generated from elsewhere. */
+  /** Returns the README and all Markdown files under {@code docs}. */
   public static List<Path> all() {
     try (Stream<Path> pages = Files.walk(ROOT.resolve("docs"))) {
       return Stream.concat(Stream.of(ROOT.resolve("README.md")), pages)
@@ -45,12 +45,11 @@ public final class Pages {
     }
   }
 
-  /** Every block of manifests. */
   public static List<Block> manifests() {
     return blocks().stream().filter(block -> !block.text().startsWith(VALUES)).toList();
   }
 
-  /** Every block of settings of the chart. */
+  /** Returns the blocks that hold chart values. */
   public static List<Block> values() {
     return blocks().stream().filter(block -> block.text().startsWith(VALUES)).toList();
   }

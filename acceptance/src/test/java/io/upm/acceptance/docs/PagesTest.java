@@ -19,19 +19,19 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What can be known of the pages without a cluster. */
+/** Runs the checks of the documentation that need no cluster. */
 class PagesTest {
   private static final Pattern LINK = Pattern.compile("]\\(([^)#:]+)(#[^)]*)?\\)");
   private static final Pattern COMMAND = Pattern.compile("(?m)(?:^ +|`)(?:\\./)?upm ([a-z]+)\\b");
 
-  /** Of the script and of the tool. */
+  /** The subcommands of the {@code ./upm} script and of the CLI. */
   private static final Set<String> COMMANDS =
       Stream.concat(
               Stream.of("up", "down", "build", "release", "test"),
               UpmCli.commandLine().getSubcommands().keySet().stream())
           .collect(Collectors.toSet());
 
-  /** Maps that users fill, so that what stands in them is theirs. */
+  /** Chart values that are free-form maps, whose keys are not checked. */
   private static final Set<String> FREE =
       Set.of("labels", "annotations", "imageOverrides", "nodeSelector", "affinity", "resources");
 

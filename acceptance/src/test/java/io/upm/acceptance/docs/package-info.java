@@ -1,2 +1,2 @@
-/** What the pages in {@code docs} say is so. */
+/** Tests that the pages in {@code docs} match the product. */
 package io.upm.acceptance.docs;
