@@ -15,9 +15,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Sets that don't start, and what {@code upm status} advises: each command is taken out of its text
- * and typed as it stands, and then all has to be well. Each set has several mistakes, which come to
- * light one after the other, as most of the time goes into starting it.
+ * Follows the advice of {@code upm status} for UnitSets that don't start. Each advised command is
+ * run verbatim, and the set must end up healthy. Startup takes most of the time, so each set has
+ * several mistakes, which appear one after the other.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("side-by-side")
@@ -45,10 +45,10 @@ class AdviceIT {
   private Advised upm;
 
   /**
-   * One thing that is wrong with a set.
+   * One mistake in a UnitSet.
    *
-   * @param command words of the commands that the user chooses; empty for all of them
-   * @param edit what he changes in the editor that they open, as sed takes it
+   * @param command text that selects which advised commands to run; empty for all of them
+   * @param edit the sed script that stands in for the user's editor
    */
   record Mistake(Told told, String command, String edit) {}
 
@@ -176,7 +176,7 @@ class AdviceIT {
             remedy("KEY", "couldn't find key"), "edit secret", "s/^data:/data:\\n  more: eA==/"));
   }
 
-  /** In whatever order Kubernetes finds them. */
+  /** Fixes the mistakes in the order in which Kubernetes reports them. */
   private void follow(SmallRedis set, Mistake... mistakes) {
     var left = new ArrayList<>(List.of(mistakes));
     while (!left.isEmpty()) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Agents are exchanged beside databases that serve, and nobody notices. */
+/** Upgrades the agents in running database Pods, without affecting servers or clients. */
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -33,7 +33,10 @@ class AgentUpgradeIT {
   private static final int UNITS = 2;
   private static final String AGAIN = "upm.local/upm-agent:again";
 
-  /** Another one in each run, as nodes keep the name once it is given. */
+  /**
+   * The tag of a missing image. It differs in each run, because the nodes keep a tag once it is
+   * set.
+   */
   private static final String NOWHERE = "upm.local/upm-agent:nowhere-" + UUID.randomUUID();
 
   private Cluster cluster;
@@ -121,19 +124,19 @@ class AgentUpgradeIT {
     new Advised(cluster).awaitWell(SET);
   }
 
-  /** The image that was nowhere turns up, and has no agent in it. */
+  /** Tags an image without an agent as the missing image, and waits for the resulting hint. */
   private Advised.Line awaitRefusal() {
     Pod pod = cluster.pod(set.unitName(0)).orElseThrow();
     try (var nodes = NodeFaults.ofClusterUnderTest()) {
       nodes.tagImage(pod.getSpec().getContainers().getFirst().getImage(), NOWHERE);
     }
-    // The kubelet looks for it again at once when a Pod is changed.
+    // A change to the Pod makes the kubelet retry the image at once.
     Advised.shell("kubectl -n %s annotate pods --all image=there".formatted(cluster.namespace), "");
     return new Advised(cluster)
         .await(SET, Advised.remedy("AGENT_IMAGE", "the installation failed"));
   }
 
-  /** Some more than there are. */
+  /** Waits until more rows have been acknowledged. */
   private void awaitRows(NumberedWriter writer) {
     int now = writer.acknowledgedSoFar();
     cluster.await("rows of the client", () -> writer.acknowledgedSoFar() > now + 50);
@@ -149,7 +152,7 @@ class AgentUpgradeIT {
     return byName(unit -> String.valueOf(Cluster.at(unit, "status", "agent", "image")));
   }
 
-  /** What is to be said about the agents, by unit. */
+  /** Returns the reason and message of the AgentCurrent condition, by unit. */
   private Map<String, String> units() {
     return byName(unit -> {
       String reason = Cluster.condition(unit, "AgentCurrent", "reason");
@@ -192,7 +195,7 @@ class AgentUpgradeIT {
         .orElseThrow();
   }
 
-  /** As an upgrade of UPM does it, and awaited. */
+  /** Sets the agent image as an upgrade of UPM does, and waits for the runtime's rollout. */
   private void useAgent(String image) {
     wantAgent(image);
     cluster.await(

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server's data in a real store, and back. */
+/** Backs up a MySQL server to a real object store, and restores it. */
 @Tag("side-by-side")
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -55,7 +55,7 @@ class BackupIT {
     cluster.apply(store.secret("other", OTHER_KEY));
     cluster.apply(
         Manifests.file("unitset.yaml", "name", SET, "version", "8.0.33", "units", "1")
-            // Alone, it has none.
+            // A single unit has no topology.
             .replaceFirst("(?s)  topology:.*", ""));
     cluster.awaitReady(SET, 1);
     fill();
@@ -85,7 +85,7 @@ class BackupIT {
     cluster.close();
   }
 
-  /** Whatever became of the test before. */
+  /** Starts the server, because the previous test may have left it stopped. */
   @BeforeEach
   void serves() {
     start();
@@ -129,7 +129,7 @@ class BackupIT {
     assertThat(restored.read("SHOW DATABASES")).contains("shop").doesNotContain("later");
     assertThat(restored.read("SHOW GRANTS FOR app@'%'"))
         .contains("GRANT SELECT ON `shop`.* TO `app`@`%`");
-    // Written in one transaction, while the backup was made.
+    // Each transaction during the backup wrote to both tables, so they must match.
     assertThat(restored.read("SELECT MAX(n) FROM shop.one"))
         .doesNotContainNull()
         .isEqualTo(restored.read("SELECT MAX(n) FROM shop.two"));
@@ -165,7 +165,7 @@ class BackupIT {
         () -> assertThat(DatabaseClient.ofUnit(cluster, UNIT).read(SUMS)).containsExactly(sums));
   }
 
-  /** Right before a table was dropped, with all that was acknowledged until then. */
+  /** Restores to the moment before a DROP TABLE, with every write acknowledged until then. */
   @Test
   void whatWasWrittenUntilAMistakeComesBack() throws SQLException {
     DatabaseClient database = DatabaseClient.ofUnit(cluster, UNIT);
@@ -291,7 +291,7 @@ class BackupIT {
         .doesNotContain(".cnf");
   }
 
-  /** One row each, and so one transaction. */
+  /** Returns one INSERT per row, so that each row is its own transaction. */
   private static String[] inserts(int first, int count) {
     return IntStream.range(first, first + count)
         .mapToObj("INSERT INTO time.lost VALUES (%d)"::formatted)
@@ -383,7 +383,7 @@ class BackupIT {
     sums = database.read(SUMS).getFirst();
   }
 
-  /** The same number into two tables, each time in one transaction. */
+  /** Keeps inserting a counter into two tables, with both inserts in one transaction. */
   private void write(AtomicBoolean going) {
     DatabaseClient database = DatabaseClient.ofUnit(cluster, UNIT);
     try (var connection = database.connect();

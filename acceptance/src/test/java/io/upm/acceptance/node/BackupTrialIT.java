@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups by name: proven by restoring them, made and removed by a schedule, begun with. */
+/**
+ * Tests Backup resources: test restores, scheduled backups and their retention, and a new set that
+ * is restored from a Backup by name.
+ */
 @Tag("side-by-side")
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -44,7 +47,7 @@ class BackupTrialIT {
             "CREATE TABLE shop.t (id INT PRIMARY KEY AUTO_INCREMENT, text CHAR(100), KEY (text))",
             "INSERT INTO shop.t (text) WITH RECURSIVE n AS (SELECT 1 AS i UNION ALL SELECT i + 1"
                 + " FROM n WHERE i < 1000) SELECT UUID() FROM n");
-    // Its trial goes on while a schedule's time is awaited.
+    // Its test restore runs while the schedule test waits for the next scheduled time.
     cluster.apply(
         """
         apiVersion: upm.syntropycloud.io/v1alpha1
@@ -103,7 +106,8 @@ class BackupTrialIT {
   }
 
   /**
-   * The first is as of a former schedule of that name, so that one time of a schedule is enough.
+   * The first backup is labeled as if an earlier schedule of the same name had created it, so the
+   * test waits for only one scheduled run.
    */
   @Test
   void aScheduleMakesABackupAndRemovesTheOneBeforeFromTheStore() {
@@ -153,7 +157,7 @@ class BackupTrialIT {
         .formatted(SET, HostStore.BUCKET, folder, store.endpoint());
   }
 
-  /** Returns where it is. */
+  /** Waits until the backup succeeds, and returns its location. */
   private String awaitBackup(String name) {
     cluster.await(
         name + " ends",

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What users get wrong: one clear sentence at admission or in a condition, and nothing is created.
+ * Checks that a user's mistake gets one clear message, at admission or in a condition, and that
+ * nothing is created.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("side-by-side")
@@ -25,12 +26,12 @@ class BadInputIT {
   private Cluster cluster;
 
   /**
-   * One mistake in an otherwise good UnitSet.
+   * One mistake in an otherwise valid UnitSet.
    *
    * @param name what is wrong
-   * @param from text of the good manifest
-   * @param to what stands there instead
-   * @param words what the sentence must say; compared without regard to case
+   * @param from the text to replace in the valid manifest
+   * @param to its replacement
+   * @param words what the message must contain, ignoring case
    */
   record Mistake(String name, String from, String to, String... words) {
     @Override
@@ -93,7 +94,7 @@ class BadInputIT {
     }
   }
 
-  /** The API server's answer, or the sentence in the condition. */
+  /** Returns the API server's error, or else the message of the Valid condition. */
   private String sentenceFor(String manifest) {
     try {
       cluster.applyOnce(manifest);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Changes of all kinds reach a set that serves on three nodes, while a client writes. */
+/** Applies all kinds of changes to a running set on three nodes, while a client writes. */
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -31,13 +31,13 @@ class ChangesIT {
   private static final String SET = "chg";
   private static final String UNIT_2 = SET + "-2";
 
-  /** How long a Unit may stay Ready after its agent's last word. */
+  /** How long a Unit may stay Ready after its agent's last response. */
   private static final Duration SILENCE = Duration.ofSeconds(5);
 
-  /** Of this test's own: it looks ten times a second, and the machine is busy. */
+  /** Allows for this test's polling interval and for a busy machine. */
   private static final Duration SLACK = Duration.ofSeconds(2);
 
-  /** How long one takes to go, with all that serves in it. */
+  /** How long the deletion of a namespace with running databases may take. */
   private static final Duration NAMESPACE = Duration.ofSeconds(60);
 
   private final NodeFaults nodes = NodeFaults.ofClusterUnderTest();
@@ -235,7 +235,10 @@ class ChangesIT {
     assertThat(Duration.between(began, Instant.now())).isLessThan(NAMESPACE);
   }
 
-  /** The set with other top-level fields of its spec, and one label or variable more. */
+  /**
+   * Applies the set with these top-level spec fields replaced. {@code more} adds a label (key and
+   * value) or an environment variable ("env" and its name).
+   */
   private void apply(List<String> fields, String... more) {
     String yaml =
         Manifests.file(
@@ -272,7 +275,10 @@ class ChangesIT {
         Cluster.at(cluster.find("MysqlReplication", SET).orElseThrow(), "status", "source"));
   }
 
-  /** Waits until every unit has another Pod and is ready; in which order they got it. */
+  /**
+   * Waits until every unit has a new Pod and is ready. Returns the units in the order of
+   * replacement.
+   */
   private List<String> orderOfReplacement(Map<String, String> before) {
     var order = new ArrayList<String>();
     cluster.await(
@@ -342,7 +348,10 @@ class ChangesIT {
                 && "110m".equals(String.valueOf(status.getResources().getRequests().get("cpu"))));
   }
 
-  /** A runtime that is cut off itself can tell nothing until another leads. */
+  /**
+   * Picks a replica on another node than the leading runtime. A runtime that is cut off can't
+   * report anything until another one takes over.
+   */
   private String replicaAwayFromTheRuntime() {
     String node = cluster.nodeOfTheLeader();
     String source = source();

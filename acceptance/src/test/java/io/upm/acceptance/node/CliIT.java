@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command line tool, from the outside, on a small replicated set. */
+/** Tests the CLI as a black box, on a small replicated set. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("side-by-side")
@@ -133,7 +133,9 @@ class CliIT {
     assertThat(podUids()).as("once is enough").isEqualTo(after);
   }
 
-  /** Another unit takes over before the source goes, and nothing acknowledged is lost. */
+  /**
+   * Checks that a switchover precedes the source's restart, and that no acknowledged row is lost.
+   */
   private void restartAllUnderWrites() throws SQLException {
     String first = set.source();
     try (var writer = NumberedWriter.start(set.readwrite())) {
@@ -289,10 +291,10 @@ class CliIT {
     assertThat(NamedMetrics.servedWith(ENGINE)).isSubsetOf(served);
   }
 
-  /** One for all tests that look into it, by the names of its files. */
+  /** Returns the files of {@code upm report} by name. All tests share one report. */
   private Map<String, String> report() throws IOException {
     if (report.isEmpty()) {
-      // Some metrics are there for a schedule alone.
+      // Some metrics exist only if there is a BackupSchedule.
       cluster.apply(
           """
           apiVersion: upm.syntropycloud.io/v1alpha1

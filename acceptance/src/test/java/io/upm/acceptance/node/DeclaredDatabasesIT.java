@@ -20,8 +20,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * What users ask of a server that serves: a database and a user of an application, from the
- * manifest to the login, and actions beside it, from the object to the server and back.
+ * Tests a declared Database and DatabaseUser from the manifest to the login, and actions on a
+ * running server from the GrpcCall to its result.
  */
 @Tag("side-by-side")
 @Tag("mysql")
@@ -45,7 +45,7 @@ class DeclaredDatabasesIT {
     set = new ReplicatedSet(cluster, SET);
     set.apply(2);
     password(FIRST);
-    // Before there is a server: they wait for one.
+    // They are declared before the server is ready, so they must wait for it.
     declare("");
     cluster.awaitReady(SET, 2);
     calls = new Calls(cluster, "mysql");
@@ -259,7 +259,7 @@ class DeclaredDatabasesIT {
       cluster.await("logins", () -> count.get() >= wanted || !refusal.get().isEmpty());
     }
 
-    /** What the server said, or nothing. */
+    /** Returns the error of the refused login, or an empty string. */
     String refusal() {
       return refusal.get();
     }

@@ -6,12 +6,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The examples that users have today, character for character but for the namespace, which the
- * client gives. The engine's image is the runtime's override for that version.
+ * Applies the examples that users have today, unchanged except for the namespace. The engine's
+ * image is the runtime's override for that version.
  *
- * <p>The example's passwords are ciphertext of a key that only its author has. Taken as they stand,
- * the one for replication is longer than a replication channel can keep; that is said, and with
- * passwords of one's own in the same Secret everything comes up.
+ * <p>The example's passwords are encrypted with a key that only its author has. Read as plain text,
+ * the replication password is too long for a replication channel. The status must report that, and
+ * the set must start once the same Secret has new passwords.
  */
 @Tag("side-by-side")
 @Tag("mysql")

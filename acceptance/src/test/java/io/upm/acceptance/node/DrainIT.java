@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The node is drained on which the unit runs that takes the writes. */
+/** Drains the node that runs the source. */
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DrainIT {
@@ -50,7 +50,7 @@ class DrainIT {
     try (var writer = NumberedWriter.start(set.readwrite())) {
       cluster.await("rows", () -> writer.acknowledgedSoFar() > 50);
 
-      // Other tests' Pods, and the runtime's, stay.
+      // The selector spares the Pods of other tests and of the runtime.
       String told =
           kubectl(
               "drain",

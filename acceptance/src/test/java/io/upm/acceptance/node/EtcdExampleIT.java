@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tutorial: an engine that nothing in UPM knows of, as its page has it built and used. */
+/** Builds and uses the etcd plugin as its tutorial describes. UPM itself knows nothing of etcd. */
 @Lengthy
 @Tag("side-by-side")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -34,10 +34,10 @@ class EtcdExampleIT {
   private static final String SET = "registry";
   private static final String ENGINE = "etcd";
 
-  /** An election takes a second or two; what comes on top is a client's time-out. */
+  /** An election takes a second or two. The rest allows for client timeouts. */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
 
-  /** User that the engine runs as. */
+  /** The user and group that the engine runs as. */
   private static final String OWNER = "999:999";
 
   private static final String BACKUP =
@@ -118,7 +118,7 @@ class EtcdExampleIT {
     }
   }
 
-  /** With the volume of the member that was removed, which it must not come back with. */
+  /** The unit gets the removed member's volume, and must not rejoin with its stale data. */
   @Test
   @Order(3)
   void aMemberThatWasRemovedJoinsAnew() throws IOException {
@@ -214,7 +214,7 @@ class EtcdExampleIT {
 
     assertThat(voters()).containsExactlyElementsOf(units(3));
     try (var client = EtcdClient.at(readwrite())) {
-      // The Service leads there once kube-proxy has heard of it.
+      // The Service works only once kube-proxy has seen the new endpoint.
       cluster.await("the Service", () -> answers(client));
       DataSafety.verify(
           "the restored cluster has the keys of the snapshot",
@@ -260,7 +260,7 @@ class EtcdExampleIT {
     cluster.edit("UnitSet", SET, spec -> spec.put("units", units));
   }
 
-  /** Whatever was acknowledged is on every member, and nobody had to wait for long. */
+  /** Asserts that every member has all acknowledged keys, and that writes paused only briefly. */
   private void assertKept(EtcdWriter writer, String prefix) throws IOException {
     Set<String> acknowledged = writer.stop();
     for (String unit : units(3)) {
@@ -307,7 +307,7 @@ class EtcdExampleIT {
     return nodes.volume(volume.getSpec().getHostPath().getPath());
   }
 
-  /** What came of an action. */
+  /** Runs an action, asserts that it succeeds, and returns its message. */
   private String done(String action, String unit) {
     var calls = new Calls(cluster, ENGINE);
     String name = action + "-" + unit;

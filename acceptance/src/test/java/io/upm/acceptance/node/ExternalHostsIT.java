@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Databases that no Unit of the namespace runs: the topology reaches them by host name only, and
- * its Services lead to them by EndpointSlices.
+ * Tests external databases, which no Unit of the namespace runs. The topology reaches them only by
+ * host name, and its Services route to them through EndpointSlices.
  */
 @Tag("side-by-side")
 @Tag("mysql")
@@ -67,7 +67,7 @@ class ExternalHostsIT {
     }
   }
 
-  /** Kubernetes' own slice for a Service without matching Pods has no endpoints at all. */
+  /** Kubernetes' own EndpointSlice for a Service without matching Pods has null endpoints. */
   private static List<String> addressesBehind(Cluster cluster, String service) {
     return cluster
         .client

@@ -33,7 +33,7 @@ class FollowedAdviceTest {
 
   private static final Set<String> NOT_FOLLOWED =
       Set.of(
-          // They say where to look when the cause isn't known, and fix nothing.
+          // These hints only say where to look when the cause is unknown. They fix nothing.
           "WAIT",
           "WAIT_FOR_ENGINE",
           "WAIT_FOR_TOPOLOGY",

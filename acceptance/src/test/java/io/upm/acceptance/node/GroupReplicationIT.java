@@ -19,9 +19,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * The example of a replication group as it stands, with a client that writes numbered rows and
- * remembers which were acknowledged. Not side by side with others: a member that gets no processor
- * for 5 s is expelled.
+ * Runs the Group Replication example unchanged, with a client that records its acknowledged rows.
+ * It doesn't run in parallel with other tests, because a member that gets no CPU for 5 s is
+ * expelled.
  */
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -55,7 +55,7 @@ class GroupReplicationIT {
     cluster.close();
   }
 
-  /** There, and back. */
+  /** Switches over to another member, and back. */
   @Test
   @Order(1)
   void anotherMemberTakesTheWritesWhenTheToolIsTold() {
@@ -112,7 +112,7 @@ class GroupReplicationIT {
     return Cluster.at(cluster.find("MysqlGroupReplication", SET).orElseThrow(), path);
   }
 
-  /** With the name and password that the example has for it. */
+  /** Returns a client with the example's provisioning user and password. */
   private static DatabaseClient provision(DatabaseClient database) {
     return database.as("provision", "change-me-4");
   }

@@ -19,8 +19,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * A group behind MySQL Routers, declared as for the former operator and in the order of its demo:
- * each object when the status of the one before says so. Clients come by the routers' node ports.
+ * Runs a replication group behind MySQL Routers, with manifests written for the previous operator.
+ * As in that operator's demo, each object is applied once the one before is ready. Clients connect
+ * through the routers' node ports.
  */
 @Tag("mysql")
 @Tag("side-by-side")
@@ -62,7 +63,7 @@ class InnodbClusterIT {
     cluster.close();
   }
 
-  /** With TLS, which {@link DatabaseClient} insists on. */
+  /** The connections use TLS, which {@link DatabaseClient} requires. */
   @Test
   @Order(1)
   void onePortLeadsToThePrimaryAndOneToTheOthers() throws SQLException {
@@ -79,7 +80,7 @@ class InnodbClusterIT {
   @Test
   @Order(2)
   void onePortSpeaksTheXProtocol() throws IOException {
-    // A message is its length in four bytes, and its type: 1 asks for capabilities.
+    // A message starts with a four-byte length and its type. Type 1 requests the capabilities.
     byte[] question = {1, 0, 0, 0, 1};
     int notice = 11;
     int capabilities = 2;

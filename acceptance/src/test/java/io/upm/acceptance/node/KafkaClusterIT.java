@@ -12,7 +12,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Kafka on nodes, while a declared user writes from outside. */
+/** Tests Kafka on the nodes, while a declared user writes from outside the cluster. */
 @Tag("side-by-side")
 @Tag("kafka")
 class KafkaClusterIT {

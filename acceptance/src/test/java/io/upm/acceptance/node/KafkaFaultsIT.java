@@ -13,14 +13,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** What a producer notices of faults and changes, with UPM's defaults: {@code bench/kafka/run}. */
+/**
+ * Measures how faults and changes affect a producer, with UPM's defaults. {@code bench/kafka/run}
+ * starts it.
+ */
 @Tag("kafka")
 @EnabledIfSystemProperty(
     named = "upm.kafka.rounds",
     matches = "\\d+",
     disabledReason = "a benchmark: bench/kafka/run starts it")
 class KafkaFaultsIT {
-  /** Of each kind in a round: their times vary most. */
+  /** The number of kills of each kind in a round. Their write gaps vary the most. */
   private static final int KILLS = 4;
 
   private final Map<String, List<Duration>> gaps = new LinkedHashMap<>();

@@ -5,7 +5,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Kafka ends when its volume is full, and has to come back by itself when there is room. */
+/** Kafka exits when its volume is full, and must restart by itself once there is free space. */
 @Tag("kafka")
 @Lengthy
 class KafkaFullVolumeIT {

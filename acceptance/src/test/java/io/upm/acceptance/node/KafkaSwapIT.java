@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kafka's plugin is exchanged while a client writes. */
+/** Upgrades the Kafka plugin while a client writes. */
 @Tag("kafka")
 @Lengthy
 class KafkaSwapIT {
@@ -32,7 +32,7 @@ class KafkaSwapIT {
     }
   }
 
-  /** Servers and agents. */
+  /** Returns the process ids of the servers and the agents, which are both Java processes. */
   private static List<String> processes(Cluster cluster, KafkaSet set) {
     return set.nodes().keySet().stream()
         .sorted()

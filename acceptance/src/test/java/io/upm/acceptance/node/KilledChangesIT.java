@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Server, agent or both are killed while a change of parameters is on its way through them: ever
- * later, so that over the rounds each of its steps is met.
+ * Kills the server, the agent or both while a parameter change is being applied. Each round kills
+ * later than the one before, in order to hit each step of the change.
  */
 @Tag("side-by-side")
 @Tag("mysql")
@@ -75,7 +75,7 @@ class KilledChangesIT {
             .replace("  topology:\n    mode: none\n", parameters.isEmpty() ? "" : lines));
   }
 
-  /** The moment is all there is to choose: nobody tells from outside which step is being taken. */
+  /** Only the delay can be chosen, because the current step is not visible from outside. */
   private static void killAfter(int round, Cluster cluster) {
     LockSupport.parkNanos(round * STEP_MILLIS * 1_000_000);
     VICTIMS.get(round % VICTIMS.size()).forEach(process -> cluster.kill(UNIT, ENGINE, process));

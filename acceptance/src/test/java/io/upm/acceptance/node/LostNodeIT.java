@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** A node dies under the unit that takes the writes, and the unit's volume can go elsewhere. */
+/** Crashes the source's node. The source's volume can be attached to another node. */
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -28,10 +28,13 @@ class LostNodeIT {
   private static final String SET = "lost";
   private static final int UNITS = 3;
 
-  /** How long a Unit may stay Ready after its agent's last word. */
+  /** How long a Unit may stay Ready after its agent's last response. */
   private static final Duration SILENCE = Duration.ofSeconds(5);
 
-  /** For a busy machine. Without the agent's silence it would take Kubernetes' 40 s and more. */
+  /**
+   * Allows for a busy machine. Without the agent timeout, detection would take Kubernetes' 40 s or
+   * more.
+   */
   private static final Duration SLACK = Duration.ofSeconds(15);
 
   private final NodeFaults nodes = NodeFaults.ofClusterUnderTest();
@@ -45,7 +48,7 @@ class LostNodeIT {
   @BeforeAll
   void createSetAndWriteToIt() throws SQLException {
     cluster = Cluster.inNamespace("acceptance-lost");
-    // With two of three units on the node that is lost nobody could take over.
+    // If two of the three units shared the lost node, no failover would be possible.
     cluster.awaitAllNodes();
     set = new ReplicatedSet(cluster, SET);
     cluster.apply(Manifests.secret(SET + "-secret"));
@@ -86,7 +89,10 @@ class LostNodeIT {
     assertThat(noticed).isLessThan(SILENCE.plus(SLACK));
   }
 
-  /** The scheduler, the garbage collector and the runtime have all seen that the node is silent. */
+  /**
+   * The Pod must stay even after the scheduler, the garbage collector and the runtime have all seen
+   * that the node is unreachable.
+   */
   @Test
   @Order(2)
   void anotherUnitTakesTheWritesAndThePodIsNotReplacedAsLongAsItMayRun() {
@@ -153,7 +159,7 @@ class LostNodeIT {
         Cluster.at(cluster.find("Unit", source).orElseThrow(), "status", "waitingFor", "unblock"));
   }
 
-  /** Does what the status says can be done, to the letter. */
+  /** Runs the commands that the status advises, verbatim, to mark the node as out of service. */
   private void vouch() {
     var upm = new Advised(cluster);
     assertThat(upm.await(SET, Advised.remedy("NODE", "node " + node + " is not ready")).type())
@@ -168,7 +174,7 @@ class LostNodeIT {
     }
   }
 
-  /** Again as long as Kubernetes itself changes the node at the same moment. */
+  /** Retries while the edit conflicts with Kubernetes' own updates of the node. */
   private void changeTaints(String name, Consumer<List<Taint>> change) {
     cluster.await(
         "changed taints of node " + name,

@@ -23,10 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every command of {@code docs/plugins/authors.md} as it stands there, from a project that doesn't
- * exist to a database on the node. Adapted is only what belongs to this machine: the registry is
- * one of its own and without TLS, UPM's artifacts are this checkout's, and Debian's image has
- * another name.
+ * Runs every command of {@code docs/plugins/authors.md}, from creating the project to a running
+ * database. Only what is specific to this machine is adapted: the registry is local and has no TLS,
+ * UPM's artifacts come from this checkout, and Debian's image has another name.
  */
 @Tag("base-image")
 @Tag("docs")
@@ -64,7 +63,7 @@ class NewPluginIT {
     }
   }
 
-  /** It is a database: what was written is there when its Pod was replaced. */
+  /** Checks that the new engine keeps a written value when its Pod is replaced. */
   private static void use(Cluster cluster) throws IOException {
     cluster.awaitReady(SET, UNITS);
     for (int ordinal = 0; ordinal < UNITS; ordinal++) {
@@ -101,7 +100,7 @@ class NewPluginIT {
         "");
 
     upm.awaitWell(SET);
-    // "try --clean" takes away only what "try" has put there.
+    // "try --clean" removes only what "try" has created, so apply the Plugin as "try" does.
     plugin.setMetadata(new ObjectMetaBuilder().withName("my-engine").build());
     plugin.getAdditionalProperties().remove("status");
     plugins.resource(plugin).fieldManager("upm-plugin-try").forceConflicts().serverSideApply();
@@ -162,7 +161,7 @@ class NewPluginIT {
     Files.writeString(config, "-Dmaven.repo.local=%s\n".formatted(repository));
   }
 
-  /** One that leads into a namespace. */
+  /** Returns a copy of the kubeconfig with this namespace as its default. */
   private Path ownKubeconfig(String namespace) throws IOException, InterruptedException {
     Path own = root.resolve("kubeconfig");
     Files.copy(Path.of(Objects.requireNonNull(System.getenv("UPM_KUBECONFIG"))), own);

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The newest series that can run here, asynchronously replicated, with passwords that the former
- * operator encrypted.
+ * Runs the newest MySQL release series that is available here, with asynchronous replication and
+ * with passwords encrypted as the previous operator did.
  */
 @Tag("side-by-side")
 @Tag("mysql")

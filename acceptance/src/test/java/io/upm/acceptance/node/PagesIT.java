@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every manifest of the pages is accepted by the API server, resource kinds and webhook included,
- * as if it were applied. What is applied for good in the other tests isn't here.
+ * Applies every manifest of the documentation as a server-side dry run, which includes CRD
+ * validation and the webhook. The manifests that other tests really apply are not covered here.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("side-by-side")
@@ -63,7 +63,7 @@ class PagesIT {
     }
   }
 
-  /** In the namespace of the test, unless it belongs into none. */
+  /** Puts the object into the test's namespace, unless it is cluster-scoped. */
   private Resource<HasMetadata> where(HasMetadata object) {
     if (Set.of("Project", "Plugin").contains(object.getKind())) {
       return cluster.client.resource(object);

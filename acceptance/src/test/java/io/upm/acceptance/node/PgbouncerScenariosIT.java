@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** PgBouncer on a node, and what the plugin assumes of the real server. */
+/** Runs the proxy scenarios on PgBouncer, and checks the plugin's assumptions about it. */
 @Tag("pgbouncer")
 @Tag("postgresql")
 class PgbouncerScenariosIT extends ProxyScenarios {
@@ -88,9 +88,9 @@ class PgbouncerScenariosIT extends ProxyScenarios {
   }
 
   /**
-   * The driver closes the statements that it has dropped from its cache together with its next one.
-   * PgBouncer answers each in a packet of its own, and stops reading if the socket's send buffer is
-   * full.
+   * The driver closes the statements that it has evicted from its cache when it sends the next
+   * statement. PgBouncer answers each close in a separate packet, and stops reading if the socket's
+   * send buffer is full.
    */
   @Test
   void closingManyPreparedStatementsDoesNotHang() throws Exception {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** PostgreSQL's WAL goes into a store by itself, and a new set begins at a point in it. */
+/** Tests PostgreSQL's backups, continuous WAL archiving and point-in-time recovery. */
 @Tag("side-by-side")
 @Tag("postgresql")
 class PostgresBackupIT {
@@ -86,7 +86,10 @@ class PostgresBackupIT {
     }
   }
 
-  /** As the manual says. The standby's volume stays meanwhile, with what is to be undone. */
+  /**
+   * Follows the manual. The standby's volume is kept meanwhile, and still has the rows that the
+   * restore must undo.
+   */
   @Test
   void synchronousSetIsRestoredInPlace(@TempDir Path directory) throws IOException {
     try (Cluster cluster = Cluster.inNamespace("acceptance-postgresql-in-place");
@@ -185,7 +188,7 @@ class PostgresBackupIT {
     return cluster.find("Backup", name).orElseThrow();
   }
 
-  /** What psql prints, or its complaint. */
+  /** Returns psql's output or error message. */
   private static String sql(Cluster cluster, String unit, String statement) {
     String login = "host=127.0.0.1 user=postgres password=of-" + unit.replaceFirst("-\\d+$", "");
     return cluster.exec(unit, "postgresql", "psql", "-XqAt", "-d", login, "-c", statement).strip();

@@ -51,7 +51,7 @@ class PostgresScenariosIT extends SqlScenarios {
     return Applicability.of(new Replication("PostgresReplication", 2, Leadership.CHOSEN_BY_UPM));
   }
 
-  /** Every script of pg_dumpall has this statement. */
+  /** Every pg_dumpall script contains such an ALTER ROLE statement. */
   @Override
   public Applicability<Administrator> administrator() {
     return Applicability.of(

@@ -7,7 +7,7 @@ import io.upm.testkit.DataSafety;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A replicated PostgreSQL with a declared database and user goes to a later series. */
+/** Runs a major upgrade of a replicated PostgreSQL set with a declared database and user. */
 @Tag("side-by-side")
 @Tag("postgresql")
 @Tag("postgresql-debian")

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class PostgresStandbysIT {
   private static final int PATIENCE_MILLIS = 2000;
 
-  /** Makes or scales the set, and waits until all its units replicate. */
+  /** Creates or scales the set, and waits until all its units replicate. */
   static void apply(ReplicatedSet set, int units) {
     set.cluster().apply(set.engine().manifest(set.name(), units));
     awaitWell(set, units);

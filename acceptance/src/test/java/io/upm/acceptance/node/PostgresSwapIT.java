@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** PostgreSQL's plugin is exchanged while a client writes. */
+/** Upgrades the PostgreSQL plugin while a client writes. */
 @Tag("postgresql")
 @Lengthy
 class PostgresSwapIT {
@@ -21,7 +21,8 @@ class PostgresSwapIT {
       var exchange = new PluginExchange(set);
       exchange.plugin().offer(zips, OLD, NEW);
       try {
-        // A Plugin tells only of its own versions, not of the one that came with the runtime.
+        // A Plugin's status lists only its own versions and not the built-in one, so install the
+        // old version first.
         exchange.plugin().want(OLD);
         exchange.awaitEverywhere(OLD);
         exchange.underWrites(OLD, NEW);

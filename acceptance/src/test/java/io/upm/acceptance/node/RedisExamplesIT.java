@@ -19,7 +19,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** The examples of Redis as they stand, whose sources are killed. */
+/** Runs the Redis examples unchanged, and kills their sources. */
 @Tag("side-by-side")
 @Tag("redis")
 class RedisExamplesIT {
@@ -73,7 +73,7 @@ class RedisExamplesIT {
     }
   }
 
-  /** Whom the Sentinels send clients to. */
+  /** Returns the units that the Sentinels report as the source. */
   private static Set<String> named(Cluster cluster) {
     return IntStream.range(0, 3)
         .mapToObj(unit ->
@@ -129,7 +129,10 @@ class RedisExamplesIT {
     }
   }
 
-  /** By node ports, of which a client learns from the servers; its own password is enough. */
+  /**
+   * Checks that an external client works through the node ports that the servers announce. It needs
+   * only the application's password.
+   */
   private static void servesClientsOutside(Cluster cluster) {
     cluster.edit("UnitSet", "cart", spec -> spec.put("unitService", Map.of("type", "NodePort")));
     cluster.await("the servers name node ports", () -> nodePorts(cluster).equals(known(cluster)));
@@ -175,7 +178,10 @@ class RedisExamplesIT {
     cluster.await("the user", () -> cluster.is("DatabaseUser", "shop", "Ready"));
   }
 
-  /** Each server has users of its own, whatever became of it. */
+  /**
+   * Waits for the user on every unit. Redis doesn't replicate users, so each server needs its own,
+   * also after a restart or a role change.
+   */
   private static void awaitUser(Cluster cluster, String set, int units) {
     for (int unit = 0; unit < units; unit++) {
       String name = set + "-" + unit;
@@ -194,7 +200,7 @@ class RedisExamplesIT {
               "REDISCLI_AUTH=known-everywhere redis-cli --user shop ACL WHOAMI")
           .contains("shop");
     } catch (AssertionError e) {
-      // A busy node lets a command wait too long now and then.
+      // On a busy node, the exec sometimes times out.
       return false;
     }
   }
@@ -208,7 +214,7 @@ class RedisExamplesIT {
     }
   }
 
-  /** Where the servers say that they are; nowhere as long as none answers. */
+  /** Returns the addresses that the servers announce, or none if no server answers. */
   private static Set<String> known(Cluster cluster) {
     try (RedisClusterClient client = outside(cluster)) {
       return client.getClusterNodes().keySet();
@@ -244,7 +250,7 @@ class RedisExamplesIT {
     return cluster;
   }
 
-  /** Names of the units that take writes. */
+  /** Returns the names of the writable units. */
   private static List<String> sources(Cluster cluster, String kind, String name) {
     Object nodes = Cluster.at(cluster.find(kind, name).orElseThrow(), "status", "topology");
     return ((Map<?, ?>) nodes)
@@ -267,7 +273,7 @@ class RedisExamplesIT {
                 .isPresent());
   }
 
-  /** Each key with its own confirmation, as where it is kept depends on the key. */
+  /** Sends a WAIT after each SET, because each key may be on a different shard. */
   private static void write(Cluster cluster, String set) {
     String answers =
         redis(cluster, set, "for i in $(seq %d); do echo SET key:$i $i; echo WAIT 1 5000; done");
@@ -280,7 +286,7 @@ class RedisExamplesIT {
     return answers.lines().filter(line -> line.matches("\\d+")).distinct().count() == KEYS;
   }
 
-  /** As an application: through the Service, with the password that the example has for it. */
+  /** Runs commands as an application would: through the Service, with the example's password. */
   private static String redis(Cluster cluster, String set, String commands) {
     String last = set + "-2";
     return cluster.exec(

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** The life of one replicated set, as its users see it, with a client that remembers. */
+/**
+ * Tests the life cycle of one replicated set as its users see it, with a client that records its
+ * acknowledged rows.
+ */
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -31,7 +34,9 @@ class ReplicatedSetIT {
   private static final int KILLS = 6;
   private static final Duration SILENCE = Duration.ofSeconds(5);
 
-  /** The probe's own lateness on a busy node, the API server's, and the test's look. */
+  /**
+   * Allows for delays of the probe and the API server on a busy node, and for the test's polling.
+   */
   private static final Duration SLACK = Duration.ofSeconds(2);
 
   private Cluster cluster;
@@ -123,7 +128,10 @@ class ReplicatedSetIT {
     assertThat(cluster.restarts(source)).isZero();
   }
 
-  /** The connection stands and the kernel answers: only who asks the agent itself notices. */
+  /**
+   * The TCP connection stays open and the kernel responds, so only a request to the agent itself
+   * detects the hang.
+   */
   @Test
   @Order(5)
   void agentThatHangsTakesItsUnitOutOfReadyAndTheServerNeverNotices() {
@@ -207,7 +215,7 @@ class ReplicatedSetIT {
         () -> serviceNames().stream().noneMatch(Set.of(SET + "-3-svc", SET + "-4-svc")::contains));
   }
 
-  /** There, and back: each time by what a user edits in the topology. */
+  /** Switches over and back, each time by editing the topology resource as a user would. */
   @Test
   @Order(9)
   void anotherSourceTakesOverUnderWritesAndNothingAcknowledgedIsLost() throws SQLException {
@@ -272,7 +280,7 @@ class ReplicatedSetIT {
     assertThat(set.source()).isIn(set.unitName(0), set.unitName(1));
   }
 
-  /** With the volume that it left. */
+  /** The unit reuses the volume that the scale-in has retained. */
   @Test
   @Order(12)
   void aUnitThatTookTheWritesComesBackAsAReplica() throws SQLException {
@@ -331,7 +339,7 @@ class ReplicatedSetIT {
 
   private void killRuntimesWhile(AtomicBoolean killing) {
     var random = new Random(42);
-    // A bounded number: a runtime that is killed for ever gets nothing done, and that is no news.
+    // The kills are limited, because a runtime that is killed forever can't make progress.
     for (int kill = 0; kill < KILLS && killing.get(); kill++) {
       var pods =
           cluster
@@ -350,7 +358,7 @@ class ReplicatedSetIT {
             .withGracePeriod(0)
             .delete();
       }
-      // The moments are random by intent; nothing is awaited here.
+      // This sleep randomizes the time of the next kill. It doesn't wait for a condition.
       java.util.concurrent.locks.LockSupport.parkNanos((6 + random.nextInt(10)) * 1_000_000_000L);
     }
   }

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * As {@link AdviceIT}, with what happens to sets that run. Their namespace gives them a user, as
- * those of OpenShift do, so this also shows that they keep it with their volumes.
+ * Like {@link AdviceIT}, but for problems of running sets. The namespace assigns a UID as on
+ * OpenShift, so this also checks that a set keeps that UID along with its volumes.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("side-by-side")
@@ -117,7 +117,7 @@ class RunningAdviceIT {
     DataSafety.verify(
         "the acknowledged key is there", () -> assertThat(set.ask("GET", "key")).isEqualTo("kept"));
     assertThat(set.run("id -u")).isEqualTo(USER);
-    // Nothing else would remove it with the namespace.
+    // The advice has set the volume to Retain, so it would outlive the namespace.
     set.kubectl(
         "patch pv \"$(kubectl -n %s get pvc claims-0-data -o jsonpath={.spec.volumeName})\""
                 .formatted(cluster.namespace)
@@ -153,7 +153,7 @@ class RunningAdviceIT {
     }
   }
 
-  /** The kubelet looks at a Pod's Secrets once a minute, and whenever the Pod is changed. */
+  /** The kubelet refreshes a Pod's Secrets once a minute, and whenever the Pod changes. */
   private static void showSecretSoon(SmallRedis set, String state) {
     set.kubectl("annotate --overwrite pod %s secret=%s".formatted(set.unit(), state));
   }
@@ -212,7 +212,7 @@ class RunningAdviceIT {
     set.change("{\"units\": 1}");
     Advised.Line advice = upm.await(set.name(), remedy("SWITCHOVER", "pair-1 is the primary"));
     Advised.shell("upm unfence pair-0 -n " + cluster.namespace, "");
-    // The set hands the writes over by itself now, and the command is not to race with it.
+    // The set now switches over by itself. Wait for that, so that the command doesn't race with it.
     cluster.await("pair-1 is removed", () -> cluster.find("Unit", "pair-1").isEmpty());
     assertThat(advice.type("upm switchover")).containsPattern("pair-0 is (already )?the primary");
     upm.awaitWell(set.name());
@@ -221,7 +221,10 @@ class RunningAdviceIT {
         () -> assertThat(set.ask("SET", "key", "written", "GET")).isEqualTo("kept"));
   }
 
-  /** Saves five minutes: once the unit lacks its volume, it has done so for ten. */
+  /**
+   * Whether the rollout is halted. Once the unit reports its missing volume, this backdates the
+   * Ready condition by ten minutes, which saves a wait of five.
+   */
   private boolean isHaltedForLong(SmallRedis set, String unit) {
     var found = cluster.find("Unit", unit).orElseThrow();
     if (Cluster.condition(found, "Ready", "message").contains("absent")
@@ -244,7 +247,10 @@ class RunningAdviceIT {
     return Cluster.conditions(cluster.find("UnitSet", set.name()).orElseThrow()).contains("halted");
   }
 
-  /** Only a Pod that has a node holds a claim back, and no scheduler gives this one a node. */
+  /**
+   * Only a scheduled Pod blocks the deletion of its PVC. The scheduler can't place this Pod, so the
+   * test binds it to a node.
+   */
   private SmallRedis startedWithNewClaim(String name) {
     var set = new SmallRedis(cluster, name);
     String claim = set.unit() + "-data";
@@ -285,7 +291,10 @@ class RunningAdviceIT {
         .map(found -> found.getMetadata().getUid());
   }
 
-  /** The first backup is as of a former schedule of that name, so that one time is enough. */
+  /**
+   * The first backup is labeled as if an earlier schedule of the same name had created it, so the
+   * test waits for only one scheduled run.
+   */
   private void schedule(SmallRedis set, HostStore store) {
     cluster.apply(store.secret("store", ""));
     cluster.apply(

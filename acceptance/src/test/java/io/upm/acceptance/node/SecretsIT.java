@@ -32,8 +32,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Where secrets come to lie while databases are made, replicate, and have every action done. It
- * looks for its own alone, so others may run beside it.
+ * Checks that no secret leaks while databases are created, replicate and run every action. It
+ * searches only for its own secrets, so other tests may run in parallel.
  */
 @Tag("side-by-side")
 @Tag("mysql")
@@ -49,7 +49,7 @@ class SecretsIT {
   private static final String KEY = "encryption key";
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
-  /** For the owner alone. */
+  /** Only the owner has access. */
   private static final Set<PosixFilePermission> PRIVATE =
       EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
 
@@ -76,7 +76,7 @@ class SecretsIT {
         Base64.getEncoder().encodeToString(marks.of(KEY).getBytes(StandardCharsets.UTF_8));
     cluster.apply(store.secret("store", encryptionKey));
     apply(SET, "2", "rpl_semi_sync");
-    // Alone, for a restore: there is nobody else who would have to follow.
+    // The restore uses a standalone set, so that no replica has to follow it.
     apply(ALONE, "1", "");
     cluster.awaitReady(ALONE, 1);
     cluster.awaitReady(SET, 2);
@@ -118,7 +118,9 @@ class SecretsIT {
     run(calls, "no-database", "drop-database", "name: nothing");
   }
 
-  /** Where it replicates: what is written goes through the binary log, too. */
+  /**
+   * Declares a database and a user on the replicated set, so that they also reach the binary log.
+   */
   private void declare() {
     cluster.apply(
         """
@@ -239,7 +241,7 @@ class SecretsIT {
     }
   }
 
-  /** MySQL itself keeps one in clear: that with which a replica logs in. */
+  /** The exception is the replication password, which MySQL itself stores in plain text. */
   @Test
   void noFileOnAVolumeHasOneThatOthersCouldRead() throws IOException {
     var readable = new TreeSet<String>();
@@ -271,9 +273,11 @@ class SecretsIT {
         .allMatch(found -> found.startsWith(SET) && found.contains("/DATA_MOUNT/"));
   }
 
-  /** Files with a secret in any form, on all volumes but those of Secrets. */
+  /**
+   * Returns the files that contain the secret in any form, on all volumes except Secret volumes.
+   */
   private List<Path> filesWith(String mark, Path root) throws IOException {
-    // Not as an argument: this is a process, too.
+    // The patterns go into a file, because the process scan would find them in grep's arguments.
     Path patterns = Files.write(directory.resolve("patterns"), Marks.forms(marks.of(mark)));
     String found =
         Programs.run(
@@ -292,7 +296,7 @@ class SecretsIT {
     return found.lines().map(Path::of).toList();
   }
 
-  /** A Pod's file system as its database sees it, which is a process of this machine. */
+  /** Returns the Pod's root file system, through the {@code /proc} entry of its mysqld. */
   private static Path rootOf(Pod pod) throws IOException {
     String uid = pod.getMetadata().getUid();
     try (Stream<Path> processes = Files.list(Path.of("/proc"))) {
@@ -313,7 +317,10 @@ class SecretsIT {
     }
   }
 
-  /** This machine's address in the nodes' network; skipped where the nodes are another's. */
+  /**
+   * Returns this machine's address in the nodes' network. Skips the test if {@code hack/cluster}
+   * didn't create the nodes.
+   */
   private String host() {
     String host = URI.create(cluster.client.getConfiguration().getMasterUrl()).getHost();
     Assumptions.assumeTrue(host.startsWith("10."), "the nodes are not those of hack/cluster");

@@ -15,8 +15,9 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Redis with Sentinels as users of unit-operator make it, in their order: mode by label, encrypted
- * passwords, a RedisReplication of their own, and a set of Sentinels. The client is outside.
+ * Sets up Redis with Sentinel as users of unit-operator do, and in their order: the mode as a
+ * label, encrypted passwords, their own RedisReplication, and a UnitSet of Sentinels. The client
+ * runs outside the cluster.
  */
 @Tag("side-by-side")
 @Tag("redis")
@@ -95,7 +96,10 @@ class SentinelSetIT {
     }
   }
 
-  /** Clients are refused while Pods and node ports change, and so is a command in a new Pod. */
+  /**
+   * Retries on errors. Connections fail while Pods and node ports change, and so does an exec in a
+   * new Pod.
+   */
   private static void await(Cluster cluster, String what, BooleanSupplier condition) {
     cluster.await(
         what,
@@ -216,7 +220,7 @@ class SentinelSetIT {
         node, cluster.service(service).getSpec().getPorts().getFirst().getNodePort());
   }
 
-  /** As any of the Sentinels tells it. */
+  /** Returns the source's address, as reported by any one Sentinel. */
   private static HostAndPort source(Cluster cluster) {
     try (Jedis sentinel = connect(outside(cluster, "watch-svc"))) {
       List<String> address = sentinel.sentinelGetMasterAddrByName("mymaster");

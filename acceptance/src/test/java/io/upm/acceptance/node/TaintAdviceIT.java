@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** As {@link AdviceIT}, with what takes a change of all nodes, and so runs alone. */
+/** Like {@link AdviceIT}, but it taints all nodes, so it runs alone. */
 @Tag("redis")
 class TaintAdviceIT {
   private static final String TAINT = "acceptance=reserved:NoSchedule";
@@ -22,7 +22,7 @@ class TaintAdviceIT {
         set.apply("updateStrategy: {type: OnDelete}");
         assertThat(upm.await(set.name(), remedy("TAINT", "untolerated taint")).type())
             .contains(TAINT);
-        // Before it starts, so that it does only once.
+        // Change the spec before the Pod starts, so that the server starts only once.
         set.change("{\"env\": [{\"name\": \"NOTE\", \"value\": \"changed\"}]}");
       } finally {
         Advised.shell("kubectl taint nodes --all " + TAINT + "-", "");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of ZooKeeper, while a client writes through its Service. */
+/** Tests the ZooKeeper example while a client writes through its Service. */
 @Tag("side-by-side")
 @Tag("zookeeper")
 class ZookeeperEnsembleIT {
@@ -115,7 +115,10 @@ class ZookeeperEnsembleIT {
     cluster.await("surplus Pods gone", () -> cluster.pod(SET + "-" + units).isEmpty());
   }
 
-  /** Writes go on, and each member has all that was acknowledged. */
+  /**
+   * Waits until the ensemble is healthy, writes continue, and every member has all acknowledged
+   * writes.
+   */
   static void awaitWell(Cluster cluster, int units, NumberedWriter writer) {
     cluster.await(units + " voters", () -> isWell(cluster, units));
     int rows = writer.acknowledgedSoFar();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** ZooKeeper's plugin is exchanged while a client writes. */
+/** Upgrades the ZooKeeper plugin while a client writes. */
 @Tag("zookeeper")
 @Lengthy
 class ZookeeperSwapIT {
@@ -34,7 +34,7 @@ class ZookeeperSwapIT {
     }
   }
 
-  /** The agent is a Java process, too. */
+  /** Returns the process ids of the servers and the agents, which are both Java processes. */
   private static List<String> servers(Cluster cluster) {
     return Stream.of("locks-0", "locks-1", "locks-2")
         .map(pod -> cluster.pidOf(pod, ENGINE, "java"))
