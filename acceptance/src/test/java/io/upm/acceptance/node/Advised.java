@@ -12,12 +12,12 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A user who reads {@code upm status} and types what it advises. */
+/** Acts as a user who reads {@code upm status} and runs the commands that it advises. */
 final class Advised {
   private static final Duration LIMIT = Duration.ofMinutes(6);
   private static final Duration NOW_AND_THEN = Duration.ofSeconds(3);
 
-  /** Up to the end of the clause, whatever stands between quotes. */
+  /** Matches a command up to the end of its clause. Punctuation in quotes doesn't end it. */
   private static final Pattern COMMAND =
       Pattern.compile("\\b(?:kubectl|upm) (?:'[^']*'|[^;.:']|[.:](?!\\s|$))+");
 
@@ -30,10 +30,10 @@ final class Advised {
   }
 
   /**
-   * What a status has to tell.
+   * A hint that the status is expected to show.
    *
-   * @param remedy name of the advice in the tool's {@code Hint}
-   * @param cause words of the status that say what is wrong; empty where the advice itself does
+   * @param remedy the name of the constant in {@code Hint}
+   * @param cause text in the status that names the problem; empty if the hint itself names it
    */
   record Told(String remedy, String cause) {
     Optional<Line> in(String status) {
@@ -48,22 +48,22 @@ final class Advised {
     return new Told(name, cause);
   }
 
-  /** A line of a status, with commands in it. */
+  /** A line of the status that contains commands. */
   record Line(String text) {
-    /** Types all of its commands; gives what they wrote. */
+    /** Runs all commands of the line, and returns their output. */
     String type() {
       return type("", "");
     }
 
-    /** The same with those that have these words in them. */
+    /** Runs the commands that contain these words, and returns their output. */
     String type(String words) {
       return type(words, "");
     }
 
     /**
-     * The same, and changes something in the editor that they open.
+     * Runs the commands that contain these words, and returns their output.
      *
-     * @param edit as sed takes it
+     * @param edit the sed script that stands in for the editor of {@code kubectl edit}
      */
     String type(String words, String edit) {
       List<String> commands =
@@ -77,18 +77,21 @@ final class Advised {
       return commands.stream().map(command -> shell(command, edit)).collect(Collectors.joining());
     }
 
-    /** Types all of them, with this change in their editor. */
+    /** Runs all commands of the line, with this sed script as their editor. */
     void edit(String edit) {
       type("", edit);
     }
   }
 
-  /** Awaits that it is told; gives the line of the advice. */
+  /** Waits until the status shows the hint, and returns its line. */
   Line await(String set, Told told) {
     return await(set, List.of(told.cause()), told::in);
   }
 
-  /** Awaits a line with these words: a command that the runtime or a plugin names itself. */
+  /**
+   * Waits for a line with these words. Use it for a command that the runtime or a plugin advises in
+   * its own message.
+   */
   Line awaitWords(String set, String words) {
     return await(
         set,
@@ -96,7 +99,7 @@ final class Advised {
         status -> status.lines().filter(line -> line.contains(words)).findFirst().map(Line::new));
   }
 
-  /** Reads the status until something is found in it. */
+  /** Polls the status until {@code find} returns a value. */
   <T> T await(String set, List<String> causes, Function<String, Optional<T>> find) {
     var last = new AtomicReference<>("");
     try {
@@ -113,12 +116,12 @@ final class Advised {
     return find.apply(last.get()).orElseThrow();
   }
 
-  /** Gives the status that says so. */
+  /** Waits until the set is healthy, and returns its status. */
   String awaitWell(String set) {
     return tool.status(set, "--wait", "4m").expect(0).out();
   }
 
-  /** Types a command into a shell, as it stands. */
+  /** Runs a command verbatim in a shell, and returns its output. */
   static String shell(String command, String edit) {
     Path kubectl = Path.of(Tool.kubectl()).toAbsolutePath().getParent();
     Path checkout = Path.of("..").toAbsolutePath().normalize();

@@ -2,21 +2,21 @@ package io.upm.acceptance.node;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 
-/** What users have done beside the databases of an engine. */
+/** Runs an engine's actions on units by creating GrpcCalls. */
 record Calls(Cluster cluster, String engine) {
-  /** Asks for it; parameters as within the braces of YAML. */
+  /** Creates a GrpcCall. The parameters are a YAML flow mapping without its braces. */
   void make(String name, String unit, String action, String parameters) {
     apply(name, unit, "action: %s, parameters: {%s}".formatted(action, parameters));
   }
 
-  /** As {@link #make}, with a Secret; returns what became of it. */
+  /** Like {@link #make}, but with a Secret. Returns the GrpcCall once it has finished. */
   GenericKubernetesResource run(
       String name, String unit, String action, String secret, String parameters) {
     ask(name, unit, action, secret, parameters);
     return awaitEnd(name);
   }
 
-  /** As {@link #make}, with a Secret; returns when it runs. */
+  /** Like {@link #make}, but with a Secret. Returns once the call is running. */
   void begin(String name, String unit, String action, String secret, String parameters) {
     ask(name, unit, action, secret, parameters);
     cluster.await(

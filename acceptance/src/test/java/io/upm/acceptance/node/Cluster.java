@@ -33,12 +33,12 @@ import java.util.function.Consumer;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** A namespace on the node under test, seen as a user sees it: through the API server. */
+/** A namespace in the cluster under test, accessed through the API server as a user would. */
 final class Cluster implements AutoCloseable {
-  /** Generous: the node shares two cores with its databases. */
+  /** The timeout of a wait. It is long because the node shares two cores with its databases. */
   static final Duration PATIENCE = Duration.ofMinutes(4);
 
-  /** For what the runtime or Kubernetes makes next. */
+  /** The timeout for an object or address that the runtime or Kubernetes is about to create. */
   private static final Duration MOMENT = Duration.ofSeconds(30);
 
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
@@ -46,11 +46,11 @@ final class Cluster implements AutoCloseable {
   private static final String GROUP = "upm.syntropycloud.io";
   private static final int MOST_CONFLICTS = 10;
 
-  /** Deleted, while the test after it is at work. */
+  /** Namespaces that are still terminating while the next test runs. */
   private static final Set<String> LEAVING = new HashSet<>();
 
   static {
-    // What an object does not have yet throws where a test looks for it: awaited like the rest.
+    // Reading a field that an object doesn't have yet throws, so waits retry on exceptions.
     Awaitility.ignoreExceptionsByDefault();
   }
 
@@ -62,7 +62,7 @@ final class Cluster implements AutoCloseable {
     this.namespace = namespace;
   }
 
-  /** Makes the namespace anew; a leftover of an interrupted run is removed first. */
+  /** Creates the namespace, after deleting one that an interrupted run has left. */
   static Cluster inNamespace(String namespace) {
     return inNamespace(
         Objects.requireNonNull(
@@ -70,7 +70,7 @@ final class Cluster implements AutoCloseable {
         namespace);
   }
 
-  /** The same in another cluster. */
+  /** Creates the namespace in the cluster of the given kubeconfig. */
   static Cluster inNamespace(String kubeconfig, String namespace) {
     var client =
         new KubernetesClientBuilder()
@@ -85,7 +85,7 @@ final class Cluster implements AutoCloseable {
     return cluster;
   }
 
-  /** Has the namespace give its Pods this user, as those of OpenShift do. */
+  /** Annotates the namespace with a UID range for its Pods, as OpenShift does. */
   void giveUser(String id) {
     String range = "openshift.io/sa.scc.uid-range=%s/10000".formatted(id);
     Advised.shell("kubectl annotate namespace %s %s".formatted(namespace, range), "");
@@ -97,8 +97,8 @@ final class Cluster implements AutoCloseable {
   }
 
   /**
-   * As {@link #apply}, where the first answer counts: an API server refuses some mistakes with a
-   * code after which a client tries again for long.
+   * Like {@link #apply}, but without retries. The API server rejects some mistakes with a status
+   * code that the client would retry for a long time.
    */
   void applyOnce(String yaml) {
     var once =
@@ -143,7 +143,7 @@ final class Cluster implements AutoCloseable {
     change(kind, name, object -> object.getMetadata().getAnnotations().put(key, value));
   }
 
-  /** Once more where the runtime changed the object between our reading and our writing. */
+  /** Edits an object, and retries on a conflict with the runtime's own updates. */
   private void change(String kind, String name, Consumer<GenericKubernetesResource> change) {
     var resource =
         client.genericKubernetesResources(context(kind)).inNamespace(namespace).withName(name);
@@ -170,7 +170,7 @@ final class Cluster implements AutoCloseable {
         .getItems();
   }
 
-  /** Tells of every object of a kind that is there, comes, or changes. */
+  /** Calls the listener for each existing object of a kind, and for each later event. */
   Watch watch(String kind, Consumer<GenericKubernetesResource> listener) {
     return client
         .genericKubernetesResources(context(kind))
@@ -184,7 +184,7 @@ final class Cluster implements AutoCloseable {
 
               @Override
               public void onClose(WatcherException cause) {
-                // Whoever awaits something of it learns that it doesn't come.
+                // A test that still waits for an event will time out.
               }
             });
   }
@@ -197,7 +197,7 @@ final class Cluster implements AutoCloseable {
     return Optional.ofNullable(client.pods().inNamespace(namespace).withName(name).get());
   }
 
-  /** Awaits that a new Pod has one. */
+  /** Waits until the Pod has an IP address, and returns it. */
   String podAddress(String name) {
     return Awaitility.await("an address of Pod " + name)
         .atMost(MOMENT)
@@ -209,7 +209,7 @@ final class Cluster implements AutoCloseable {
     return pod(pod).orElseThrow(() -> new AssertionError("no Pod " + pod)).getSpec().getNodeName();
   }
 
-  /** The runtime that reconciles; none while the one that did is gone. */
+  /** Returns the runtime Pod that holds the leader lease, or empty if that Pod is gone. */
   Optional<Pod> leader() {
     String leader =
         client
@@ -231,7 +231,7 @@ final class Cluster implements AutoCloseable {
         .getNodeName();
   }
 
-  /** One that came back a moment ago may still be kept free of Pods. */
+  /** Waits until no node is tainted. A node that has just come back may still have a taint. */
   void awaitAllNodes() {
     await(
         "all nodes take Pods",
@@ -246,16 +246,14 @@ final class Cluster implements AutoCloseable {
         .sum();
   }
 
-  /** Awaits that it is there. */
+  /** Waits until the Service exists, and returns it. */
   Service service(String name) {
     return Awaitility.await("Service " + name)
         .atMost(MOMENT)
         .until(client.services().inNamespace(namespace).withName(name)::get, Objects::nonNull);
   }
 
-  /**
-   * Runs a program in a container and gives what it wrote; the tests' way of {@code kubectl exec}.
-   */
+  /** Runs a command in a container like {@code kubectl exec}, and returns stdout and stderr. */
   String exec(String pod, String container, String... command) {
     var output = new ByteArrayOutputStream();
     try (var watch =
@@ -350,7 +348,7 @@ final class Cluster implements AutoCloseable {
         && generation.longValue() == object.getMetadata().getGeneration();
   }
 
-  /** A value below an object's top level; null when there is none. */
+  /** Returns the value at a path in the object, or null if there is none. */
   static Object at(GenericKubernetesResource object, String... path) {
     Object value = object.getAdditionalProperties();
     for (String key : path) {
@@ -359,7 +357,7 @@ final class Cluster implements AutoCloseable {
     return value;
   }
 
-  /** Has the namespace deleted; whether it goes is looked at when the next one is closed. */
+  /** Deletes the namespace without waiting. The next call to this method checks that it is gone. */
   @Override
   public void close() {
     client.namespaces().withName(namespace).delete();
@@ -385,7 +383,7 @@ final class Cluster implements AutoCloseable {
         .until(condition::getAsBoolean);
   }
 
-  /** Of a kind whose objects belong to no namespace. */
+  /** Returns the definition of a cluster-scoped kind. */
   static ResourceDefinitionContext cluster(String kind) {
     return new ResourceDefinitionContext.Builder()
         .withGroup(GROUP)

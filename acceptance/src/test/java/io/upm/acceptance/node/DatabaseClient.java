@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 
-/** A client of the database, outside the Pods. */
+/** A MySQL client that runs outside the Pods. */
 final class DatabaseClient {
   static final int PORT = 3306;
   private static final int CONNECT_MILLIS = 3000;
@@ -28,25 +28,25 @@ final class DatabaseClient {
     this.password = password;
   }
 
-  /** The server of one unit, by the account that the manifests provide. */
+  /** Returns a client for one unit's server, with the provisioning account of the manifests. */
   static DatabaseClient ofUnit(Cluster cluster, String unit) {
     return at(cluster.podAddress(unit));
   }
 
-  /** The same, where that account has another password. */
+  /** Returns a client for one unit's server, with another password for that account. */
   static DatabaseClient ofUnit(Cluster cluster, String unit, String password) {
     return new DatabaseClient(cluster.podAddress(unit), PORT, Manifests.PROVISION, password);
   }
 
   /**
-   * Whatever server a Service leads to. Awaits that it leads to one: a node learns of endpoints up
-   * to a second or two after they are there, and a set is Ready before.
+   * Returns a client for a Service, once the Service accepts connections. A node learns of new
+   * endpoints up to two seconds late, and the set can be Ready before that.
    */
   static DatabaseClient ofService(Cluster cluster, String service) {
     return at(addressOf(cluster, service, PORT));
   }
 
-  /** The same for any engine. */
+  /** Waits until a Service of any engine accepts connections, and returns its cluster IP. */
   static String addressOf(Cluster cluster, String service, int port) {
     String address = cluster.service(service).getSpec().getClusterIP();
     cluster.await(
@@ -71,7 +71,7 @@ final class DatabaseClient {
     return new DatabaseClient(address, port, Manifests.PROVISION, Manifests.PASSWORD);
   }
 
-  /** The same server, for another user. */
+  /** Returns a client for the same server with another user. */
   DatabaseClient as(String other, String itsPassword) {
     return new DatabaseClient(host, port, other, itsPassword);
   }
@@ -80,7 +80,7 @@ final class DatabaseClient {
     return connect(CONNECT_MILLIS, ANSWER_MILLIS);
   }
 
-  /** For a client that rather tries again than waits. */
+  /** Connects with the given timeouts, for a client that should retry instead of waiting. */
   Connection connect(int connectMillis, int answerMillis) throws SQLException {
     var properties = new Properties();
     properties.setProperty("user", user);
@@ -100,7 +100,7 @@ final class DatabaseClient {
     }
   }
 
-  /** First column of each row. */
+  /** Returns the first column of each row. */
   List<String> read(String query) throws SQLException {
     try (var connection = connect();
         var statement = connection.createStatement();
@@ -113,7 +113,7 @@ final class DatabaseClient {
     }
   }
 
-  /** As {@link #read}; empty while the database can't be reached. */
+  /** Like {@link #read}, but returns an empty list on any SQL or connection error. */
   List<String> tryRead(String query) {
     try {
       return read(query);

@@ -13,14 +13,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 /**
- * Clients that each know one server by its own address, and write whenever it lets them: as those
- * do that have not heard of another source. They find out whether two servers take writes: then one
- * of them acknowledges a row, and lacks another that was acknowledged before.
+ * Clients that each connect directly to one server and write whenever it lets them, like
+ * applications that have missed a failover. They detect a split brain: a server acknowledges a row
+ * while it lacks one that was acknowledged earlier.
  */
 final class DirectClients implements AutoCloseable {
   private static final long PERIOD_MILLIS = 250;
 
-  /** Long, as each try leaves a session behind in a server that hangs. */
+  /** The timeout is long because each attempt leaves a session behind in a hung server. */
   private static final int PATIENCE_MILLIS = 5000;
 
   private final ReplicatedSet set;
@@ -35,9 +35,9 @@ final class DirectClients implements AutoCloseable {
   }
 
   /**
-   * One for each unit.
+   * Starts one client for each unit.
    *
-   * @param writer the client that goes where the set's Service leads, and has made the table
+   * @param writer the client that writes through the set's Service and has created the table
    */
   static DirectClients start(ReplicatedSet set, int units, NumberedWriter writer) {
     var clients = new DirectClients(set, writer);
@@ -48,12 +48,12 @@ final class DirectClients implements AutoCloseable {
     return clients;
   }
 
-  /** Rows with a higher number that a server acknowledged to one of them. */
+  /** Returns the rows above this number that a server acknowledged to one of these clients. */
   Set<Long> acknowledgedAfter(long row) {
     return Set.copyOf(acknowledged.tailSet(row, false));
   }
 
-  /** Servers that took a row beside another one, since this was asked last. */
+  /** Returns the split-brain writes that were detected since the last call. */
   List<String> contradictions() {
     List<String> found = List.copyOf(contradictions);
     contradictions.removeAll(found);
@@ -73,7 +73,7 @@ final class DirectClients implements AutoCloseable {
           pause();
         }
       } catch (IOException | KubernetesClientException | AssertionError e) {
-        // The server, or its Pod, is away.
+        // The server or its Pod is unavailable.
         pause();
       }
     }
@@ -90,7 +90,7 @@ final class DirectClients implements AutoCloseable {
     }
   }
 
-  /** A rate, not a wait for a condition. */
+  /** This sleep limits the write rate. It doesn't wait for a condition. */
   private static void pause() {
     try {
       TimeUnit.MILLISECONDS.sleep(PERIOD_MILLIS);

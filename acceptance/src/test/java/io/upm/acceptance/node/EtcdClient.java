@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A client of etcd, by its JSON. */
+/** An etcd client that uses the JSON gateway. */
 final class EtcdClient implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration LIMIT = Duration.ofSeconds(2);
@@ -35,7 +35,7 @@ final class EtcdClient implements AutoCloseable {
     ask("kv/put", Map.of("key", encoded(key), "value", encoded(value)));
   }
 
-  /** Keys from one on up to, and without, another. */
+  /** Returns the keys between {@code from} (inclusive) and {@code to} (exclusive). */
   Set<String> keys(String from, String to) throws IOException {
     JsonNode answer =
         ask("kv/range", Map.of("key", encoded(from), "range_end", encoded(to), "keys_only", true));
@@ -47,7 +47,7 @@ final class EtcdClient implements AutoCloseable {
     return keys;
   }
 
-  /** As {@link #keys}, with what they hold. */
+  /** Like {@link #keys}, but also returns the values. */
   Map<String, byte[]> values(String from, String to) throws IOException {
     JsonNode answer = ask("kv/range", Map.of("key", encoded(from), "range_end", encoded(to)));
     var values = new TreeMap<String, byte[]>();
@@ -60,7 +60,7 @@ final class EtcdClient implements AutoCloseable {
     return values;
   }
 
-  /** Names of the members that vote. */
+  /** Returns the names of the voting members. */
   Set<String> voters() throws IOException {
     var names = new TreeSet<String>();
     for (JsonNode member :

@@ -12,8 +12,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * {@code examples/etcd-plugin} as its page has it done: built on its own, with Maven, against what
- * a release of UPM leaves in a local repository; its image; and the plugin in a registry.
+ * Builds {@code examples/etcd-plugin} as its tutorial describes: as a standalone Maven project,
+ * against UPM's release artifacts in a local repository. Also builds the engine's image and pushes
+ * the plugin to a registry.
  */
 final class EtcdExample implements AutoCloseable {
   static final String VERSION = "3.6.5";
@@ -31,7 +32,7 @@ final class EtcdExample implements AutoCloseable {
     this.upm = upm;
   }
 
-  /** Builds plugin and image, and brings both to where the runtime and the nodes find them. */
+  /** Builds the plugin and the image, and loads the image into the nodes. */
   static EtcdExample build(Cluster cluster, NodeFaults nodes, Tool upm) throws IOException {
     Path repository =
         LocalRepository.make(Files.createTempDirectory("m2"), LocalRepository.upmVersion());
@@ -43,7 +44,7 @@ final class EtcdExample implements AutoCloseable {
     return new EtcdExample(host, upm);
   }
 
-  /** Has it checked, and has the runtime serve it. */
+  /** Verifies the plugin, pushes it to the registry and installs it. */
   void install() {
     String verified = upm.runOffline("plugin", "verify", ZIP.toString()).expect(0).out();
     assertThat(verified).contains("TCK       config, life cycle, actions, topology proven by ");
@@ -54,8 +55,8 @@ final class EtcdExample implements AutoCloseable {
 
   /** Pushes a build of the plugin to the registry, and returns its source. */
   String push(Path zip) {
-    // Right before it is needed: whoever ends a trial beside this stops a registry that nobody
-    // uses.
+    // Start the registry just before the push. When a concurrent "upm plugin try" is cleaned up, it
+    // stops a registry that is not in use.
     String source = "oci://%s/upm/%s".formatted(HostRegistry.start(host), PLUGIN);
     upm.runOffline("plugin", "push", zip.toString(), source, "--plain-http").expect(0);
     return source;

@@ -37,7 +37,7 @@ final class EtcdWriter implements AutoCloseable {
     return longest;
   }
 
-  /** Ends the writing. */
+  /** Stops writing, and returns the acknowledged keys. */
   Set<String> stop() {
     close();
     return Set.copyOf(acknowledged);
@@ -46,7 +46,7 @@ final class EtcdWriter implements AutoCloseable {
   private void write() {
     long last = System.nanoTime();
     for (int number = 0; running.get(); number++) {
-      // Each with a client of its own: none is bound to a member that goes.
+      // Each write uses a new client, so that none stays connected to a member that leaves.
       try (EtcdClient client = EtcdClient.at(host)) {
         String key = "%s%08d".formatted(prefix, number);
         client.put(key, "written");
@@ -54,10 +54,10 @@ final class EtcdWriter implements AutoCloseable {
         Duration pause = Duration.ofNanos(System.nanoTime() - last);
         longest = pause.compareTo(longest) > 0 ? pause : longest;
         last = System.nanoTime();
-        // A rate, not a wait for a condition.
+        // This sleep limits the write rate. It doesn't wait for a condition.
         TimeUnit.MILLISECONDS.sleep(PERIOD_MILLIS);
       } catch (IOException e) {
-        // Not acknowledged: whether it was done isn't known, and the next key is another one.
+        // The write was not acknowledged and its outcome is unknown. Go on with the next key.
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return;

@@ -36,7 +36,7 @@ abstract class FailoverScenario {
     this.defaultFaults = defaultFaults;
   }
 
-  /** All faults in turns, so that a run that is interrupted has figures of each. */
+  /** Runs the faults round-robin, so that an interrupted run has results for each of them. */
   Stream<Arguments> rounds() {
     Replicated mode =
         Replicated.valueOf(System.getProperty("upm.failover.engine", defaultMode.name()));
@@ -85,7 +85,9 @@ abstract class FailoverScenario {
     assertThat(outcome.complaints()).isEmpty();
   }
 
-  /** A set that hasn't recovered from the last fault is given up for another one. */
+  /**
+   * Reuses the current set, unless it has another setup or hasn't recovered from the last fault.
+   */
   private void prepare(Replicated engine, FaultStage.Setup needed) throws Exception {
     if (stage != null && stage.engine() == engine && setup == needed && stage.isSound()) {
       return;

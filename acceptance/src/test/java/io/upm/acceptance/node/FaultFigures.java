@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Figures of all rounds so far, as Markdown. */
+/** Formats the results of all rounds so far as Markdown. */
 final class FaultFigures {
   private static final int LONGEST = 300;
 
   private final List<FaultOutcome> outcomes = new ArrayList<>();
   private final List<Broken> broken = new ArrayList<>();
 
-  /** A round without an outcome. */
+  /** A round that ended with an exception instead of an outcome. */
   private record Broken(StagedFault fault, int round, String why) {}
 
   void add(FaultOutcome outcome) {
@@ -25,7 +25,7 @@ final class FaultFigures {
     broken.add(new Broken(fault, round, firstLine(String.valueOf(failure))));
   }
 
-  /** A line for each fault, what is wrong, and each round. */
+  /** Returns a summary row for each fault, the list of failures, and a row for each round. */
   String markdown() {
     var text = new StringBuilder();
     text.append("| fault | rounds | no writes for: median | p95 | most | rows lost");
@@ -104,7 +104,7 @@ final class FaultFigures {
             String.join("; ", round.remarks()));
   }
 
-  /** The least value that so many are not above. */
+  /** Returns the nearest-rank percentile in seconds. A share of 0.5 gives the median. */
   static String seconds(List<Long> millis, double share) {
     if (millis.isEmpty()) {
       return "";

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What came of one {@link StagedFault}.
+ * The result of one round of a {@link StagedFault}.
  *
- * @param gap longest time without an acknowledged row, as the client saw it
- * @param lost how many acknowledged rows are missing
- * @param contradictions how often a server took a row beside another one that takes writes
- * @param phases milliseconds by what the runtime did, in order
- * @param remarks what is worth knowing
- * @param complaints what is not as it should be
+ * @param gap the longest time without an acknowledged row, as the client saw it
+ * @param lost the number of acknowledged rows that are missing
+ * @param contradictions the number of rows that a second writable server accepted
+ * @param phases the duration of each of the runtime's phases in milliseconds, in order
+ * @param remarks notes for the report
+ * @param complaints the expectations that failed
  */
 record FaultOutcome(
     StagedFault fault,

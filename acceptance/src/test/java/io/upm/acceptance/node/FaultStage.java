@@ -23,7 +23,8 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * A replicated set with clients that write and remember, and all that a {@link StagedFault} needs.
+ * The fixture for a {@link StagedFault}: a replicated set, clients that record their acknowledged
+ * writes, and the means to inject faults.
  */
 final class FaultStage implements AutoCloseable {
   private static final String SET = "fail";
@@ -58,7 +59,7 @@ final class FaultStage implements AutoCloseable {
     }
   }
 
-  /** What a fault needs of the set. */
+  /** The configuration of the set that a fault requires. */
   enum Setup {
     DEFAULT,
     /** The parameters of {@link PostgresLoad}. */
@@ -117,7 +118,7 @@ final class FaultStage implements AutoCloseable {
     return runtimes;
   }
 
-  /** Only there if the set was started with them. */
+  /** Returns the small volumes, which exist only with {@link Setup#SMALL_VOLUMES}. */
   SmallVolumes volumes() {
     return Objects.requireNonNull(volumes, "small volumes");
   }
@@ -212,7 +213,7 @@ final class FaultStage implements AutoCloseable {
     }
   }
 
-  /** Whether another fault can happen to it; not if that can't be told. */
+  /** Whether the set and the runtimes are ready for the next fault. False if that is unknown. */
   boolean isSound() {
     try {
       return direct != null
@@ -241,7 +242,7 @@ final class FaultStage implements AutoCloseable {
     return cluster.pod(set.source()).orElseThrow();
   }
 
-  /** One of those that are not the source. */
+  /** Returns the Pod of the first replica. */
   Pod replica() {
     return cluster.pod(replicaNames().getFirst()).orElseThrow();
   }
@@ -258,7 +259,7 @@ final class FaultStage implements AutoCloseable {
     return ((Number) Cluster.at(topology(), "status", "epoch")).longValue();
   }
 
-  /** Has the source be on the node of the runtime that leads, or on another one. */
+  /** Switches over if needed, so that the source is on the leading runtime's node, or is not. */
   void placeSource(boolean withLeader) {
     String leader = cluster.nodeOfTheLeader();
     if (source().getSpec().getNodeName().equals(leader) == withLeader) {
@@ -275,7 +276,10 @@ final class FaultStage implements AutoCloseable {
     awaitRecovery();
   }
 
-  /** Has another unit become the source; after a failover the spec names the lost one at first. */
+  /**
+   * Requests a switchover to the unit. Right after a failover the spec still names the old source,
+   * so this first waits until the spec names another unit.
+   */
   void prefer(String unit) {
     cluster.await(
         "the spec doesn't name " + unit,
@@ -283,12 +287,12 @@ final class FaultStage implements AutoCloseable {
     set.prefer(unit);
   }
 
-  /** Until nothing is acknowledged any more. */
+  /** Waits until writes are no longer acknowledged. */
   void awaitStandstill() {
     cluster.await("a pause", () -> writer.pausesFor(Duration.ofMillis(300)));
   }
 
-  /** Until the fault has shown, and rows come again. */
+  /** Waits until writes have paused and then resumed. */
   void awaitPause() {
     awaitStandstill();
     awaitRows(20);
@@ -299,7 +303,7 @@ final class FaultStage implements AutoCloseable {
     cluster.await(more + " more rows", () -> writer.acknowledgedSoFar() >= before + more);
   }
 
-  /** Until status says that such a thing keeps another server from taking over. */
+  /** Waits until the status gives these words as the reason why the failover is blocked. */
   void awaitWaitingFor(String words) {
     cluster.await(
         "the topology waits: " + words,
@@ -312,7 +316,7 @@ final class FaultStage implements AutoCloseable {
     cluster.await("nothing under way", () -> !isUnderWay());
   }
 
-  /** Whether something is so within a time in which it should be. */
+  /** Whether the condition becomes true within the given time. */
   boolean isSoon(Duration time, BooleanSupplier condition) {
     try {
       Awaitility.await()
@@ -325,7 +329,10 @@ final class FaultStage implements AutoCloseable {
     }
   }
 
-  /** For a pause that nobody can end before something is undone. */
+  /**
+   * Restarts the measurement of the write gap, for example when writes can't resume until the test
+   * has undone a fault.
+   */
   void countFromNow() {
     writer.countFromNow();
     since = Instant.now();
@@ -336,12 +343,12 @@ final class FaultStage implements AutoCloseable {
     load.add(disconnect);
   }
 
-  /** Something that is worth knowing of the round. */
+  /** Adds a note to the round's report. */
   void remark(String text) {
     remarks.add(text);
   }
 
-  /** Something that is wrong if it isn't so, while the round goes on. */
+  /** Records a failed expectation without ending the round. */
   void expect(boolean so, String what) {
     if (!so) {
       complaints.add("expected: " + what);
@@ -384,7 +391,10 @@ final class FaultStage implements AutoCloseable {
     return Cluster.at(topology(), "status", "intent") != null;
   }
 
-  /** Milliseconds of each phase by what the runtime tells, and how long it took to begin. */
+  /**
+   * Returns the milliseconds of each phase in the FailoverRecords after this epoch. The added phase
+   * "notice" is the time from the fault to the start of the first record.
+   */
   private Map<String, Long> phases(long epoch) {
     var phases = new LinkedHashMap<String, Long>();
     cluster.list("FailoverRecord").stream()

@@ -116,7 +116,7 @@ abstract class FirstWrite {
       terminal.getOutputStream().write(4);
       terminal.getOutputStream().flush();
     } catch (IOException ignored) {
-      // It has just ended.
+      // The process has just exited.
     }
     return !terminal.isAlive();
   }

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * A program that serves on this machine, where the nodes and their Pods reach it, on a port of its
- * own: tests run side by side.
+ * A server process on this machine that the nodes and their Pods can reach. Each has its own port,
+ * because tests run in parallel.
  */
 final class HostProgram implements AutoCloseable {
   private final Process process;
@@ -21,7 +21,6 @@ final class HostProgram implements AutoCloseable {
     this.process = process;
   }
 
-  /** A port that nobody has. */
   static int freePort(String host) throws IOException {
     try (var socket = new ServerSocket(0, 1, InetAddress.getByName(host))) {
       return socket.getLocalPort();
@@ -29,9 +28,9 @@ final class HostProgram implements AutoCloseable {
   }
 
   /**
-   * Starts one, and returns when it listens.
+   * Starts the program, and returns once it listens.
    *
-   * @param log for what it says
+   * @param log the file for its output
    */
   static HostProgram start(ProcessBuilder builder, String host, int port, Path log)
       throws IOException {

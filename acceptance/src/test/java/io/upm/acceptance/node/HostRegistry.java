@@ -6,9 +6,9 @@ import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * The registry beside the nodes, where they and their Pods reach it, as {@code upm plugin try} has
- * it started. All tests share it, and it goes with the nodes. Runtimes that {@code ./upm up}
- * installed take plugins from it without TLS.
+ * The OCI registry on this machine that {@code upm plugin try} also starts. The nodes and their
+ * Pods can reach it. All tests share it, and it is removed with the nodes. Runtimes that
+ * {@code ./upm up} installed pull plugins from it without TLS.
  */
 final class HostRegistry {
   private static final Path FOLDER = Path.of("..", "hack", "upm").toAbsolutePath().normalize();
@@ -17,17 +17,17 @@ final class HostRegistry {
   private HostRegistry() {}
 
   /**
-   * Starts it, unless it runs.
+   * Starts the registry, unless it is running.
    *
    * @param host this machine's address in the nodes' network
-   * @return host and port
+   * @return the registry's host and port
    */
   static String start(String host) {
     List<String> command = List.of("./registry", "start", host);
     Programs.Result result = Programs.run(FOLDER, LIMIT, command);
     Assumptions.assumeFalse(
         result.output().contains("no node of ./upm up"), "the cluster is not one of hack/cluster");
-    // What it says on the way comes before.
+    // The address is the last line, after any progress messages.
     return result.orFail(command).output().lines().toList().getLast();
   }
 }

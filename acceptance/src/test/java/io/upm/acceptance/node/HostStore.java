@@ -9,8 +9,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * A real S3 store on this machine, over a folder, where Pods reach it: the program that {@code
- * UPM_S3_SERVER} leads to.
+ * A real S3 server on this machine that Pods can reach and that stores its objects in a folder.
+ * {@code UPM_S3_SERVER} names the program.
  */
 final class HostStore implements AutoCloseable {
   static final String BUCKET = "backups";
@@ -29,10 +29,10 @@ final class HostStore implements AutoCloseable {
   }
 
   /**
-   * Starts one.
+   * Starts a server.
    *
    * @param host this machine's address in the nodes' network
-   * @param directory for all it keeps
+   * @param directory the directory for its objects and its log
    */
   static HostStore start(String host, Path directory) throws IOException {
     String program = System.getenv().getOrDefault("UPM_S3_SERVER", "");
@@ -62,22 +62,22 @@ final class HostStore implements AutoCloseable {
     return new BackupBucket(endpoint(), BUCKET, ACCESS_KEY, secretKey);
   }
 
-  /** Of this store alone. */
+  /** Returns the secret key, which is unique to this server. */
   String secretKey() {
     return secretKey;
   }
 
-  /** Of the program, which has its keys in its environment. */
+  /** Returns the id of the server process, whose environment contains the keys. */
   long pid() {
     return program.pid();
   }
 
-  /** Where an object of that place is kept. */
+  /** Returns the file that holds an object under an {@code s3://} location. */
   Path file(String place, String name) {
     return folder.resolve(place.substring("s3://".length())).resolve(name);
   }
 
-  /** The Secret with what opens it. */
+  /** Returns the manifest of a Secret with the access keys and an encryption key. */
   String secret(String name, String encryptionKey) {
     return """
     apiVersion: v1
@@ -88,7 +88,7 @@ final class HostStore implements AutoCloseable {
         .formatted(name, ACCESS_KEY, secretKey, encryptionKey);
   }
 
-  /** Takes connections from now on and answers nothing, until it thaws. */
+  /** Suspends the server. Connections still succeed, but get no response until {@link #thaw}. */
   void freeze() throws IOException, InterruptedException {
     signal("STOP");
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A Plugin object whose zips lie in the runtime's Pods. */
+/** Manages a Plugin resource whose zip files are in the runtime's Pods. */
 record InstalledPlugin(Cluster cluster, String id) {
   /** Puts the built plugin into the runtime's Pods, once under each of these versions. */
   void offer(Path folder, String... versions) throws IOException {
@@ -40,7 +40,10 @@ record InstalledPlugin(Cluster cluster, String id) {
     want(version, "");
   }
 
-  /** One that stays when its calls fail, as it does after its probation. */
+  /**
+   * Requests a version without automatic rollback. It stays when its calls fail, as any version
+   * does after its probation period.
+   */
   void wantForGood(String version) {
     want(version, ", rollout: {automaticRollback: false}");
   }

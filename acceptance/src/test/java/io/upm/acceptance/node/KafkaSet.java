@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The example of Kafka with node ports, a declared topic and a declared user, who writes from
- * outside.
+ * Runs the Kafka example with node ports, a declared topic, and a declared user who writes from
+ * outside the cluster.
  */
 final class KafkaSet implements AutoCloseable {
   static final String SET = "events";
@@ -28,7 +28,10 @@ final class KafkaSet implements AutoCloseable {
   static final String KIND = "KafkaCluster";
   static final int PARTITIONS = 6;
 
-  /** For a machine that is busy with other tests; a start costs half with that flag. */
+  /**
+   * Longer timeouts for a machine that is busy with other tests. The JVM flag halves the cost of a
+   * start.
+   */
   static final String PATIENT =
       """
         parameters: {broker_session_timeout_ms: 9000, controller_quorum_fetch_timeout_ms: 5000}
@@ -62,7 +65,7 @@ final class KafkaSet implements AutoCloseable {
   private final Cluster cluster;
   final RecordWriter writer;
 
-  /** Waits for the set. */
+  /** Creates the set, the topic and the user, and returns once writes are acknowledged. */
   KafkaSet(Cluster cluster, String manifest) {
     this.cluster = cluster;
     cluster.apply(manifest);
@@ -84,7 +87,7 @@ final class KafkaSet implements AutoCloseable {
   }
 
   /**
-   * @param more further fields of its spec
+   * @param more additional fields for the UnitSet's spec
    */
   static String example(String more) throws IOException {
     return Files.readString(Path.of("..", "examples", "kafka.yaml"))
@@ -92,7 +95,7 @@ final class KafkaSet implements AutoCloseable {
         + more;
   }
 
-  /** The same as brokers, with the set {@link #QUORUM} as their controllers. */
+  /** Turns the example into a set of brokers, with the set {@link #QUORUM} as their controllers. */
   static String apart(String example) {
     String controllers =
         example
@@ -153,7 +156,7 @@ final class KafkaSet implements AutoCloseable {
     cluster.await("surplus Pods gone", () -> cluster.pod(SET + "-" + units).isEmpty());
   }
 
-  /** Until each of the three units has another Pod. */
+  /** Triggers a rolling restart, and waits until all three units have new Pods and are in sync. */
   void roll(Runnable cause) {
     Set<String> before = pods();
     cause.run();
@@ -167,7 +170,7 @@ final class KafkaSet implements AutoCloseable {
     roll(() -> cluster.annotate("UnitSet", SET, "upm.io/restartedAt", Instant.now().toString()));
   }
 
-  /** Kills the server of a unit with that role, and not its agent, and waits until it is back. */
+  /** Kills the server, but not the agent, of a unit with that role, and waits until it is back. */
   void kill(String role) {
     kill(SET, role);
   }
@@ -180,7 +183,10 @@ final class KafkaSet implements AutoCloseable {
     awaitBack(set, unit);
   }
 
-  /** Its server takes connections and answers nothing, until another one has its role. */
+  /**
+   * Suspends the server of a unit with that role until another unit has the role. Meanwhile
+   * connections to it succeed, but get no response.
+   */
   void freeze(String set, String role) {
     String unit = unit(set, role);
     signal("STOP", unit);

@@ -3,39 +3,39 @@ package io.upm.acceptance.node;
 import java.io.IOException;
 import java.util.Set;
 
-/** Where clients write numbers that must not get lost, whatever the engine. */
+/** An engine-independent store for numbers that clients write and that must not be lost. */
 interface Ledger {
-  /** Makes what they are written to, if it isn't there. */
+  /** Creates the table or its equivalent, if it doesn't exist. */
   void prepare() throws IOException;
 
   /**
-   * Connects.
+   * Opens a connection.
    *
-   * @param connectMillis how long that may take
-   * @param answerMillis how long each answer may take
+   * @param connectMillis the connect timeout
+   * @param answerMillis the timeout for each response
    */
   Page open(int connectMillis, int answerMillis) throws IOException;
 
-  /** One connection; an {@link IOException} ends it. */
+  /** One connection. It is unusable after an {@link IOException}. */
   interface Page extends AutoCloseable {
     Answer write(long number) throws IOException;
 
     boolean has(long number) throws IOException;
 
-    /** All that are there from one on. */
+    /** Returns all stored numbers that are at least {@code first}. */
     Set<Long> from(long first) throws IOException;
 
     @Override
     void close();
   }
 
-  /** What became of a number. */
+  /** The result of a write. */
   enum Answer {
-    /** It was acknowledged, with all that the engine has to promise. */
+    /** The write was acknowledged with the engine's full durability guarantee. */
     SAFE,
-    /** It was acknowledged, and may be lost. */
+    /** The write was accepted, but may still be lost. */
     TAKEN,
-    /** The server takes no writes. */
+    /** The server refused the write, for example because it is read-only. */
     REFUSED
   }
 }

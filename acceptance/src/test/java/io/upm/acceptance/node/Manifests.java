@@ -20,7 +20,7 @@ final class Manifests {
 
   private Manifests() {}
 
-  /** A file with {@code ${name}} and the like replaced. */
+  /** Reads a file and replaces its {@code ${name}} placeholders, given as name-value pairs. */
   static String file(String name, String... replacements) {
     String text = read("/" + name);
     for (int i = 0; i < replacements.length; i += 2) {
@@ -29,7 +29,7 @@ final class Manifests {
     return text;
   }
 
-  /** A set of MySQL whose writes a replica acknowledges, too. */
+  /** Returns a MySQL UnitSet with semi-synchronous replication. */
   static String replicated(String name, int units) {
     return file(
         "unitset.yaml",
@@ -43,7 +43,9 @@ final class Manifests {
         "rpl_semi_sync");
   }
 
-  /** Passwords in plain data keys; the same for all users, with every awkward character. */
+  /**
+   * Returns a Secret with one unencrypted password for all users. It is full of special characters.
+   */
   static String secret(String name) {
     String encoded = Base64.getEncoder().encodeToString(PASSWORD.getBytes(StandardCharsets.UTF_8));
     return """
@@ -57,8 +59,8 @@ final class Manifests {
   }
 
   /**
-   * The same passwords as the former operator kept them: AES-256-CTR, the initialisation vector
-   * first. The key lies in a Secret of its own.
+   * Returns the same passwords encrypted as the previous operator did: AES-256-CTR, with the IV
+   * first. The key is in a separate Secret.
    */
   static String encryptedSecret(String name, String keySecret) {
     String key = "0123456789abcdefghijklmnopqrstuv";
@@ -83,7 +85,7 @@ final class Manifests {
     return encrypted(PASSWORD, key.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** As a value of a Secret's {@code data}. */
+  /** Returns the encrypted password in base64, for a Secret's {@code data}. */
   static String encrypted(String password, byte[] key) {
     byte[] vector = new byte[16];
     new SecureRandom().nextBytes(vector);

@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Values that are nowhere else, to find out where a secret comes to lie.
+ * Unique values that are used as secrets, so that a search shows where a secret has leaked.
  *
- * @param values by what they are the secret of
+ * @param values the values, by the name of their secret
  */
 record Marks(Map<String, String> values) {
-  /** For each of these 32 characters: as long as a password for replication may be. */
+  /** Generates 32 characters for each secret, the maximum length of a replication password. */
   static Marks of(String... secrets) {
     return new Marks(
         Stream.of(secrets)
@@ -30,7 +30,9 @@ record Marks(Map<String, String> values) {
     return values.get(secret);
   }
 
-  /** What is looked for: the value, as hexadecimal digits, and what base64 makes of its middle. */
+  /**
+   * Returns the forms to search for: plain text, hexadecimal, and the base64 of the value's middle.
+   */
   static List<String> forms(String value) {
     byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
     var forms = new TreeSet<String>();
@@ -39,14 +41,14 @@ record Marks(Map<String, String> values) {
     forms.add(HexFormat.of().withUpperCase().formatHex(bytes));
     int whole = (bytes.length - 2) / 3 * 3;
     for (int start = 0; start < 3; start++) {
-      // Whatever stands before it, one of three begins on a boundary of base64.
+      // Whatever precedes the value, one of three offsets is aligned with a base64 group.
       forms.add(
           Base64.getEncoder().encodeToString(Arrays.copyOfRange(bytes, start, start + whole)));
     }
     return List.copyOf(forms);
   }
 
-  /** Whose secrets are in a text, in whatever form. */
+  /** Returns the names of the secrets that occur in the text, in any form. */
   List<String> in(String text) {
     return values.entrySet().stream()
         .filter(mark -> forms(mark.getValue()).stream().anyMatch(text::contains))
@@ -55,7 +57,7 @@ record Marks(Map<String, String> values) {
         .toList();
   }
 
-  /** As {@link #in(String)}, of bytes in which there may be text. */
+  /** Like {@link #in(String)}, but for binary data. */
   List<String> in(byte[] bytes) {
     return in(new String(bytes, StandardCharsets.ISO_8859_1));
   }

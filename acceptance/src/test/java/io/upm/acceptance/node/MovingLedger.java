@@ -82,7 +82,7 @@ final class MovingLedger implements Ledger {
       try {
         connection.close();
       } catch (SQLException e) {
-        // It is gone either way.
+        // The connection is unusable either way.
       }
     }
   }

@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.Set;
 
-/** A table of rows, one transaction each; all that is acknowledged is safe. */
+/** Writes each number as a row in its own transaction. Every acknowledged row counts as safe. */
 record MysqlLedger(DatabaseClient database) implements Ledger {
   /** {@code ER_OPTION_PREVENTS_STATEMENT}: the server is read-only. */
   private static final int READ_ONLY = 1290;
@@ -79,7 +79,7 @@ record MysqlLedger(DatabaseClient database) implements Ledger {
       try {
         connection.close();
       } catch (SQLException e) {
-        // It is gone either way.
+        // The connection is unusable either way.
       }
     }
   }

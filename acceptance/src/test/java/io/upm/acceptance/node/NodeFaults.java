@@ -11,9 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
 
-/**
- * What {@code hack/cluster} can do to the nodes under test; no other cluster's nodes are touched.
- */
+/** Injects node faults with {@code hack/cluster}. It touches only the cluster under test. */
 final class NodeFaults implements AutoCloseable {
   private final Path state;
   private final String name;
@@ -27,7 +25,7 @@ final class NodeFaults implements AutoCloseable {
     this.octet = octet;
   }
 
-  /** Skips the test where the nodes are not those of {@code hack/cluster}. */
+  /** Skips the test if {@code hack/cluster} didn't create the nodes. */
   static NodeFaults ofClusterUnderTest() {
     Path kubeconfig = Path.of(Objects.requireNonNull(System.getenv("UPM_KUBECONFIG")));
     try {
@@ -41,20 +39,20 @@ final class NodeFaults implements AutoCloseable {
     }
   }
 
-  /** Takes the node's link down: it runs on, and nobody hears of it. */
+  /** Takes the node's network link down. The node keeps running, but is unreachable. */
   void cut(String node) {
     cut = node;
     run("cut-node", node);
   }
 
-  /** Takes the node's power: nothing of it runs any more, and nobody is told. */
+  /** Simulates a power failure: all of the node's processes stop without notice. */
   void crash(String node) {
     cut(node);
     crashed = node;
     run("crash-node", node);
   }
 
-  /** Ends what was done to a node. */
+  /** Reconnects the node, and restarts it if it was crashed. */
   void heal() {
     if (!cut.isEmpty()) {
       run("heal-node", cut);
@@ -66,7 +64,7 @@ final class NodeFaults implements AutoCloseable {
     }
   }
 
-  /** Uids of the Pods that the kubelet of a node still holds something for. */
+  /** Returns the UIDs of the Pods for which the node's kubelet still has a directory. */
   Set<String> podsOn(String node) {
     try (var folders = Files.list(state.resolve("nodes/" + node + "/var/lib/kubelet/pods"))) {
       return folders.map(folder -> folder.getFileName().toString()).collect(Collectors.toSet());
@@ -83,22 +81,22 @@ final class NodeFaults implements AutoCloseable {
     }
   }
 
-  /** What to write before a command that is to see, and to mount, what the node's programs see. */
+  /** Returns the prefix that runs a command in the node's mount namespace. */
   List<String> inMountsOf(String node) {
     return List.of("nsenter", "--mount=" + state.resolve("mounts").resolve(node), "--");
   }
 
-  /** Has every node know an image. */
+  /** Loads an image archive into every node. */
   void loadImage(Path archive) {
     run("load-image", archive.toString());
   }
 
-  /** Gives an image that every node knows another name. */
+  /** Adds a tag to an image on every node. */
   void tagImage(String image, String name) {
     run("tag-image", image, name);
   }
 
-  /** Where this machine sees what the Pods' volume claims lead to. */
+  /** Maps the hostPath of a PersistentVolume to its path on this machine. */
   Path volume(String hostPath) {
     return state.resolve("tmp").resolve(Path.of("/tmp").relativize(Path.of(hostPath)));
   }

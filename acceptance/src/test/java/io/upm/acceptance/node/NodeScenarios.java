@@ -33,7 +33,10 @@ abstract class NodeScenarios extends ScenarioSuite {
   /** Returns the client for the server or Service at that address. */
   abstract Ledger ledger(ScenarioSet set, String address);
 
-  /** Two suites share the nodes, and each has up to six units. */
+  /**
+   * Returns the example with a small CPU request, because two suites share the nodes and each has
+   * up to six units.
+   */
   static String example(String file) throws IOException {
     return SmokeScenario.withSmallCpuRequest(SmokeScenario.example(file));
   }

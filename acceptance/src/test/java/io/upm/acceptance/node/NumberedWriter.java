@@ -17,10 +17,10 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Writes numbered rows, one after the other, and remembers which were acknowledged. */
 final class NumberedWriter implements AutoCloseable {
-  /** Bounds the load: a new replica, on the same two cores, must be able to catch up with it. */
+  /** Limits the write rate, so that a new replica on the same two cores can catch up. */
   private static final long PERIOD_MILLIS = 25;
 
-  /** For reading what is there. */
+  /** The timeout for reading the rows back. */
   private static final int READ_MILLIS = 20_000;
 
   private final Ledger ledger;
@@ -50,7 +50,7 @@ final class NumberedWriter implements AutoCloseable {
   }
 
   /**
-   * @param patienceMillis how long it waits for an answer before it connects anew
+   * @param patienceMillis how long the writer waits for a response before it reconnects
    */
   static NumberedWriter start(Ledger ledger, int patienceMillis) {
     try {
@@ -65,7 +65,7 @@ final class NumberedWriter implements AutoCloseable {
     awaitRows(cluster, new MysqlLedger(database), acknowledged);
   }
 
-  /** Awaits that a server has every row that was acknowledged to a writer. */
+  /** Waits until the server has every acknowledged row. */
   static void awaitRows(Cluster cluster, Ledger ledger, Set<Long> acknowledged) {
     cluster.awaitData(
         "the server has all %d acknowledged rows".formatted(acknowledged.size()),
@@ -78,12 +78,12 @@ final class NumberedWriter implements AutoCloseable {
         });
   }
 
-  /** Those of the acknowledged rows that a server lacks. */
+  /** Returns the acknowledged rows that the server lacks. */
   static Set<Long> missing(Ledger ledger, Set<Long> acknowledged) throws IOException {
     if (acknowledged.isEmpty()) {
       return Set.of();
     }
-    // Older ones aren't read, of which there may be many.
+    // Skip older rows, because there may be many.
     long first = acknowledged.stream().mapToLong(Long::longValue).min().orElseThrow();
     try (var page = ledger.open(READ_MILLIS, READ_MILLIS)) {
       var left = new HashSet<Long>(acknowledged);
@@ -92,12 +92,12 @@ final class NumberedWriter implements AutoCloseable {
     }
   }
 
-  /** Number for a row that another client writes into the same table. */
+  /** Reserves the next row number. Other clients of the same table use this too. */
   long take() {
     return number.incrementAndGet();
   }
 
-  /** The row that was acknowledged last; 0 when none was. */
+  /** Returns the last acknowledged row, or 0 if there is none. */
   long newest() {
     return newest;
   }
@@ -106,38 +106,38 @@ final class NumberedWriter implements AutoCloseable {
     return acknowledged.size();
   }
 
-  /** Those so far that have a higher number. */
+  /** Returns the acknowledged rows above this number. */
   Set<Long> acknowledgedAfter(long row) {
     return Set.copyOf(acknowledged.tailSet(row, false));
   }
 
-  /** Those with a higher number that were acknowledged without a promise. */
+  /** Returns the rows above this number that were accepted without a durability guarantee. */
   Set<Long> unsafeAfter(long row) {
     return Set.copyOf(unsafe.tailSet(row, false));
   }
 
-  /** Whether nothing was acknowledged for that long, now or since {@link #longestPause}. */
+  /** Whether writes have paused for that long, now or since the last {@link #longestPause} call. */
   boolean pausesFor(Duration time) {
     return System.nanoTime() - last > time.toNanos() || longest.get().compareTo(time) > 0;
   }
 
-  /** Longest time between two acknowledged rows since this was asked last. */
+  /** Returns the longest time between two acknowledged rows since the last call. */
   Duration longestPause() {
     return longest.getAndSet(Duration.ZERO);
   }
 
-  /** Has a pause that lasts count from now on only. */
+  /** Resets the longest pause. An ongoing pause counts only from now. */
   void countFromNow() {
     last = System.nanoTime();
     longest.set(Duration.ZERO);
   }
 
-  /** What went wrong for it as a client. */
+  /** Returns the errors that the writer has received. */
   List<String> errors() {
     return List.copyOf(errors);
   }
 
-  /** Ends the writing. */
+  /** Stops writing, and returns the acknowledged rows. */
   Set<Long> stop() {
     close();
     return Set.copyOf(acknowledged);
@@ -182,7 +182,7 @@ final class NumberedWriter implements AutoCloseable {
     longest.accumulateAndGet(pause, (one, other) -> one.compareTo(other) > 0 ? one : other);
   }
 
-  /** A rate, not a wait for a condition. */
+  /** This sleep limits the write rate. It doesn't wait for a condition. */
   private static void pause(long millis) {
     try {
       TimeUnit.MILLISECONDS.sleep(millis);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What {@code upm plan -o json} foretells of the units of one set. */
+/** What {@code upm plan -o json} predicts for the units of one set. */
 record Plan(String json, List<Map<?, ?>> units) {
   static Plan of(String json) {
     GenericKubernetesResource plan =
@@ -23,7 +23,7 @@ record Plan(String json, List<Map<?, ?>> units) {
     return new Plan(json, units);
   }
 
-  /** What becomes of each, by name. */
+  /** Returns the predicted fate of each unit, by name. */
   Map<String, String> fates() {
     var fates = new TreeMap<String, String>();
     units.forEach(
@@ -31,7 +31,7 @@ record Plan(String json, List<Map<?, ?>> units) {
     return fates;
   }
 
-  /** Their names in the order in which they change. */
+  /** Returns the units' names in the order in which they will change. */
   List<String> turns() {
     return units.stream()
         .sorted(Comparator.comparing(unit -> ((Number) unit.get("turn")).intValue()))

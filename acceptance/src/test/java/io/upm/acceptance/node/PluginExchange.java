@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The plugin of a set that serves is exchanged for another version, while a client writes. */
+/** Changes the plugin version of a running set while a client writes. */
 final class PluginExchange {
   private static final int UNITS = 3;
   private static final Duration RECLAIM = Duration.ofSeconds(60);
@@ -29,7 +29,7 @@ final class PluginExchange {
     return plugin;
   }
 
-  /** Nothing restarts, no client fails, and no row is lost. */
+  /** Changes the version, and asserts that nothing restarts, no write fails and no row is lost. */
   void underWrites(String before, String after) {
     Map<String, String> pods = pods();
     Map<String, String> servers = servers();
@@ -70,7 +70,7 @@ final class PluginExchange {
                 .allMatch(unit -> version.equals(Cluster.at(unit, "status", "agent", "plugin"))));
   }
 
-  /** Some more than there are. */
+  /** Waits until more rows have been acknowledged. */
   private void awaitRows(NumberedWriter writer) {
     int now = writer.acknowledgedSoFar();
     cluster.await("rows of the client", () -> writer.acknowledgedSoFar() > now + 50);
@@ -80,7 +80,10 @@ final class PluginExchange {
     return byName(pod -> pod.getMetadata().getUid() + " " + cluster.restarts(name(pod)));
   }
 
-  /** The oldest process of each: a server may start one of the same name for each connection. */
+  /**
+   * Returns each Pod's oldest server process. A server may fork a process of the same name for each
+   * connection.
+   */
   private Map<String, String> servers() {
     Replicated engine = set.engine();
     return byName(pod ->

@@ -12,7 +12,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
-/** A plugin as it was built, to be given another version. */
+/** A copy of a built plugin zip whose version and contents a test can change. */
 final class PluginZip {
   /** Two versions that are higher than that of the built-in plugins, in ascending order. */
   static final String NEWER = "100.0.0";
@@ -50,7 +50,7 @@ final class PluginZip {
     return this;
   }
 
-  /** Another text in the files below a folder. */
+  /** Replaces text in the files under a folder. */
   PluginZip replace(String folder, String before, String after) {
     entries.keySet().stream()
         .filter(name -> name.startsWith(folder) && text(name).contains(before))
@@ -71,7 +71,7 @@ final class PluginZip {
     return this;
   }
 
-  /** Without a file that it has. */
+  /** Removes a file, which must exist. */
   PluginZip without(String name) {
     Objects.requireNonNull(entries.remove(name), name);
     return this;

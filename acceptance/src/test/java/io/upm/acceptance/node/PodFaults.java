@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * What can happen to one Pod's server and network, done from this machine, which all nodes of
- * {@code hack/cluster} share.
+ * Injects faults into one Pod's server or network. It acts from this machine, which hosts all nodes
+ * of {@code hack/cluster}.
  */
 final class PodFaults implements AutoCloseable {
   private static final String AGENT = "java";
@@ -24,14 +24,17 @@ final class PodFaults implements AutoCloseable {
 
   private final List<Long> frozen = new ArrayList<>();
 
-  /** Pods by uid: a server may be started anew while its Pod is cut off. */
+  /**
+   * The partitioned Pods, by UID. A process id would not do, because the server may restart during
+   * the partition.
+   */
   private final Map<String, Pod> cut = new LinkedHashMap<>();
 
   PodFaults(String server) {
     this.server = server;
   }
 
-  /** Ends the server; its agent starts it again. */
+  /** Kills the server. Its agent restarts it. */
   void kill(Pod pod) {
     kill(PodProcesses.get(pod, server));
   }
@@ -41,7 +44,7 @@ final class PodFaults implements AutoCloseable {
     run(List.of("kill", "-KILL", String.valueOf(process)));
   }
 
-  /** The server stands still, and the kernel goes on taking connections for it. */
+  /** Suspends the server. The kernel still accepts connections for it. */
   void freeze(Pod pod) {
     freeze(PodProcesses.get(pod, server));
   }
@@ -57,17 +60,17 @@ final class PodFaults implements AutoCloseable {
     }
   }
 
-  /** Nothing that the Pod sends arrives; it hears everybody. */
+  /** Drops the Pod's outgoing packets. Incoming packets still arrive. */
   void cutOutgoing(Pod pod) {
     cut(pod, List.of("OUTPUT"), List.of());
   }
 
-  /** Nobody hears the Pod, nor it anybody. */
+  /** Drops the Pod's incoming and outgoing packets. */
   void cutBothWays(Pod pod) {
     cut(pod, List.of("OUTPUT", "INPUT"), List.of());
   }
 
-  /** It and these addresses don't hear each other. */
+  /** Drops the packets between the Pod and these addresses, in both directions. */
   void cutFrom(Pod pod, List<String> addresses) {
     cut(pod, List.of("OUTPUT", "INPUT"), addresses);
   }
@@ -89,7 +92,7 @@ final class PodFaults implements AutoCloseable {
     }
   }
 
-  /** Ends all of it where the Pod is still there. */
+  /** Undoes all partitions and suspensions in the Pods that still exist. */
   void heal() {
     List.copyOf(cut.values()).forEach(this::join);
     for (long process : frozen) {
@@ -100,7 +103,7 @@ final class PodFaults implements AutoCloseable {
     frozen.clear();
   }
 
-  /** Lets a Pod that was cut off hear and be heard again. */
+  /** Reconnects a partitioned Pod. */
   void join(Pod pod) {
     if (cut.remove(pod.getMetadata().getUid()) == null) {
       return;
@@ -117,7 +120,7 @@ final class PodFaults implements AutoCloseable {
     heal();
   }
 
-  /** Any process that has the Pod's network; none when the Pod is gone. */
+  /** Returns a process in the Pod's network namespace, or empty if the Pod is gone. */
   private OptionalLong inhabitant(Pod pod) {
     OptionalLong agent = PodProcesses.find(pod, AGENT);
     return agent.isPresent() ? agent : PodProcesses.find(pod, server);

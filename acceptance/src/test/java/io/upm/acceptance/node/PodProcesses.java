@@ -8,9 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
-/**
- * Processes of Pods, by their ids on this machine, which the nodes of {@code hack/cluster} share.
- */
+/** Finds the host process ids of Pods. All nodes of {@code hack/cluster} run on this machine. */
 final class PodProcesses {
   private PodProcesses() {}
 
@@ -40,12 +38,12 @@ final class PodProcesses {
     try {
       return Files.readString(process.resolve("comm")).strip().equals(program)
           && Files.readString(process.resolve("cgroup")).contains(uid)
-          // What PostgreSQL's server has forked.
+          // Skip the processes that the postmaster has forked.
           && !Files.readString(process.resolve("cmdline")).startsWith("postgres: ")
-          // A Sentinel is the same program as the server beside it.
+          // Skip a Sentinel, which runs the same program as the Redis server in its Pod.
           && !Files.readString(process.resolve("cmdline")).contains("[sentinel]");
     } catch (IOException e) {
-      // It has ended.
+      // The process has exited.
       return false;
     }
   }

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.Properties;
 import java.util.Set;
 
-/** A table of rows in PostgreSQL, one transaction each; all that is acknowledged is safe. */
+/** Writes each number as a row in its own transaction. Every acknowledged row counts as safe. */
 record PostgresLedger(String host, String password) implements Ledger {
   static final int PORT = 5432;
 
@@ -38,13 +38,14 @@ record PostgresLedger(String host, String password) implements Ledger {
     var properties = new Properties();
     properties.setProperty("user", "postgres");
     properties.setProperty("password", password);
-    // The one limit of the driver that takes less than seconds.
+    // This is the only timeout property of the driver that accepts fractions of a second.
     properties.setProperty("loginTimeout", Double.toString(connectMillis / 1000.0));
     properties.setProperty("socketTimeout", Integer.toString(answerMillis / 1000 + 1));
     Connection connection =
         DriverManager.getConnection(
             "jdbc:postgresql://%s:%d/postgres".formatted(host, PORT), properties);
-    // Not a query's time-out: that cancels, and a cancelled commit succeeds without a standby.
+    // Don't use a query timeout: it cancels the query, and a canceled commit succeeds without a
+    // standby's acknowledgement.
     connection.setNetworkTimeout(Runnable::run, answerMillis);
     return connection;
   }
@@ -96,7 +97,7 @@ record PostgresLedger(String host, String password) implements Ledger {
       try {
         connection.close();
       } catch (SQLException e) {
-        // It is gone either way.
+        // The connection is unusable either way.
       }
     }
   }

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * Looks at arguments and environment of every process of this machine, and so of its nodes, again
- * and again: those that are to be found may live for moments only.
+ * Scans the arguments and environment of every process on this machine, including the nodes'
+ * processes, for secrets. It polls often, because a process may be short-lived.
  */
 final class ProcessWatch implements AutoCloseable {
   private static final Duration PACE = Duration.ofMillis(20);
@@ -33,7 +33,7 @@ final class ProcessWatch implements AutoCloseable {
   }
 
   /**
-   * @param spared a process of the test's own that has a mark
+   * @param spared the id of the test's own process that is allowed to hold a secret
    */
   static ProcessWatch of(Marks marks, long spared) {
     var watch = new ProcessWatch(marks, Set.of(Long.toString(spared)));
@@ -41,12 +41,12 @@ final class ProcessWatch implements AutoCloseable {
     return watch;
   }
 
-  /** Which file of a process held whose secret. */
+  /** Returns each {@code /proc} file that held a secret, with the secret's name. */
   Set<String> found() {
     return found;
   }
 
-  /** Names of those whose arguments and environment were read. */
+  /** Returns the names of the programs that were scanned. */
   Set<String> programs() {
     return programs;
   }
@@ -74,7 +74,7 @@ final class ProcessWatch implements AutoCloseable {
     }
   }
 
-  /** Once for each program that a process runs. */
+  /** Scans a process, unless its command line is the same as at the last scan. */
   private void look(Path process) {
     try {
       byte[] arguments = Files.readAllBytes(process.resolve("cmdline"));
@@ -85,7 +85,7 @@ final class ProcessWatch implements AutoCloseable {
         known.put(process, Arrays.hashCode(arguments));
       }
     } catch (IOException e) {
-      // It has ended.
+      // The process has exited.
       known.remove(process);
     }
   }

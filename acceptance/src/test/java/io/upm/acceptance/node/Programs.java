@@ -9,11 +9,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Programs on this machine, run to their end. */
+/** Runs programs on this machine, and waits until they exit. */
 final class Programs {
   private Programs() {}
 
-  /** How one ended, and all that it wrote. */
+  /** A program's exit code, and its stdout and stderr. */
   record Result(int code, String output) {
     Result orFail(List<String> command) {
       if (code != 0) {

@@ -13,7 +13,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Faults of the primary behind a proxy. {@code bench/failover} repeats them, and reads the times.
+ * Injects faults into the primary behind a proxy. {@code bench/failover} repeats them, and reads
+ * the timings.
  */
 abstract class ProxyFaults {
   private static final List<StagedFault> FAULTS =
@@ -76,7 +77,7 @@ abstract class ProxyFaults {
         default -> set.switchOver();
       }
       set.cluster.await("a new epoch", () -> !epoch.equals(epoch(set)));
-      // Every client has to get away from a primary that is still frozen.
+      // Every client must resume writing while the old primary is still frozen.
       clients.awaitProgress();
     }
     set.awaitHealthy();

@@ -10,7 +10,7 @@ import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** A sorted set of numbers; what {@code WAIT} confirmed is safe. */
+/** Writes numbers to a sorted set. A write counts as safe once {@code WAIT} has confirmed it. */
 record RedisLedger(String host, String password) implements Ledger {
   static final int PORT = 6379;
   static final String NUMBERS = "numbered";
@@ -20,7 +20,7 @@ record RedisLedger(String host, String password) implements Ledger {
 
   @Override
   public void prepare() {
-    // The first number makes the set.
+    // The first ZADD creates the sorted set.
   }
 
   @Override

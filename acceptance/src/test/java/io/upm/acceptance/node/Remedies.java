@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The advice that the tool has, by the names in its {@code Hint}, which is no public class. */
+/** Reads the CLI's hints from the enum {@code Hint}, by reflection because it is not public. */
 final class Remedies {
   private static final Map<String, Pattern> ALL = read();
 
@@ -18,7 +18,7 @@ final class Remedies {
     return ALL.keySet();
   }
 
-  /** What one looks like in a status, whatever it is about. */
+  /** Returns a pattern that matches the hint's text, with any values for its placeholders. */
   static Pattern wording(String name) {
     return Objects.requireNonNull(ALL.get(name), "no Hint " + name);
   }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Engines with a source and replicas, and what tests have to know of them. */
+/** The replicated engines and modes, with the details that tests need about each. */
 enum Replicated {
   MYSQL(
       "MysqlReplication",
@@ -75,7 +75,7 @@ enum Replicated {
     }
   },
 
-  /** The same with Sentinels, who decide. */
+  /** Replicated Redis whose failovers Sentinel decides. */
   REDIS_SENTINEL("RedisReplication", "redis", "redis-server", "", "") {
     @Override
     String manifest(String name, int units) {
@@ -83,7 +83,7 @@ enum Replicated {
     }
   },
 
-  /** The source is that of the shard which has the clients' key. */
+  /** Redis Cluster. The source is that of the shard that holds the clients' key. */
   REDIS_CLUSTER("RedisCluster", "redis", "redis-server", "", "") {
     @Override
     String manifest(String name, int units) {
@@ -132,7 +132,7 @@ enum Replicated {
   /** The administrator's password in the examples. */
   static final String ADMIN_PASSWORD = "change-me-1";
 
-  /** That of applications in the examples. */
+  /** The application's password in the examples. */
   private static final String PASSWORD = "change-me-2";
 
   private final String kind;
@@ -149,12 +149,12 @@ enum Replicated {
     this.unsure = unsure;
   }
 
-  /** Kind of the object that manages it. */
+  /** Returns the kind of the topology resource. */
   String kind() {
     return kind;
   }
 
-  /** Name of the engine, of its plugin and of its container. */
+  /** Returns the engine's name, which is also the name of its plugin and its container. */
   String container() {
     return container;
   }
@@ -164,20 +164,20 @@ enum Replicated {
     return server;
   }
 
-  /** What status says when a replica hears a source that the runtime doesn't. */
+  /** Returns the status text for a source that a replica can reach but the runtime can't. */
   String heard() {
     return heard;
   }
 
-  /** What status says while those that are left may lack something. */
+  /** Returns the status text for remaining replicas that may lack acknowledged writes. */
   String unsure() {
     return unsure;
   }
 
-  /** A set of that many units, and its Secret. */
+  /** Returns the manifests of a UnitSet with that many units, and of its Secret. */
   abstract String manifest(String name, int units);
 
-  /** What clients write to at an address. */
+  /** Returns the client for the server or Service at that address. */
   Ledger ledger(String host) {
     return new RedisLedger(host, PASSWORD);
   }
@@ -186,7 +186,7 @@ enum Replicated {
     return RedisLedger.PORT;
   }
 
-  /** Field of the spec with the preferred source. */
+  /** Returns the spec field that names the preferred source. */
   String sourceField() {
     return "source";
   }
@@ -195,23 +195,23 @@ enum Replicated {
     return "replica";
   }
 
-  /** How many units a set of it has at least. */
+  /** Returns the number of units that the fault tests use. */
   int units() {
     return 3;
   }
 
-  /** Name of the unit that takes clients' rows. */
+  /** Returns the name of the unit that accepts the clients' writes. */
   String source(GenericKubernetesResource topology) {
     return (String) Cluster.at(topology, "status", "source");
   }
 
-  /** Names of all units that have them. */
+  /** Returns the names of all units that hold the clients' rows. */
   List<String> copies(GenericKubernetesResource topology) {
     return ((Map<?, ?>) Cluster.at(topology, "status", "topology"))
         .keySet().stream().map(String::valueOf).toList();
   }
 
-  /** An example under another name, and small. */
+  /** Returns an example with another name, the given number of units and smaller volumes. */
   private static String example(String example, String its, String name, int units) {
     try {
       return Files.readString(Path.of("..", "examples", example + ".yaml"))

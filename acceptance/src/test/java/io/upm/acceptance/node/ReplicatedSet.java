@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A set whose units replicate, and what its users do with it. */
+/** A replicated UnitSet, with the operations that its users perform on it. */
 record ReplicatedSet(Cluster cluster, String name, Replicated engine) {
-  /** One of MySQL. */
+  /** Uses MySQL as the engine. */
   ReplicatedSet(Cluster cluster, String name) {
     this(cluster, name, Replicated.MYSQL);
   }
 
-  /** Applies it with that many units. */
+  /** Applies the MySQL manifest with that many units. */
   void apply(int units) {
     cluster.apply(manifest(units));
   }
@@ -23,7 +23,7 @@ record ReplicatedSet(Cluster cluster, String name, Replicated engine) {
     return Manifests.replicated(name, units);
   }
 
-  /** Of all Pods in the set's namespace. */
+  /** Returns the UIDs of all Pods in the set's namespace. */
   Set<String> podUids() {
     return cluster.client.pods().inNamespace(cluster.namespace).list().getItems().stream()
         .map(pod -> pod.getMetadata().getUid())
@@ -34,12 +34,15 @@ record ReplicatedSet(Cluster cluster, String name, Replicated engine) {
     return name + "-" + ordinal;
   }
 
-  /** Name of the unit that takes writes. */
+  /** Returns the name of the writable unit. */
   String source() {
     return engine.source(cluster.find(engine.kind(), name).orElseThrow());
   }
 
-  /** Exchanges {@code spec.source} and the entry of that name in {@code spec.replica}. */
+  /**
+   * Requests a switchover by swapping {@code spec.source} with the unit's entry in
+   * {@code spec.replica}.
+   */
   void prefer(String unit) {
     cluster.edit(
         engine.kind(),
@@ -71,24 +74,24 @@ record ReplicatedSet(Cluster cluster, String name, Replicated engine) {
     return DatabaseClient.ofUnit(cluster, unitName(ordinal));
   }
 
-  /** What clients write to that go where the Service leads. */
+  /** Returns a client that connects through the read-write Service. */
   Ledger ledger() {
     return engine.ledger(DatabaseClient.addressOf(cluster, name + "-readwrite", engine.port()));
   }
 
-  /** The same of one server. */
+  /** Returns a client that connects directly to one unit. */
   Ledger ledger(String unit) {
     return engine.ledger(cluster.podAddress(unit));
   }
 
-  /** Awaits that the first units each have every row that was acknowledged. */
+  /** Waits until each of the first {@code units} units has every acknowledged row. */
   void awaitRowsOnAll(int units, Set<Long> acknowledged) {
     for (int unit = 0; unit < units; unit++) {
       NumberedWriter.awaitRows(cluster, ledger(unitName(unit)), acknowledged);
     }
   }
 
-  /** The same of each unit that is to have what the source has. */
+  /** Waits until the source and each of its replicas have every acknowledged row. */
   void awaitRowsOnCopies(Set<Long> acknowledged) {
     for (String unit : engine.copies(cluster.find(engine.kind(), name).orElseThrow())) {
       NumberedWriter.awaitRows(cluster, ledger(unit), acknowledged);

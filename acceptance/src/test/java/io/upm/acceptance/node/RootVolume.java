@@ -6,19 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A tiny volume in memory for one claim. It belongs to root, as those of many NFS servers do, and
- * its methods are what the keeper of such a storage does.
+ * A tiny tmpfs volume for one PVC. Root owns it, as on many NFS servers. The methods do what a
+ * storage administrator would do.
  */
 final class RootVolume implements AutoCloseable {
   private static final String NAME = "upm-of-root";
 
-  /** As the nodes see it. */
+  /** The path on the nodes. */
   private static final String FOLDER = "/tmp/" + NAME;
 
   private final Cluster cluster;
   private final NodeFaults nodes;
 
-  /** What an interrupted run left is removed first. */
+  /** Creates the volume, after removing one that an interrupted run has left. */
   RootVolume(Cluster cluster, NodeFaults nodes, String claim) {
     this.cluster = cluster;
     this.nodes = nodes;
@@ -49,7 +49,10 @@ final class RootVolume implements AutoCloseable {
     onNodes("chown %s \"$1\"".formatted(user));
   }
 
-  /** Never this machine's own disk: only what is mounted there. */
+  /**
+   * Fills the volume. The script checks the mount first, so that it never fills this machine's
+   * disk.
+   */
   void fill() {
     onNodes(
         """
@@ -60,7 +63,7 @@ final class RootVolume implements AutoCloseable {
         """);
   }
 
-  /** Makes the file system larger, once Kubernetes wants the volume to be. */
+  /** Waits until Kubernetes has expanded the PersistentVolume, and then grows the file system. */
   void growWithItsClaim() {
     var volume = cluster.client.persistentVolumes().withName(NAME);
     cluster.await(
@@ -69,7 +72,7 @@ final class RootVolume implements AutoCloseable {
     onNodes("mount -o remount,size=128m \"$1\"");
   }
 
-  /** A server that still runs keeps it until it ends. */
+  /** The unmount is lazy, so a running server keeps the volume until it exits. */
   @Override
   public void close() {
     cluster.client.persistentVolumes().withName(NAME).delete();

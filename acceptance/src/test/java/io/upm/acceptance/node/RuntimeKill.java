@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Ends the runtime that leads as soon as it has done a number of things towards another source, by
- * what it tells of them in its {@code FailoverRecord}.
+ * Kills the leading runtime as soon as its {@code FailoverRecord} shows a given number of steps of
+ * a failover or switchover.
  */
 final class RuntimeKill implements AutoCloseable {
   private final Cluster cluster;
@@ -22,8 +22,8 @@ final class RuntimeKill implements AutoCloseable {
   private final Watch watch;
 
   /**
-   * @param epoch that the topology had before
-   * @param steps how many things the runtime may do; it ends with the last one if there are fewer
+   * @param epoch the topology's epoch before the fault
+   * @param steps the number of steps before the kill; with fewer, the kill follows the last one
    */
   RuntimeKill(Cluster cluster, long epoch, int steps) {
     this.cluster = cluster;
@@ -34,11 +34,11 @@ final class RuntimeKill implements AutoCloseable {
     this.watch = cluster.watch("FailoverRecord", this::changed);
   }
 
-  /** Waits for it, and gives the kind of the last step before. */
+  /** Waits for the kill, and returns the kind of the last step before it. */
   String await() {
     cluster.await("the runtime has taken %d steps and is killed".formatted(steps), done::isDone);
     cluster.await("its node has noticed", this::hasEnded);
-    // Another Pod starts at once; the same one would be kept waiting after some kills.
+    // A new Pod starts at once. The same Pod would be in CrashLoopBackOff after a few kills.
     cluster.client.resource(leader).withGracePeriod(0).delete();
     return done.join();
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Assumptions;
 
-/** The runtime's Pods, whose volumes lie on this machine. */
+/** Controls the runtime's Pods, whose volumes are on this machine. */
 final class RuntimePods {
   private static final String NAMESPACE = "upm-system";
   private static final String NAME = "upm-runtime";
@@ -25,7 +25,7 @@ final class RuntimePods {
     this.usual = usual;
   }
 
-  /** Skips the test where the nodes are not those of {@code hack/cluster}. */
+  /** Skips the test if {@code hack/cluster} didn't create the nodes. */
   static RuntimePods ofClusterUnderTest(Cluster cluster) throws IOException {
     Path kubeconfig = Path.of(Objects.requireNonNull(System.getenv("UPM_KUBECONFIG")));
     Path state = kubeconfig.toRealPath().getParent();
@@ -44,7 +44,7 @@ final class RuntimePods {
     return new RuntimePods(cluster, state, replicas);
   }
 
-  /** Whether there are as many as usual, and all can serve. */
+  /** Whether the original number of runtime Pods is ready. */
   boolean areReady() {
     return pods().stream().filter(RuntimePods::isReady).count() == usual;
   }
@@ -53,13 +53,16 @@ final class RuntimePods {
     return pods().stream().map(pod -> pod.getStatus().getPodIP()).toList();
   }
 
-  /** Ends all of them. */
+  /** Scales the runtime to zero, and waits until its Pods are gone. */
   void stop() {
     scale(0);
     cluster.await("no runtime", () -> pods().isEmpty());
   }
 
-  /** As many as usual, which find the files of a folder when they come to look for them. */
+  /**
+   * Scales the runtime back up, and copies the folder's files into the new Pods before they need
+   * them.
+   */
   void start(Path folder) {
     scale(usual);
     cluster.await(
@@ -75,7 +78,7 @@ final class RuntimePods {
     cluster.client.apps().deployments().inNamespace(NAMESPACE).withName(NAME).scale(replicas);
   }
 
-  /** Puts the files of a folder into the folder for temporary files of each. */
+  /** Copies the folder's files into {@code /tmp} of each runtime Pod. */
   void put(Path folder) {
     for (Pod pod : pods()) {
       try (var files = Files.list(folder)) {

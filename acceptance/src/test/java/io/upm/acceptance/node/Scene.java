@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What there was when a wait ran out: a failure on a machine that is gone has to explain itself.
+ * Describes the cluster's state when a wait times out. The failure message must be enough for a
+ * diagnosis, because the machine may be gone by then.
  */
 final class Scene {
   private static final String RUNTIME = "upm-system";

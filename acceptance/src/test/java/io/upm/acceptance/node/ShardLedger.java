@@ -14,16 +14,17 @@ import redis.clients.jedis.exceptions.JedisMovedDataException;
 import redis.clients.jedis.util.JedisClusterCRC16;
 
 /**
- * The same numbers in Redis Cluster, where one shard has them: a client that is sent on goes there.
+ * A {@link RedisLedger} for Redis Cluster. One shard holds the numbers, and the client follows
+ * MOVED redirects to it.
  *
- * @param host where it begins
+ * @param host the server that the client connects to first
  */
 record ShardLedger(String host, String password) implements Ledger {
   private static final int SLOT = JedisClusterCRC16.getSlot(RedisLedger.NUMBERS);
 
   @Override
   public void prepare() {
-    // The first number makes the set.
+    // The first ZADD creates the sorted set.
   }
 
   @Override
@@ -36,7 +37,7 @@ record ShardLedger(String host, String password) implements Ledger {
     }
   }
 
-  /** A replica of the shard answers, too, and sends on only who writes. */
+  /** After READONLY, a replica of the shard serves reads too, and redirects only writes. */
   private static Jedis connect(HostAndPort at, JedisClientConfig config) {
     var jedis = new Jedis(at, config);
     try {
@@ -52,7 +53,7 @@ record ShardLedger(String host, String password) implements Ledger {
     }
   }
 
-  /** Name of the unit that serves their slot. */
+  /** Returns the name of the unit that serves the hash slot of the numbers. */
   static String source(GenericKubernetesResource topology) {
     return nodes(topology).entrySet().stream()
         .filter(node -> serves(String.valueOf(((Map<?, ?>) node.getValue()).get("slots"))))
@@ -61,7 +62,7 @@ record ShardLedger(String host, String password) implements Ledger {
         .orElseThrow();
   }
 
-  /** That one, and those that follow it. */
+  /** Returns the names of that shard's source and replicas. */
   static List<String> copies(GenericKubernetesResource topology) {
     String source = source(topology);
     return nodes(topology).entrySet().stream()
@@ -76,7 +77,7 @@ record ShardLedger(String host, String password) implements Ledger {
     return (Map<?, ?>) Cluster.at(topology, "status", "topology");
   }
 
-  /** Such as {@code 0-5460,10923}. */
+  /** Whether a list of slots such as {@code 0-5460,10923} contains the slot of the numbers. */
   private static boolean serves(String slots) {
     return Arrays.stream(slots.split(",", -1))
         .filter(range -> range.matches("\\d+(-\\d+)?"))

@@ -3,13 +3,13 @@ package io.upm.acceptance.node;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A set of one unit that starts quickly, for tests that are not about its engine. */
+/** A single-unit Redis set that starts quickly, for tests in which the engine doesn't matter. */
 record SmallRedis(Cluster cluster, String name) {
   /**
-   * Applies it, with a Secret of its name.
+   * Applies the set, and a Secret of the same name.
    *
-   * @param more lines for its spec
-   * @param changes pairs of what the manifest has and what it is to have instead
+   * @param more additional lines for the spec
+   * @param changes pairs of a text in the manifest and its replacement
    */
   void apply(String more, String... changes) {
     String yaml =
@@ -51,12 +51,12 @@ record SmallRedis(Cluster cluster, String name) {
     kubectl("patch unitset %s --type merge --patch '{\"spec\": %s}'".formatted(name, spec));
   }
 
-  /** In its namespace. */
+  /** Runs kubectl in the set's namespace. */
   void kubectl(String arguments) {
     Advised.shell("kubectl -n %s %s".formatted(cluster.namespace, arguments), "");
   }
 
-  /** What the server answers its administrator. */
+  /** Runs a Redis command as the administrator, and returns the reply. */
   String ask(String... words) {
     var command =
         new ArrayList<>(
@@ -65,7 +65,7 @@ record SmallRedis(Cluster cluster, String name) {
     return cluster.exec(unit(), "redis", command.toArray(String[]::new)).strip();
   }
 
-  /** What a script writes in the engine's container. */
+  /** Runs a shell script in the engine's container, and returns its output. */
   String run(String script) {
     return cluster.exec(unit(), "redis", "/bin/sh", "-c", script).strip();
   }

@@ -11,16 +11,17 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Volumes with a file system of their own, which can be full while this machine has room. Their
- * images are sparse files; those and the mounts go with the nodes, should nobody close this.
+ * Volumes with their own file systems, which can be filled without filling this machine's disk.
+ * Their images are sparse files. If this is never closed, the images and mounts are removed with
+ * the nodes.
  */
 final class SmallVolumes implements AutoCloseable {
-  /** Storage class of the claims that get them. */
+  /** The storage class that a PVC must request to get one of these volumes. */
   static final String STORAGE_CLASS = "upm-small";
 
   private static final String SIZE = "4Gi";
 
-  /** As the nodes see it. */
+  /** The path on the nodes. */
   private static final String FOLDER = "/tmp/upm-small/";
 
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -42,7 +43,7 @@ final class SmallVolumes implements AutoCloseable {
       rm -rf "$1/lost+found"
       """;
 
-  /** Never this machine's own disk: only what is mounted there. */
+  /** This script checks the mount first, so that it never fills this machine's disk. */
   private static final String FILL =
       """
       set -e
@@ -70,7 +71,7 @@ final class SmallVolumes implements AutoCloseable {
   private final NodeFaults nodes;
   private final List<String> names;
 
-  /** Makes as many; what an interrupted run left is removed first. */
+  /** Creates the volumes, after removing any that an interrupted run has left. */
   SmallVolumes(Cluster cluster, NodeFaults nodes, int count) {
     this.cluster = cluster;
     this.nodes = nodes;
@@ -87,7 +88,7 @@ final class SmallVolumes implements AutoCloseable {
     }
   }
 
-  /** Leaves no room on the data volume of a unit. */
+  /** Fills a unit's data volume completely. */
   void fill(String unit) {
     String name =
         cluster
@@ -101,12 +102,12 @@ final class SmallVolumes implements AutoCloseable {
     onNode(nodes.names().getFirst(), FILL, name);
   }
 
-  /** Gives all of them their room back. */
+  /** Frees the space that {@link #fill} has used, on all volumes. */
   void free() {
     names.forEach(name -> onNode(nodes.names().getFirst(), FREE, name));
   }
 
-  /** Servers that still run keep theirs until they end. */
+  /** The unmount is lazy, so running servers keep their volumes until they exit. */
   @Override
   public void close() {
     for (String name : names) {

@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What can happen to a replicated set while clients write. {@link FailoverScenario} has some of
- * them happen once, {@code bench/failover/run} all or any as often as one likes.
+ * The faults that are injected into a replicated set while clients write. {@link FailoverScenario}
+ * injects some of them once. {@code bench/failover/run} injects any of them, any number of times.
  */
 enum StagedFault {
-  /** None at all: what clients notice when it is planned. */
+  /** This is no fault, but measures what clients notice of a planned switchover. */
   SWITCHED_OVER {
     @Override
     void happen(FaultStage stage, int round) {
@@ -24,7 +24,7 @@ enum StagedFault {
     }
   },
 
-  /** Its agent starts it again. */
+  /** The agent restarts the server. */
   SERVER_KILLED {
     @Override
     void happen(FaultStage stage, int round) {
@@ -65,7 +65,7 @@ enum StagedFault {
     }
   },
 
-  /** The network of one and the same Pod goes and comes, whoever is the source meanwhile. */
+  /** The same Pod is repeatedly disconnected and reconnected, even if the source changes. */
   NETWORK_FLAPS {
     @Override
     void happen(FaultStage stage, int round) {
@@ -80,7 +80,7 @@ enum StagedFault {
     }
   },
 
-  /** A runtime that doesn't reach the source is no reason to take it from its clients. */
+  /** The source must stay if only the runtime can't reach it, because its clients still can. */
   RUNTIME_CUT_OFF(Duration.ofSeconds(5)) {
     @Override
     void happen(FaultStage stage, int round) {
@@ -94,7 +94,7 @@ enum StagedFault {
     }
   },
 
-  /** In the first round once the old source is fenced, and before anybody has taken over. */
+  /** In the first round, the kill comes after the old source is fenced and before the promotion. */
   RUNTIME_KILLED_IN_FAILOVER(Duration.ofMinutes(2)) {
     @Override
     void happen(FaultStage stage, int round) {
@@ -106,7 +106,7 @@ enum StagedFault {
     }
   },
 
-  /** The next runtime ends the switchover, or gives it up when it comes too late. */
+  /** The next leading runtime completes the switchover, or abandons it after its deadline. */
   RUNTIME_KILLED_IN_SWITCHOVER(Duration.ofMinutes(2)) {
     @Override
     void happen(FaultStage stage, int round) {
@@ -126,8 +126,8 @@ enum StagedFault {
   },
 
   /**
-   * Nobody can know whether the one that is left has everything. Time counts from when the replica
-   * is back, without the source.
+   * The remaining replica may lack acknowledged writes, so the failover must wait. The write gap is
+   * measured from when the other replica is back. The source stays disconnected.
    */
   SOURCE_AND_REPLICA_CUT {
     @Override
@@ -146,7 +146,7 @@ enum StagedFault {
     }
   },
 
-  /** Another node than that of the runtime that leads. */
+  /** Crashes the source's node, which is not the node of the leading runtime. */
   NODE_LOST {
     @Override
     void prepare(FaultStage stage) {
@@ -160,7 +160,10 @@ enum StagedFault {
     }
   },
 
-  /** No kubelet says that the runtime has ended: another one leads when the lease has run out. */
+  /**
+   * The node also runs the leading runtime. No kubelet reports that it has exited, so another
+   * runtime takes over only when the lease expires.
+   */
   NODE_LOST_WITH_RUNTIME {
     @Override
     void prepare(FaultStage stage) {
@@ -176,8 +179,8 @@ enum StagedFault {
   },
 
   /**
-   * The source answers, and commits nothing. Time counts from when there is room again, which MySQL
-   * looks for once a minute.
+   * The source responds, but can't commit. The write gap is measured from when space is freed.
+   * MySQL checks for free space once a minute.
    */
   DISK_FULL(Duration.ofMinutes(2)) {
     @Override
@@ -237,18 +240,18 @@ enum StagedFault {
     }
   };
 
-  /** What a runtime tells of on the way to another source; it varies by one or two. */
+  /** The number of steps that the runtime records for a change of source, give or take two. */
   private static final int STEPS = 5;
 
   private final Duration most;
 
-  /** For a machine that does other things too; how long it takes is for bench/failover to say. */
+  /** The default limit is generous, for a busy machine. bench/failover measures the real times. */
   StagedFault() {
     this(Duration.ofSeconds(60));
   }
 
   /**
-   * @param most how long writes may stop
+   * @param most the longest allowed write gap
    */
   StagedFault(Duration most) {
     this.most = most;
@@ -284,13 +287,16 @@ enum StagedFault {
     };
   }
 
-  /** Before time counts. */
+  /** Prepares the set before the measurement starts. */
   void prepare(FaultStage stage) {}
 
-  /** Until clients write again, by themselves or as what was done is undone. */
+  /**
+   * Injects the fault, and returns once writes have resumed, by themselves or after the fault was
+   * undone.
+   */
   abstract void happen(FaultStage stage, int round) throws IOException, SQLException;
 
-  /** Part of the fault, not a wait for a condition. */
+  /** This sleep is the duration of the fault. It doesn't wait for a condition. */
   private static void last(Duration time) {
     try {
       TimeUnit.NANOSECONDS.sleep(time.toNanos());

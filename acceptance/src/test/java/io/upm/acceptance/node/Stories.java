@@ -6,11 +6,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.function.Executable;
 
-/** Parts of a test that have nothing to do with each other, and mostly wait. */
+/** Runs independent parts of a test concurrently, because they mostly wait. */
 final class Stories {
   private Stories() {}
 
-  /** Runs each to its end, and fails with all that failed. */
+  /** Runs all parts to completion, and reports every failure. */
   static void atOnce(Runnable... stories) {
     try (var threads = Executors.newCachedThreadPool()) {
       Assertions.assertAll(

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** The Project of a test's namespace, as users of unit-operator begin with one. */
+/**
+ * Creates the Project for a test's namespace, which is the first step for users of unit-operator.
+ */
 final class TeamProject implements AutoCloseable {
   private final Cluster cluster;
   private final String manifest;
@@ -31,7 +33,10 @@ final class TeamProject implements AutoCloseable {
     return cluster.client.secrets().inNamespace(cluster.namespace).withName("aes-secret-key").get();
   }
 
-  /** As their Job does it: encrypted with the Project's key, by the Project's service account. */
+  /**
+   * Writes a Secret as those users' Job does: encrypted with the Project's key, and as the
+   * Project's service account.
+   */
   void writeSecret(String name, String password, String... users) {
     byte[] key =
         Base64.getDecoder().decode(Objects.requireNonNull(key().getData().get("AES_SECRET_KEY")));
@@ -53,7 +58,7 @@ final class TeamProject implements AutoCloseable {
         () -> job.resource(secret).inNamespace(cluster.namespace).serverSideApply() != null);
   }
 
-  /** Before its namespace, which it would make again. */
+  /** Call this before deleting the namespace, which the Project would recreate. */
   @Override
   public void close() {
     cluster.client.resource(manifest).delete();

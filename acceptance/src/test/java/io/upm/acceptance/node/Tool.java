@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** The command line tool as users run it: the script of the checkout, in a process of its own. */
+/** Runs the CLI as users do: through the checkout's {@code upm} script, in its own process. */
 final class Tool {
   private static final Path SCRIPT = Path.of("..", "upm").toAbsolutePath().normalize();
   private static final long LIMIT_MINUTES = 10;
@@ -25,12 +25,12 @@ final class Tool {
     this.namespace = namespace;
   }
 
-  /** The program that {@code hack/cluster} built, or whichever is on the path. */
+  /** Returns the kubectl that {@code hack/cluster} built, or else the one on the PATH. */
   static String kubectl() {
     return LocalPrograms.find("kubernetes", "kubectl");
   }
 
-  /** What a run of the tool said, and how it ended. */
+  /** The exit code and output of a command. */
   record Result(int code, String out, String err) {
     Result expect(int wanted) {
       if (code != wanted) {
@@ -46,12 +46,12 @@ final class Tool {
     return runAsIs(all);
   }
 
-  /** {@code upm status} in this process, for who reads it often: a new one takes seconds. */
+  /** Runs {@code upm status} in this JVM. Tests poll it, and starting a process takes seconds. */
   Result status(String... arguments) {
     return runInProcess("status", arguments);
   }
 
-  /** Runs a command without the processor time that a new process takes. */
+  /** Runs a command in this JVM, which saves the CPU time of starting a process. */
   Result runInProcess(String command, String... arguments) {
     var all =
         new ArrayList<>(List.of(command, "--namespace", namespace, "--kubeconfig", kubeconfig()));
@@ -93,7 +93,7 @@ final class Tool {
     return builder.redirectErrorStream(true).start();
   }
 
-  /** For commands that ask no cluster. */
+  /** Runs a command that needs no namespace. */
   Result runOffline(String... arguments) {
     return runAsIs(List.of(arguments));
   }

@@ -9,7 +9,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 
-/** Numbers as znodes, by ZooKeeper's own client. */
+/** Writes numbers as znodes, with ZooKeeper's own client. */
 record ZookeeperLedger(String address) implements Ledger {
   @Override
   public void prepare() {}
