@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** What a plugin does beside the engine, under the real launcher. */
+/** Tests plugin actions in an agent that runs under the real launcher. */
 class ActionServiceIT {
   @Test
   void anOperationRunsOnceHoweverOftenItIsBegunAndItsEndIsKept() throws Exception {
@@ -245,7 +245,7 @@ class ActionServiceIT {
         .setParameters("{\"text\": \"%s\"}".formatted(text));
   }
 
-  /** Follows it to its end. */
+  /** Follows an operation until it ends, and returns its last report. */
   private static OperationReport last(Pod pod, String id) {
     var reports = new ArrayList<OperationReport>();
     pod.runtime()

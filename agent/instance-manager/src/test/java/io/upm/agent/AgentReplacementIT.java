@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Another agent takes over from the one that runs, beside an engine that doesn't notice. */
+/** Tests that a new agent replaces the running one without affecting the engine. */
 class AgentReplacementIT {
   @Test
   void theNextAgentGoesOnWithTheEngine() throws Exception {
@@ -73,7 +73,7 @@ class AgentReplacementIT {
 
       trees.add("b2");
 
-      // The agent looks every two seconds, and tells of itself meanwhile.
+      // The agent checks for a new installation every two seconds, and keeps reporting meanwhile.
       int told = pod.runtime().reports().size();
       Awaitility.await().until(() -> pod.runtime().reports().size() > told + 3);
       assertThat(pod.runtime().reports())

@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Who may talk to the agent, and what it says to those who need no certificate. */
+/** Tests who may call the agent, and what it serves without a client certificate. */
 class ConnectionIT {
   @Test
   void onlyTheRuntimeMayCall() throws Exception {
@@ -51,7 +51,7 @@ class ConnectionIT {
           .atMost(Duration.ofSeconds(20))
           .until(() -> codeFor(pod.container().caller(next.forRuntime())) == Status.Code.OK);
       assertThat(codeFor(pod.container().runtime())).isEqualTo(Status.Code.UNAVAILABLE);
-      // The open connection goes on.
+      // The connection that is already open keeps working.
       int told = pod.runtime().reports().size();
       pod.runtime()
           .report(

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The engine's lifecycle under the real launcher: started, killed, stopped, found again. */
+/** Tests how the engine is started, killed, stopped and re-adopted under the real launcher. */
 class EngineLifecycleIT {
   @Test
   void startsTheEngineOnceThereIsAPlugin() throws Exception {
@@ -89,7 +89,7 @@ class EngineLifecycleIT {
       assertThat(pod.runtime().reports())
           .noneMatch(report -> report.getProcess() == ProcessState.CRASHED);
 
-      // Also one that is asked to stop already, and takes its time.
+      // An engine that is already in a slow shutdown can be killed too.
       pod.runtime().configure(pod.container().document(2, false, Map.of("stop-delay", "1h")));
       pod.await(ProcessState.STOPPING);
       pod.runtime().kill(second);
@@ -111,7 +111,7 @@ class EngineLifecycleIT {
       assertThat(after.getEnginePid()).isEqualTo(before.getEnginePid());
       assertThat(after.getEngineStartedMillis()).isEqualTo(before.getEngineStartedMillis());
       assertThat(after.getEngineStarts()).isEqualTo(1);
-      // A new agent never tells of a serving engine that it does not serve.
+      // A new agent never reports a serving engine as not ready.
       assertThat(pod.runtime().reports().subList(told, pod.runtime().reports().size()))
           .allMatch(Pod::isReady);
       assertThat(pod.container().journal()).containsExactly("start", "ready");

@@ -19,9 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the agent's metrics say of an engine, and of a plugin that misbehaves. */
+/** Tests the agent's engine metrics, also with a plugin that misbehaves. */
 class EngineMetricsIT {
-  /** Of Prometheus, unless it is told otherwise. */
+  /** The default scrape timeout of Prometheus. */
   private static final Duration SCRAPE = Duration.ofSeconds(10);
 
   private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -83,7 +83,7 @@ class EngineMetricsIT {
         .doesNotContain("testengine_");
   }
 
-  /** At once: a file that is half written says something else. */
+  /** Replaces the file atomically, because a half-written file would select another behavior. */
   private static void behave(Pod pod, String how) throws IOException {
     Path file = pod.container().data().resolve("metrics");
     Path fresh = Files.writeString(file.resolveSibling("metrics.new"), how);

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** What the runtime may ask for, against a real agent with a real engine. */
+/** Tests the runtime's requests against a real agent with a real engine. */
 class InstanceServiceIT {
   @Test
   void olderRevisionIsRefused() throws Exception {
@@ -71,7 +71,8 @@ class InstanceServiceIT {
   @Test
   void tellsWhyTheDataVolumeCannotBeWrittenToAndGoesOnWhenItCan() throws Exception {
     try (var pod = new Pod()) {
-      // Stands for a volume of another user, which would not keep a test that runs as root.
+      // This simulates a volume owned by another user. File permissions would not stop a test that
+      // runs as root.
       Path obstacle = pod.container().data().resolve(".upm");
       Files.createDirectories(obstacle.getParent());
       Files.writeString(obstacle, "");

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** Secrets that change while an engine runs, and agents that die meanwhile. */
+/** Tests Secret changes while the engine runs, and agent crashes during such a change. */
 class LiveAccountsIT {
   @Test
   void theRunningEngineTakesBothForAWhileAndThenTheNewOne() throws Exception {
@@ -72,7 +72,7 @@ class LiveAccountsIT {
     }
   }
 
-  /** What the agent after it has to log in with is the password from before the change. */
+  /** The next agent has to log in with the password from before the change. */
   @Test
   void anAgentThatDiesHalfWayIsFollowedByOneThatGoesOn() throws Exception {
     try (var pod = new Pod()) {
@@ -141,7 +141,7 @@ class LiveAccountsIT {
     return pod.container().data().resolve(".upm/accounts");
   }
 
-  /** Empty before anything was changed. */
+  /** Returns the passwords that the engine accepts; empty before the first change. */
   private static String takes(Pod pod) {
     return pod.container().onVolume("takes");
   }

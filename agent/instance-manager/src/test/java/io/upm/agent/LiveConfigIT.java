@@ -14,7 +14,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Parameters that a running engine takes, or refuses, and agents that die between. */
+/**
+ * Tests parameter changes that a running engine accepts or rejects, and agent crashes during them.
+ */
 class LiveConfigIT {
   @Test
   void theRunningEngineTakesWhatItCanAndSaysWhatWaits() throws Exception {
@@ -116,7 +118,7 @@ class LiveConfigIT {
     }
   }
 
-  /** As agents did that took it for a matter of a restart. */
+  /** Older agents activated such files, because they assumed that a restart would apply them. */
   @Test
   void filesThatTheDataCanNotBeServedWithAreTakenBack() throws Exception {
     try (var pod = Pod.ready(Map.of("page", "8K"))) {
@@ -149,7 +151,10 @@ class LiveConfigIT {
     }
   }
 
-  /** The engine has the new value, the files have the old one; both ways out are open. */
+  /**
+   * After the crash, the engine has the new value and the files have the old one. The next agent
+   * can complete the change or revert it.
+   */
   @Test
   void anAgentThatDiesHalfWayIsFollowedByOneThatGoesOnOrBack() throws Exception {
     try (var pod = Pod.ready(Map.of("live", "1"))) {
@@ -186,7 +191,7 @@ class LiveConfigIT {
       configured(pod, 2);
       Files.writeString(pod.container().data().resolve("live"), "7");
 
-      // Looked at now and then, and whenever a configuration was put in force.
+      // Drift is checked periodically, and whenever a configuration has been applied.
       configure(pod, 3, Map.of("live", "2", "tag", "x"));
 
       InstanceReport drifted =
@@ -212,7 +217,7 @@ class LiveConfigIT {
     pod.runtime().configure(pod.container().document(revision, true, parameters));
   }
 
-  /** For an agent that isn't there yet. */
+  /** Changes the mounted document, for an agent that hasn't started yet. */
   private static void configureMounted(Pod pod, long revision, Map<String, String> parameters)
       throws IOException {
     pod.container().mount(pod.container().document(revision, true, parameters));
@@ -229,7 +234,7 @@ class LiveConfigIT {
         .getConfig();
   }
 
-  /** Empty before anything was changed. */
+  /** Returns the engine's value of the parameter {@code live}; empty before the first change. */
   private static String live(Pod pod) {
     return pod.container().onVolume("live");
   }

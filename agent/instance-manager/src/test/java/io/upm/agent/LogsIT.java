@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The engine's log files in the container's log, whatever becomes of the agent. */
+/** Tests that the engine's log files reach the container log, whatever happens to the agent. */
 class LogsIT {
-  /** Which files there are is asked every ten seconds. */
+  /** The agent refreshes the list of log files only every ten seconds. */
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @Test

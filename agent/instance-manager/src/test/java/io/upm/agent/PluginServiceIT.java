@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** Plugins that come and go while the engine runs. */
+/** Tests installing, switching and removing plugins while the engine runs. */
 class PluginServiceIT {
   private static final String OTHER_DIGEST = "0".repeat(64);
 
@@ -42,7 +42,7 @@ class PluginServiceIT {
           .last()
           .matches(Pod::isReady);
 
-      // And back again, which must not meet the one that is on its way out.
+      // Switching back must not collide with the instance that is still being unloaded.
       pod.runtime().activate(pod.plugin("1.0.0").key());
       pod.runtime().activate(second.key());
       pod.runtime().activate(pod.plugin("1.0.0").key());

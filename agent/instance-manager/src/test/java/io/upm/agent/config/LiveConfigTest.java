@@ -21,7 +21,7 @@ class LiveConfigTest {
     assertThat(live.runsWith(RUN, "started")).isTrue();
     assertThat(live.runsWith(RUN, "changed")).isFalse();
 
-    // As the agent before this one left it.
+    // The previous agent left this file.
     Files.writeString(note, RUN.process() + "\nchanged\n");
     assertThat(live.runsWith(RUN, "changed")).isTrue();
 

@@ -13,8 +13,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The AOT cache that the agent has in its image, too: with it a start takes 1.7 s of a processor
- * instead of 2.9. It is made once for all processes that run tests.
+ * The AOT cache that the agent's image also has. It cuts the CPU time of a start from 2.9 s to 1.7
+ * s. It is created once and shared by all test processes.
  */
 final class AgentCache {
   private static final int LOG_LINES = 20;
@@ -28,8 +28,8 @@ final class AgentCache {
   /**
    * Returns the cache for a command, and creates it with a training run if it is missing.
    *
-   * @param java the program, and its flags
-   * @param classPath jars, with colons between
+   * @param java the executable and its flags
+   * @param classPath the jars, separated by colons
    * @throws IllegalStateException if the training run fails
    */
   Path of(List<String> java, String classPath) {
@@ -53,7 +53,7 @@ final class AgentCache {
     }
   }
 
-  /** Of what Java compares when it opens a cache: it does without one that doesn't fit. */
+  /** Hashes what the JVM validates when it opens a cache. It ignores a cache that doesn't match. */
   private static UUID fingerprint(List<String> java, String classPath) throws IOException {
     var text = new StringBuilder(String.join("\n", java)).append(Runtime.version());
     for (String jar : classPath.split(":", -1)) {

@@ -64,12 +64,12 @@ public final class AgentCaller implements AutoCloseable {
         .withDeadlineAfter(PATIENCE);
   }
 
-  /** Fails at once when there is no connection. */
+  /** Returns a stub whose calls fail immediately when there is no connection. */
   public PluginServiceBlockingStub pluginsNow() {
     return PluginServiceGrpc.newBlockingStub(channel).withDeadlineAfter(5, TimeUnit.SECONDS);
   }
 
-  /** Watches, and watches again whenever the agent is gone. */
+  /** Opens a watch, and reopens it whenever the agent goes away. */
   public AgentCaller watch() {
     var request = WatchRequest.newBuilder().setHeartbeatMillis(500).build();
     InstanceServiceGrpc.newStub(channel)
@@ -103,7 +103,7 @@ public final class AgentCaller implements AutoCloseable {
     return reports.isEmpty() ? null : reports.getLast();
   }
 
-  /** Waits for a report and gives the first one that fits, from now on or the latest. */
+  /** Waits until the latest report matches, and returns it. */
   public InstanceReport report(String what, Predicate<InstanceReport> fits) {
     return await(what)
         .atMost(PATIENCE)
@@ -125,7 +125,7 @@ public final class AgentCaller implements AutoCloseable {
     }
   }
 
-  /** Has the engine killed that a report told of. */
+  /** Asks the agent to kill the engine process that the report names. */
   public void kill(InstanceReport seen) {
     var answer =
         instance()
@@ -152,7 +152,7 @@ public final class AgentCaller implements AutoCloseable {
     }
   }
 
-  /** Pushes a file as that plugin; fails with the exception that the agent answers with. */
+  /** Pushes a file under the given plugin key, and throws the error that the agent returns. */
   public void push(Path zip, PluginKey key) throws IOException, InterruptedException {
     var done = new CompletableFuture<@Nullable Void>();
     StreamObserver<PushRequest> stream =

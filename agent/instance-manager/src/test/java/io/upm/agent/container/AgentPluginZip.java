@@ -18,9 +18,9 @@ import java.util.zip.ZipOutputStream;
 /** The test plugin as a zip, of any version. */
 public record AgentPluginZip(Path path, PluginKey key) {
   /**
-   * Writes it.
+   * Writes the zip.
    *
-   * @param resources names of empty files among its classes
+   * @param resources the names of empty files to add next to its classes
    */
   public static AgentPluginZip of(Path directory, String version, String... resources) {
     Path zip = directory.resolve("testengine-" + version + ".zip");

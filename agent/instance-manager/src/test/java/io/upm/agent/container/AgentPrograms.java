@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The real programs: launcher, test engine and mover; the agent as it goes into its image. */
+/** Provides the real launcher, test engine and mover, and the agent as packaged for its image. */
 public final class AgentPrograms {
   private static final Path TARGET = Path.of("target").toAbsolutePath();
   private static final Path SOURCES = Path.of("..").toAbsolutePath().normalize();
@@ -22,7 +22,7 @@ public final class AgentPrograms {
 
   private AgentPrograms() {}
 
-  /** Loaded by those who need it. */
+  /** Holder class: the command is built on first use. */
   private static final class Agent {
     static final List<String> COMMAND = command();
 
@@ -55,7 +55,7 @@ public final class AgentPrograms {
     return Agent.COMMAND;
   }
 
-  /** Built by those who need it: it is many times as large as the others. */
+  /** Builds the mover on demand, because it is many times larger than the other programs. */
   public static Path mover() {
     return build("mover", SOURCES.resolve("mover"), ".");
   }

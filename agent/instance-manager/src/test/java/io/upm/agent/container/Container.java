@@ -28,14 +28,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A container with launcher and agent, without the container: the same processes on this machine.
- */
+/** Simulates the container by running the launcher and the agent as local processes. */
 public final class Container implements AutoCloseable {
-  /** What the agent's certificate is for. */
+  /** The host name in the agent's certificate. */
   public static final String SERVER_NAME = "demo-0.space.upm";
 
-  /** However slow the machine is; several of these run side by side. */
+  /** Long enough for a slow machine that runs several of these containers in parallel. */
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   static {
@@ -43,8 +41,8 @@ public final class Container implements AutoCloseable {
   }
 
   /**
-   * Below the ports that the kernel gives to clients, and each fork's own, so that nobody takes one
-   * before the agent does.
+   * The ports are below the kernel's ephemeral range, and each fork has its own range, so nothing
+   * takes a port before the agent binds it.
    */
   private static final AtomicInteger NEXT_PORT =
       new AtomicInteger(20_000 + 1_000 * Integer.getInteger("upm.fork", 0));
@@ -92,7 +90,7 @@ public final class Container implements AutoCloseable {
     passwordOverlapSeconds = seconds;
   }
 
-  /** A key of the mounted Secret, changed as Kubernetes does: in one step. */
+  /** Changes a key of the mounted Secret atomically, as Kubernetes does. */
   public void password(String user, String value) throws IOException {
     Files.createDirectories(secret());
     Path fresh = root.resolve("password");
@@ -104,7 +102,7 @@ public final class Container implements AutoCloseable {
     return root.resolve("secret");
   }
 
-  /** Changes the mounted document, as Kubernetes does: in one step. */
+  /** Changes the mounted document atomically, as Kubernetes does. */
   public void mount(InstanceDocument document) throws IOException {
     Path file = root.resolve("instance/instance.json");
     Files.createDirectories(file.getParent());
@@ -117,7 +115,7 @@ public final class Container implements AutoCloseable {
     return document(revision, running, false, parameters);
   }
 
-  /** Of an instance that is to run when an action has filled its data volume. */
+  /** Returns the document of an instance that starts once an action has restored its data. */
   public InstanceDocument toBeRestored(long revision) {
     return document(revision, true, true, Map.of());
   }
@@ -149,7 +147,10 @@ public final class Container implements AutoCloseable {
     start(List.of());
   }
 
-  /** Starts the launcher, and it the agent; as process 1 of a namespace with {@code unshare}. */
+  /**
+   * Starts the launcher, which starts the agent. With {@code unshare} as the prefix, the launcher
+   * is PID 1 of a namespace.
+   */
   public void start(List<String> prefix) {
     var command = new ArrayList<>(prefix);
     command.addAll(List.of(AgentPrograms.LAUNCHER.toString(), "supervise", "--"));
@@ -157,7 +158,7 @@ public final class Container implements AutoCloseable {
     run(command);
   }
 
-  /** The same with a launcher that finds its agents in trees. */
+  /** Starts a launcher that finds its agents in the given installation trees. */
   public void start(Trees trees) {
     run(List.of(trees.launcher().toString()));
   }
@@ -190,7 +191,7 @@ public final class Container implements AutoCloseable {
     return Optional.ofNullable(launcher).orElseThrow();
   }
 
-  /** Process of the agent, which is the only child of the launcher that is Java. */
+  /** Returns the agent's process, which is the launcher's only Java descendant. */
   public ProcessHandle agent() {
     return launcher()
         .descendants()
@@ -199,7 +200,7 @@ public final class Container implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** Tells the container to end, as the kubelet does, and gives its exit code. */
+  /** Sends SIGTERM, as the kubelet does, and returns the container's exit code. */
   public int stop() throws InterruptedException {
     launcher().destroy();
     if (!launcher().waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
@@ -213,7 +214,7 @@ public final class Container implements AutoCloseable {
     return text(log());
   }
 
-  /** What the engine did, a word a line. */
+  /** Returns the engine's journal, which has one word per event. */
   public List<String> journal() {
     return onVolume("db/journal").lines().toList();
   }
@@ -235,17 +236,17 @@ public final class Container implements AutoCloseable {
     return root.resolve("container.log");
   }
 
-  /** The runtime, with a watch open. */
+  /** Returns a client with the runtime's certificate. */
   public AgentCaller runtime() {
     return caller(authority.forRuntime());
   }
 
-  /** Somebody who calls with that certificate. */
+  /** Returns a client with the given certificate. */
   public AgentCaller caller(RuntimeCa.Pem pem) {
     return new AgentCaller(channel(pem));
   }
 
-  /** Somebody who knows whom to trust, and shows no certificate. */
+  /** Returns a client that trusts the CA but presents no certificate. */
   public AgentCaller nameless() {
     try {
       return new AgentCaller(
@@ -258,7 +259,10 @@ public final class Container implements AutoCloseable {
     }
   }
 
-  /** For calls that a {@link AgentCaller} would not make; closed with the container. */
+  /**
+   * Returns a channel for calls that {@link AgentCaller} can't make. It is closed with the
+   * container.
+   */
   public ManagedChannel channel(RuntimeCa.Pem pem) {
     try {
       return channel(
@@ -312,7 +316,7 @@ public final class Container implements AutoCloseable {
       try (var socket = new ServerSocket(port)) {
         return socket.getLocalPort();
       } catch (BindException taken) {
-        // By a program that has nothing to do with these tests: the next one.
+        // An unrelated program uses this port. Try the next one.
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -19,7 +19,7 @@ public final class Pod implements AutoCloseable {
   private final Container container;
   private final AgentCaller runtime;
 
-  /** Nothing runs yet. */
+  /** Prepares the Pod without starting its container. */
   public Pod() throws IOException {
     directory = Files.createTempDirectory("agent");
     container = new Container(directory, authority);
@@ -28,12 +28,12 @@ public final class Pod implements AutoCloseable {
     runtime = container.runtime().watch();
   }
 
-  /** With an engine that is ready. */
+  /** Starts a Pod and waits until its engine is ready. */
   public static Pod ready() throws Exception {
     return ready(Map.of());
   }
 
-  /** With an engine that is ready and has these parameters. */
+  /** Starts a Pod with these parameters and waits until its engine is ready. */
   public static Pod ready(Map<String, String> parameters) throws Exception {
     var pod = new Pod();
     pod.container.mount(pod.container.document(1, true, parameters));
@@ -75,7 +75,7 @@ public final class Pod implements AutoCloseable {
     return runtime.report("the engine is " + state.name(), report -> report.getProcess() == state);
   }
 
-  /** Ends a process at once, and waits until it has no more than a zombie left. */
+  /** Kills a process and waits until it has exited. */
   public static void kill(ProcessHandle process) {
     process.destroyForcibly();
     Awaitility.await("end of process " + process.pid())

@@ -26,7 +26,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** A certificate authority as the runtime has one. */
+/** A CA like the runtime's. */
 public final class RuntimeCa {
   private static final AtomicLong SERIAL = new AtomicLong(System.nanoTime());
 
@@ -34,9 +34,9 @@ public final class RuntimeCa {
   private final KeyPair keys = newKeys();
   private final X509Certificate certificate;
 
-  /** Certificate, key and trusted authority as PEM. */
+  /** A certificate, its key and the trusted CA, in PEM format. */
   public record Pem(String certificate, String key, String authority) {
-    /** Writes the three files, each in one step. */
+    /** Writes the three files, each atomically. */
     public void writeTo(Path directory) throws IOException {
       Files.createDirectories(directory);
       write(directory.resolve("ca.crt"), authority);

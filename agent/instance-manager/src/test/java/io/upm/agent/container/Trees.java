@@ -7,7 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Collectors;
 
-/** A volume with the agent, to which others come, as the agent's image installs them. */
+/** A volume with agent installations, laid out as the agent's image installs them. */
 public final class Trees {
   private final Path root;
 
@@ -15,7 +15,7 @@ public final class Trees {
     this.root = root;
   }
 
-  /** With the real agent. */
+  /** Creates the volume with the launcher and the real agent. */
   public static Trees plant(Path root) throws IOException {
     var trees = new Trees(root);
     trees.plant(root, agent());
@@ -27,12 +27,12 @@ public final class Trees {
     return root.resolve("bin/launcher");
   }
 
-  /** The real agent once more. */
+  /** Adds another installation of the real agent. */
   public void add(String id) throws IOException {
     add(id, agent());
   }
 
-  /** One that ends at once. */
+  /** Adds an installation whose agent exits immediately. */
   public void addBroken(String id) throws IOException {
     add(id, "exit 1");
   }

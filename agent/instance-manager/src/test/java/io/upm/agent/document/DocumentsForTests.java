@@ -4,7 +4,7 @@ import io.upm.host.document.InstanceDocument;
 import java.util.List;
 import java.util.Map;
 
-/** Instance documents that differ in what a test is about. */
+/** Builds instance documents for tests. */
 public final class DocumentsForTests {
   private DocumentsForTests() {}
 

@@ -3,7 +3,7 @@ package io.upm.agent.hostile;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
-/** What becomes of a message on its way from a good caller to a bad one. */
+/** The ways in which a valid message is corrupted. */
 enum Distortion {
   NONE {
     @Override
@@ -35,7 +35,7 @@ enum Distortion {
       return bytes;
     }
   },
-  /** Fields twice, or from the middle of another message. */
+  /** Appends a random suffix of the message, which repeats fields or starts inside one. */
   DOUBLED {
     @Override
     byte[] of(byte[] message, RandomGenerator random) {
@@ -45,7 +45,7 @@ enum Distortion {
       return bytes;
     }
   },
-  /** A first field that says it is long, and is. */
+  /** A message whose first field is long and declares its length correctly. */
   LONG {
     @Override
     byte[] of(byte[] message, RandomGenerator random) {
@@ -59,7 +59,7 @@ enum Distortion {
       return bytes;
     }
   },
-  /** More than any message may have. */
+  /** A message that exceeds the size limit. */
   OVERSIZED {
     @Override
     byte[] of(byte[] message, RandomGenerator random) {

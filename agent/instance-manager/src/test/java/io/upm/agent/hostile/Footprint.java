@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a Java process holds.
+ * The resource usage of a Java process.
  *
- * @param threads of the operating system
- * @param virtualThreads that can be reached
- * @param files that are open
- * @param heapBytes that can be reached, after a collection
+ * @param threads the number of OS threads
+ * @param virtualThreads the number of reachable virtual threads
+ * @param files the number of open files
+ * @param heapBytes the size of the live heap after a garbage collection
  */
 record Footprint(int threads, int virtualThreads, int files, long heapBytes) {
   private static final Pattern THREADS = Pattern.compile("(?m)^Threads:\\s+(\\d+)$");
@@ -24,7 +24,7 @@ record Footprint(int threads, int virtualThreads, int files, long heapBytes) {
   private static final Pattern TOTAL = Pattern.compile("(?m)^Total\\s+\\d+\\s+(\\d+)$");
 
   static Footprint of(ProcessHandle process) throws IOException, InterruptedException {
-    // First, as it has the process open files and start threads to answer.
+    // The histogram comes first, because the process opens files and starts threads to produce it.
     String histogram = histogram(process.pid());
     Path proc = Path.of("/proc", Long.toString(process.pid()));
     try (Stream<Path> files = Files.list(proc.resolve("fd"))) {

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
-/** HTTP/2 by hand (RFC 9113), as no library would let it be wrong. */
+/** Writes HTTP/2 frames (RFC 9113) by hand, because no library would write invalid ones. */
 final class Frames {
   private static final int DATA = 0;
   private static final int HEADERS = 1;
@@ -27,7 +27,7 @@ final class Frames {
     return frame(HEADERS, END_HEADERS, stream, headers(path));
   }
 
-  /** A call whose path needs more than a frame. */
+  /** Adds a call whose path doesn't fit into one frame. */
   Frames longCall(int stream, int length) {
     byte[] block = headers("/" + "a".repeat(length));
     int first = Math.min(MOST, block.length);
@@ -44,10 +44,10 @@ final class Frames {
   }
 
   /**
-   * The last message of a call.
+   * Adds the last message of a call.
    *
-   * @param flag 0 for one that isn't compressed
-   * @param length that it says it has
+   * @param flag the compression flag; 0 means uncompressed
+   * @param length the length that the message declares
    */
   Frames message(int stream, int flag, long length, byte[] content) {
     byte[] data = new byte[5 + content.length];
@@ -70,14 +70,14 @@ final class Frames {
     return this;
   }
 
-  /** Any type, flags and stream, but as long as it says. */
+  /** Adds a frame with a random type, flags and stream, but a correct length. */
   Frames randomFrame(RandomGenerator random) {
     byte[] payload = new byte[random.nextInt(64)];
     random.nextBytes(payload);
     return frame(random.nextInt(12), random.nextInt(256), random.nextInt(8), payload);
   }
 
-  /** Says that 16 MiB follow. */
+  /** Adds a frame header that declares a payload of 16 MiB. */
   Frames endlessFrame(int type, int stream) {
     begin(0xffffff, type, 0, stream);
     return this;
@@ -106,7 +106,9 @@ final class Frames {
     }
   }
 
-  /** As HPACK has it (RFC 7541): from its static table, or literally and not remembered. */
+  /**
+   * Encodes headers with HPACK (RFC 7541), from the static table or as literals without indexing.
+   */
   private static byte[] headers(String path) {
     var block = new ByteArrayOutputStream();
     // :method POST, :scheme https
@@ -115,7 +117,7 @@ final class Frames {
     // :path
     block.write(0x04);
     text(block, path);
-    // content-type is number 31, which takes a second byte.
+    // content-type has index 31, which needs a second byte.
     block.write(0x0f);
     block.write(0x10);
     text(block, "application/grpc");

@@ -13,12 +13,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What an agent holds, and what its engine did.
+ * A snapshot of the agent's state and the engine's history.
  *
- * @param report without what changes by itself
- * @param journal of the engine
- * @param files names and sizes of what the agent keeps, but for what it finds out by itself: how
- *     far logs were copied, and which passwords the engine was seen to take
+ * @param report the agent's report, without the fields that change on their own
+ * @param journal the engine's journal
+ * @param files the names and sizes of the agent's files, except those that it updates on its own:
+ *     the log offsets, and the passwords that the engine was seen to accept
  */
 record HeldConnections(
     InstanceReport report,

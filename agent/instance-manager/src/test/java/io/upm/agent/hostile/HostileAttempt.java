@@ -3,25 +3,25 @@ package io.upm.agent.hostile;
 import java.util.List;
 
 /**
- * One call that is not as it should be.
+ * One malformed call.
  *
- * @param number tells it apart from the others of the same seed
- * @param method as in the path of the request
- * @param messages bytes of each, whatever they are
- * @param ending how the caller leaves it
+ * @param number identifies the call among those of the same seed
+ * @param method the method name, as in the request path
+ * @param messages the raw bytes of each message
+ * @param ending how the caller ends the call
  */
 record HostileAttempt(int number, String method, List<byte[]> messages, Ending ending) {
   /** How a caller ends its half of a call. */
   enum Ending {
-    /** In order. */
+    /** The caller half-closes the call normally. */
     CLOSED,
-    /** Gone right after the last message. */
+    /** The caller cancels right after the last message. */
     DROPPED,
-    /** Gone when the first answer comes, or soon without one. */
+    /** The caller keeps the call open, and cancels it after a short wait for a response. */
     LEFT_OPEN
   }
 
-  /** As they are sent, about. */
+  /** Returns the approximate size on the wire. */
   int bytes() {
     return messages.stream().mapToInt(message -> 5 + message.length).sum();
   }

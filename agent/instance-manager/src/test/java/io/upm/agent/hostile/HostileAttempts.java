@@ -24,9 +24,9 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * Calls that are not as they should be, the same for the same seed. None of them asks for anything
- * that the agent should do, however it is distorted: the document is the one that it holds, of the
- * highest revision that there can be, and the action is one that there isn't.
+ * Generates malformed calls, reproducibly for a seed. However a call is corrupted, the agent has
+ * nothing to do for it: the document is the one that the agent already has, with the highest
+ * possible revision, and the action doesn't exist.
  */
 final class HostileAttempts {
   private static final String PACKAGE = "upm.agent.v1.";
@@ -43,7 +43,7 @@ final class HostileAttempts {
   private final List<Good> good;
   private int made;
 
-  /** A call that is as it should be. */
+  /** A valid call. */
   private record Good(String method, byte[] message) {
     static Good of(String method, MessageLite.Builder message) {
       return new Good(PACKAGE + method, message.build().toByteArray());
@@ -51,9 +51,9 @@ final class HostileAttempts {
   }
 
   /**
-   * @param held the document that the agent holds
+   * @param held the agent's current document
    * @param active the plugin in use
-   * @param known an operation that has ended
+   * @param known the id of an operation that has ended
    */
   HostileAttempts(long seed, InstanceDocument held, PluginKey active, String known) {
     this.random = new SplittableRandom(seed);
@@ -88,20 +88,20 @@ final class HostileAttempts {
     Good call = any(good);
     var messages = new ArrayList<byte[]>();
     for (int left = count(); left > 0; left--) {
-      // One in ten is that of another method.
+      // One message in ten is drawn from any method, not necessarily this one.
       Good meant = random.nextInt(10) == 0 ? any(good) : call;
       messages.add(distortion().of(meant.message(), random));
     }
     return new HostileAttempt(made++, method(call.method()), messages, any(ENDINGS));
   }
 
-  /** Mostly one, as nearly all methods take. */
+  /** Returns the number of messages: usually one, which is what nearly all methods expect. */
   private int count() {
     int draw = random.nextInt(20);
     return draw < 16 ? 1 : draw - 16;
   }
 
-  /** Long ones are rare: they would be all that the time goes into. */
+  /** Picks a distortion. Long messages are rare, because they would dominate the run time. */
   private Distortion distortion() {
     return switch (random.nextInt(200)) {
       case 0 -> Distortion.OVERSIZED;

@@ -34,25 +34,27 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The agent's services against one who has stolen the runtime's certificate, or a runtime that has
- * gone mad: 2,000 messages, the same for the same seed, or as many as properties say.
+ * Fuzzes the agent's services as an attacker with the runtime's certificate or a faulty runtime
+ * would. It sends 2,000 messages unless system properties say otherwise, reproducibly for a seed.
  */
 class MalformedCallsIT {
   private static final long SEED = Long.getLong("upm.fuzz.seed", 20261122);
   private static final int CALLS = Integer.getInteger("upm.fuzz.calls", 1_900);
   private static final int CONNECTIONS = Integer.getInteger("upm.fuzz.connections", 100);
 
-  /** One in so many comes before anything is measured, to have all loaded that will be. */
+  /** The warm-up is 1/WARM_UP of the load. It loads all classes before anything is measured. */
   private static final int WARM_UP = 10;
 
-  /** At once. */
+  /** The number of concurrent callers. */
   private static final int CALLERS = Integer.getInteger("upm.fuzz.callers", 8);
 
-  /** What is said when nobody answers, or the connection is gone. */
+  /** The status codes that mean no response or a lost connection. */
   private static final Set<Status.Code> NO_ANSWERS =
       Set.of(Status.Code.DEADLINE_EXCEEDED, Status.Code.UNAVAILABLE, Status.Code.CANCELLED);
 
-  /** Beyond any that collections and idle threads make; a leak of one in fifty is more. */
+  /**
+   * Allows for noise from garbage collection and idle threads, but not for a leak of one in fifty.
+   */
   private static final int SLACK = 20;
 
   private static final long HEAP_SLACK = 2 << 20;
@@ -83,7 +85,7 @@ class MalformedCallsIT {
           .isLessThan(small.virtualThreads() + SLACK);
       assertThat(after.files()).as("files").isLessThan(small.files() + SLACK);
       assertThat(after.heapBytes()).as("heap").isLessThan(small.heapBytes() + HEAP_SLACK);
-      // What was dropped last may still be on its way out.
+      // The cleanup after the last dropped calls may still be running.
       await().untilAsserted(() -> assertThat(HeldConnections.by(pod)).isEqualTo(before));
 
       say(pod, "after");
@@ -106,7 +108,7 @@ class MalformedCallsIT {
               .build()
               .toByteArray();
       for (int number = 0; number < 5; number++) {
-        // Without a reference before them.
+        // The chunks are sent without the plugin reference that must precede them.
         var push =
             new HostileAttempt(
                 number,
@@ -118,7 +120,7 @@ class MalformedCallsIT {
     }
   }
 
-  /** A good operation, to its end. */
+  /** Runs a valid operation to completion. */
   private static void say(Pod pod, String id) {
     var order =
         BeginRequest.newBuilder()
@@ -136,7 +138,7 @@ class MalformedCallsIT {
     assertThat(last.getPhase()).isEqualTo(OperationPhase.OPERATION_SUCCEEDED);
   }
 
-  /** Makes that many calls, and counts what was answered. */
+  /** Makes the given number of calls, and counts the responses by status code. */
   private static Map<Status.Code, Integer> make(HostileAttempts attempts, RawCalls calls, int count)
       throws ExecutionException, InterruptedException {
     var answers = new ConcurrentHashMap<Status.Code, Integer>();
@@ -183,7 +185,7 @@ class MalformedCallsIT {
     }
   }
 
-  /** All, or until the first one fails. */
+  /** Runs all tasks, and stops at the first failure. */
   private static void allOf(List<Callable<Void>> work)
       throws ExecutionException, InterruptedException {
     try (var callers = Executors.newFixedThreadPool(CALLERS)) {

@@ -17,7 +17,7 @@ import java.util.HexFormat;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Zips that aren't what they should be, the same for the same seed. */
+/** Tests corrupted plugin zips, which are reproducible for a seed. */
 class MalformedPluginsIT {
   private static final long SEED = Long.getLong("upm.fuzz.seed", 20261122);
   private static final int ZIPS = Integer.getInteger("upm.fuzz.zips", 100);
@@ -41,7 +41,7 @@ class MalformedPluginsIT {
           assertThat(isKept(pod, file, zip.key())).as("%s, as the good one", which).isFalse();
         }
 
-        // Damaged where nobody can tell, it is a build of its own; being kept is not being in use.
+        // A zip with undetectable damage counts as a separate build. It is stored, but not active.
         var own = new PluginKey(zip.key().id(), zip.key().version(), digest);
         if (isKept(pod, file, own)) {
           assertThat(
@@ -60,7 +60,7 @@ class MalformedPluginsIT {
     }
   }
 
-  /** Whether a file is taken for that plugin; if not, the reason is one of the caller's. */
+  /** Returns whether the agent accepts the file. A rejection must be INVALID_ARGUMENT. */
   private static boolean isKept(Pod pod, Path file, PluginKey key)
       throws IOException, InterruptedException {
     try {

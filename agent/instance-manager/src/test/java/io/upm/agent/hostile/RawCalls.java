@@ -15,23 +15,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Makes calls of bytes to methods of any name. What is sent for a call that the server has ended is
- * not given back to its connection's window, which is the loss of who sent it: each connection is
- * used for less than that.
+ * Sends raw bytes to arbitrary gRPC methods. Data sent for a call that the server has already ended
+ * is not credited back to the connection's flow-control window, which only hurts the sender. Each
+ * connection therefore carries less than one window.
  */
 final class RawCalls {
-  /** The window is 64 KiB. */
+  /** Stays below the flow-control window of 64 KiB. */
   private static final int BYTES = 48 << 10;
 
-  /** No answer is one that takes longer. */
+  /** A call that takes longer counts as unanswered. */
   private static final int LIMIT_SECONDS = 15;
 
   private final Supplier<ManagedChannel> connections;
   private Connection connection;
 
   /**
-   * A channel that is shut down fails also what was begun before, as long as it hasn't found its
-   * address: so it is only when nothing is under way on it.
+   * A channel that is shut down only when no call is in flight. Shutting it down before it has
+   * resolved its address would also fail the calls that have already started.
    */
   private static final class Connection {
     final ManagedChannel channel;
@@ -83,7 +83,7 @@ final class RawCalls {
     }
   }
 
-  /** What became of it: of one that the caller gave up, that it was cancelled. */
+  /** Makes the call and returns its status, which is CANCELLED if the caller abandoned it. */
   static Status make(ManagedChannel channel, HostileAttempt attempt) {
     return Outcome.begin(channel, attempt).make();
   }
@@ -102,7 +102,7 @@ final class RawCalls {
   }
 
   private static final class Outcome extends ClientCall.Listener<byte[]> {
-    /** For an answer to a call that goes on: most are refused by then. */
+    /** How long to wait for a response to a call that stays open. Most are rejected by then. */
     private static final int PATIENCE_MILLIS = 20;
 
     private final ClientCall<byte[], byte[]> call;

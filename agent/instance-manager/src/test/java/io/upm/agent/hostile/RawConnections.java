@@ -17,7 +17,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Connections with a good certificate, on which anything is said. */
+/** Sends arbitrary bytes over TLS connections with a valid certificate. */
 final class RawConnections {
   private static final char[] NO_PASSWORD = {};
   private static final int PATIENCE_MILLIS = 15_000;
@@ -31,12 +31,12 @@ final class RawConnections {
   }
 
   /**
-   * Says something, waits for an answer if one is due, hangs up, and waits until the other side
-   * does.
+   * Sends the bytes, waits for a response if one is expected, closes the output, and waits for the
+   * server to close the connection.
    *
-   * @param answered whether what came back is an answer
-   * @return all that came back
-   * @throws java.net.SocketTimeoutException when the other side keeps silent, or the connection
+   * @param answered tests whether the data received so far is a response
+   * @return everything that was received
+   * @throws java.net.SocketTimeoutException if the server doesn't respond, or doesn't close
    */
   String say(byte[] bytes, Predicate<String> answered) throws IOException {
     try (var socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port)) {
@@ -50,14 +50,14 @@ final class RawConnections {
         socket.getOutputStream().write(bytes);
         InputStream in = socket.getInputStream();
         while (!answered.test(text(received)) && receive(in, received)) {
-          // Until it has come.
+          // Read until the response has arrived.
         }
         socket.shutdownOutput();
         while (receive(in, received)) {
-          // Until the other side has hung up.
+          // Read until the server closes the connection.
         }
       } catch (SSLException | java.net.SocketException e) {
-        // It hung up before it had heard all.
+        // The server closed the connection before it had read everything.
         return text(received);
       }
       return text(received);

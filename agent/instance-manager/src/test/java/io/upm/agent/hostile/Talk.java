@@ -2,7 +2,7 @@ package io.upm.agent.hostile;
 
 import java.util.random.RandomGenerator;
 
-/** What is said on a connection of its own. */
+/** The kinds of malformed traffic, each of which is sent on its own connection. */
 enum Talk {
   NOISE(false) {
     @Override
@@ -68,7 +68,7 @@ enum Talk {
       return new Frames().preface().longCall(1, (8 << 10) + random.nextInt(200_000));
     }
   },
-  /** A message that says it is larger than any. */
+  /** A message that declares a length above the limit. */
   WRONG_LENGTH(true) {
     @Override
     Frames make(RandomGenerator random) {
@@ -76,14 +76,14 @@ enum Talk {
       return new Frames().preface().call(1, CALL).message(1, 0, length, new byte[20]);
     }
   },
-  /** A message that breaks off. */
+  /** A truncated message. */
   SHORT(true) {
     @Override
     Frames make(RandomGenerator random) {
       return new Frames().preface().call(1, CALL).message(1, 0, 100, new byte[20]);
     }
   },
-  /** Compressed without a word how, or worse. */
+  /** A message that is flagged as compressed without an encoding, or has an invalid flag. */
   WRONG_FLAG(true) {
     @Override
     Frames make(RandomGenerator random) {
@@ -103,7 +103,7 @@ enum Talk {
 
   private static final String CALL = "/upm.agent.v1.PluginService/Inventory";
 
-  /** A frame RST_STREAM of stream 1, which clients take for a status. */
+  /** An RST_STREAM frame for stream 1, which clients convert to a status. */
   private static final String RESET = "\0\0\4\3\0\0\0\0\1";
 
   private final boolean answered;
@@ -112,7 +112,10 @@ enum Talk {
     this.answered = answered;
   }
 
-  /** Whether the other side said what became of the call; if there is none, it may hang up. */
+  /**
+   * Returns whether the server has reported the call's outcome. Traffic without a call needs no
+   * response, and the server may just close the connection.
+   */
   boolean isAnswered(String heard) {
     return !answered || heard.contains("grpc-status") || heard.contains(RESET);
   }

@@ -1,4 +1,4 @@
-/** One who holds the runtime's certificate and keeps to nothing else. */
+/** Tests with a client that has the runtime's certificate but violates the protocol. */
 @NullMarked
 package io.upm.agent.hostile;
 

@@ -214,7 +214,7 @@ class LogFollowerTest {
     append("two\n");
     rotation.rotateIfNeeded(files());
     follower.copy(files());
-    // The engine writes on to what it has open.
+    // The engine keeps writing to the file that it has open.
     Files.writeString(directory.resolve("slow.log.1"), "three\n", APPEND);
     follower.copy(files());
     listens[0] = true;

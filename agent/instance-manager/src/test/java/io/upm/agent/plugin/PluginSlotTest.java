@@ -98,7 +98,7 @@ class PluginSlotTest {
     assertThat(slot.active().orElseThrow().key()).isEqualTo(second.key());
   }
 
-  /** The test plugin makes a life cycle of it, and doesn't use that. */
+  /** A stub: the test plugin needs a context to create its lifecycle, which is never used here. */
   private static final class NoContext implements AgentContext {
     @Override
     public ProcessRunner processes() {

@@ -58,7 +58,7 @@ class SharedCallTest {
 
       assertThat(first.get()).isEqualTo(1);
       for (Future<Integer> other : others) {
-        // One that was late by a hair made a call of its own.
+        // A caller that arrived just too late has made its own call.
         assertThat(other.get()).isBetween(1, 50);
       }
     }
@@ -76,7 +76,7 @@ class SharedCallTest {
                 try {
                   release.await();
                 } catch (InterruptedException e) {
-                  // As code does that ignores it.
+                  // This simulates code that ignores interrupts.
                   continue;
                 }
               }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real mover, and a real S3 server: the program that {@code UPM_S3_SERVER} leads to. */
+/** Tests the real mover against a real S3 server, the program that {@code UPM_S3_SERVER} names. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MoverStoreIT {
   private static final EncryptionKey KEY =
@@ -77,7 +77,7 @@ class MoverStoreIT {
           return true;
         });
     var mover = new Mover(AgentPrograms.mover());
-    // As a plugin gets it outside of an action.
+    // This is the context that a plugin gets outside of an action.
     var lent =
         new DefaultAgentContext(
             new LimitedProcessRunner(), user -> Optional.empty(), Clock.systemUTC(), mover::at);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Every situation there is, not a sample of them. */
+/** Tests the decision exhaustively, for every possible situation. */
 class EngineDecisionTest {
   private static final List<EngineSituation> ALL = all();
   private static final Set<EngineStep> RESTING =
@@ -115,7 +115,7 @@ class EngineDecisionTest {
         .allMatch(situation -> situation.engine() == Engine.ABSENT);
   }
 
-  /** A model of the world in which every step succeeds: whatever comes first, it comes to rest. */
+  /** In a model in which every step succeeds, every initial situation reaches a stable state. */
   @Test
   void everySituationComesToRestWhereItShould() {
     for (EngineSituation start : ALL) {
@@ -163,7 +163,7 @@ class EngineDecisionTest {
         step != EngineStep.CONFIGURE
             ? before.config()
             : before.data() == Data.INITIALIZED ? Config.GOOD : Config.UNCHECKED;
-    // A restart is over when the new process is there.
+    // A restart is complete once the new process has started.
     DesiredState wish =
         step == EngineStep.START && before.desired() == DesiredState.RESTART
             ? DesiredState.RUN

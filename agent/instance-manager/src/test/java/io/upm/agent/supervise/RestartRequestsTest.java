@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class RestartRequestsTest {
-  /** Those after which a start comes by itself. */
+  /** The steps that lead to an engine start without further input. */
   private static final EnumSet<EngineStep> ON_THE_WAY =
       EnumSet.of(
           EngineStep.PAUSE,

@@ -14,23 +14,23 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.BiFunction;
 
-/** Actions that leave lines in a file {@code actions} on the data volume. */
+/** Actions that append lines to the file {@code actions} on the data volume. */
 record TestAction(
     ActionDescriptor<Text> descriptor, BiFunction<String, ActionContext, ActionResult> work)
     implements AgentAction<TestAction.Text> {
   private static final Duration STEP = Duration.ofMillis(20);
   private static final Duration LONGEST = Duration.ofMinutes(2);
 
-  /** Parameters of all of them. */
+  /** The parameters of every test action. */
   record Text(@NotBlank String text) {}
 
-  /** Ends at once. */
+  /** Finishes immediately. */
   static final TestAction SAY = action("say", Engine.RUNNING, false, TestAction::say);
 
-  /** Ends when there is a file of the name that it is given. */
+  /** Finishes once a file with the given name exists. */
   static final TestAction WAIT = action("wait", Engine.ANY, true, TestAction::await);
 
-  /** As {@link #WAIT}, on a stopped engine. */
+  /** Like {@link #WAIT}, but needs a stopped engine. */
   static final TestAction MOVE = action("move", Engine.STOPPED, false, TestAction::await);
 
   private static TestAction action(

@@ -68,7 +68,7 @@ final class TestLifecycle implements EngineLifecycle {
         program(instance, List.of("--check", candidate.resolve("engine.conf").toString())));
   }
 
-  /** For whoever puts a file there. */
+  /** Delays the engine's start while the file {@code awaited} exists on the data volume. */
   @Override
   public Optional<Health> awaits(Instance instance) {
     return Files.exists(instance.layout().data().resolve("awaited"))
@@ -89,7 +89,7 @@ final class TestLifecycle implements EngineLifecycle {
             socket(instance).toString()));
   }
 
-  /** For whoever puts a file there. */
+  /** Runs a helper process while the file {@code companion} exists on the data volume. */
   @Override
   public Optional<ProcessSpec> companion(Instance instance) {
     return Files.exists(instance.layout().data().resolve("companion"))
@@ -128,7 +128,7 @@ final class TestLifecycle implements EngineLifecycle {
 
   @Override
   public Optional<LiveAccounts> liveAccounts() {
-    // A build says so by a file among its classes.
+    // A build with the resource fixed-passwords doesn't support live password changes.
     return getClass().getResource("/fixed-passwords") == null
         ? Optional.of(new TestLiveAccounts(context.accounts()))
         : Optional.empty();

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The file {@code takes} on the data volume says which passwords of root the engine takes. {@code
- * no} is refused, one that begins with {@code slow} hangs as long as a file of that name is there,
- * and nothing changes as long as there is a file {@code closed}.
+ * Records the root passwords that the engine accepts in the file {@code takes} on the data volume.
+ * The password {@code no} is rejected. A password that starts with {@code slow} blocks while the
+ * file {@code slow} exists. Nothing changes while the file {@code closed} exists.
  */
 record TestLiveAccounts(Accounts accounts) implements LiveAccounts {
   @Override

@@ -16,9 +16,9 @@ import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * {@code live} is in force at once: what a file on the data volume says is what the engine has. Its
- * value {@code no} is refused, and one that begins with {@code slow} hangs as long as a file of
- * that name is there.
+ * Applies the parameter {@code live} without a restart. A file on the data volume holds the
+ * engine's current value. The value {@code no} is rejected. A value that starts with {@code slow}
+ * blocks while the file {@code slow} exists.
  */
 final class TestLiveParameters implements LiveParameters {
   static final String PARAMETER = "live";

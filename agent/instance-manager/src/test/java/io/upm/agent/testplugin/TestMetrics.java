@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** Goes wrong as the file {@code metrics} on the data volume says. */
+/** Fails in the way that the file {@code metrics} on the data volume selects. */
 final class TestMetrics implements EngineMetrics {
   private static final MetricFamily LOOKS =
       MetricFamily.counter("testengine_looks_total", "", "Looks at the engine.");
@@ -35,7 +35,7 @@ final class TestMetrics implements EngineMetrics {
       case "error" -> throw new StackOverflowError("on purpose");
       case "twice" -> List.of(sample, sample);
       case "hang" -> {
-        // Whatever it is told, as a call in a driver can be.
+        // This ignores interrupts, as a driver call can.
         while (read(file).equals("hang")) {
           LockSupport.parkNanos(20_000_000);
           boolean ignored = Thread.interrupted();
