@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Kinds of other products, without the products: their objects are stored, and that is all. */
+/** Installs the CRDs of add-ons without their controllers, so their objects are only stored. */
 final class AddOnDefinitions implements AutoCloseable {
   private final KubernetesClient client;
 
@@ -44,7 +44,7 @@ final class AddOnDefinitions implements AutoCloseable {
                 .waitUntilCondition(Objects::isNull, 60, TimeUnit.SECONDS));
   }
 
-  /** A definition is there before its objects can be read. */
+  /** Waits until the API server serves the kind, which happens some time after the CRD exists. */
   private void awaitServed(AddOnKind kind) {
     await()
         .atMost(ControllerScene.SOON)
@@ -79,7 +79,7 @@ final class AddOnDefinitions implements AutoCloseable {
         .toList();
   }
 
-  /** As cert-manager does when it has issued a certificate. */
+  /** Marks the Certificate as Ready, as cert-manager does once it has issued it. */
   void issue(GenericKubernetesResource certificate) {
     objects(certificate.getKind())
         .inNamespace(certificate.getMetadata().getNamespace())

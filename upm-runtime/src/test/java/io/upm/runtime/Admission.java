@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The admission webhook in this process, asked by a real API server about objects with a label. */
+/** Runs the admission webhook in this process. A real API server calls it for labelled objects. */
 final class Admission implements AutoCloseable {
   private static final String LABEL = "upm.test/admission";
 
@@ -47,16 +47,16 @@ final class Admission implements AutoCloseable {
   }
 
   /**
-   * What the API server says to a new object, which is not stored; empty when it takes it.
+   * Creates the object as a dry run, and returns the API server's error; empty if it is accepted.
    *
-   * @param judged whether the webhook is asked, too
+   * @param judged whether the webhook is called too
    */
   String refusal(String plural, boolean judged, ObjectNode object) {
     prepare(object, judged);
     return post(plural, "?dryRun=All&fieldValidation=Strict", object);
   }
 
-  /** As {@link #refusal}, of a UnitSet that is stored and that the webhook doesn't see. */
+  /** Like {@link #refusal}, but really stores the UnitSet, and bypasses the webhook. */
   String store(ObjectNode set) {
     prepare(set, false);
     return post("unitsets", "?fieldValidation=Strict", set);
@@ -108,7 +108,7 @@ final class Admission implements AutoCloseable {
     return "upm-test-" + cluster.namespace();
   }
 
-  /** Fails closed, so that a webhook that isn't reached is no success. */
+  /** Registers the webhook to fail closed, so that an unreachable webhook can't pass a test. */
   private void register() {
     String authority =
         Base64.getEncoder()

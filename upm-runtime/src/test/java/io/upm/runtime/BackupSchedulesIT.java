@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Schedules against a real API server; what agents do is up to the test. */
+/** Tests backup schedules against a real API server, with simulated agents. */
 @Tag("side-by-side")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BackupSchedulesIT {
@@ -50,7 +50,7 @@ class BackupSchedulesIT {
 
   @Test
   void makesABackupWhenItIsDueRemovesTheOneBeforeAndLeavesThemWhenItIsDeleted() {
-    // As if it had been made by the schedule: of the same label.
+    // This Backup has the schedule's label, as if the schedule had created it.
     create(
         """
         apiVersion: upm.syntropycloud.io/v1alpha1

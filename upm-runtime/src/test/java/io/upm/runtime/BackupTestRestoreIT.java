@@ -155,7 +155,7 @@ class BackupTestRestoreIT extends WithControllers {
     return Optional.ofNullable(backup(name).require().getStatus()).map(BackupStatus::trial);
   }
 
-  /** The one that is under way at a unit. */
+  /** Waits for the unit's current operation. */
   private SimulatedOperation awaitOperation(String unit) {
     return await().atMost(SOON).until(() -> operation(unit), Optional::isPresent).orElseThrow();
   }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Backups against a real API server; what agents do is up to the test. */
+/** Tests backups against a real API server, with simulated agents. */
 @Tag("side-by-side")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BackupsIT {
@@ -89,7 +89,7 @@ class BackupsIT {
     awaitPhase("whole", Phase.RUNNING);
 
     scene.restart();
-    // A new process knows nothing of it: the agent lost it with the pretended ones.
+    // The restart also replaces the simulated agents, so the operation is now unknown.
     assertThat(awaitPhase("whole", Phase.FAILED).message()).contains("its progress is unknown");
 
     make("again", "unit: solo-0, parameters: {shelf: top, how: slow}, secretRef: {name: keys}");

@@ -22,8 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every mistake of the table on a real API server: refused by it or by the webhook, and without the
- * webhook refused or reported in a condition; always with field, value and what is allowed.
+ * Applies every invalid spec of the table to a real API server. The API server or the webhook must
+ * reject it. Without the webhook, it must be rejected or reported in a condition. The message
+ * always names the field, the value and what is allowed.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("side-by-side")
@@ -140,7 +141,7 @@ class BadSpecsIT {
     return TestManifests.tree(TestManifests.SET, changes.toArray(String[]::new));
   }
 
-  /** In our words, or in those of the API server, which names the last part of the field. */
+  /** Accepts UPM's message or the API server's, which names the last segment of the field path. */
   private static void tells(BadSets.Row row, String sentence) {
     String last = row.field().substring(row.field().lastIndexOf('.') + 1);
     assertThat(sentence).contains(last);

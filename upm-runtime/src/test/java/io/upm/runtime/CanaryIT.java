@@ -39,7 +39,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** New versions of a plugin that serve some UnitSets before all. */
+/** Tests canary rollouts, in which a new plugin version serves some UnitSets first. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("side-by-side")
@@ -56,7 +56,7 @@ class CanaryIT {
   private Map<String, String> pods;
   private Map<String, String> uids;
 
-  /** UnitSets that are among the percent, and the others. */
+  /** The UnitSets in the canary percentage. {@link #rest} has the others. */
   private final Set<String> first = new TreeSet<>();
 
   private final Set<String> rest = new TreeSet<>();
@@ -78,7 +78,10 @@ class CanaryIT {
     uids = scene.podUids();
   }
 
-  /** Who is chosen follows from namespace and name, and the namespace is another each time. */
+  /**
+   * Picks names for both groups. Selection depends on namespace and name, and each run has a new
+   * namespace.
+   */
   private void chooseNames() {
     var rule = new CanaryRule(PERCENT, Map.of());
     for (int i = 0; first.size() < FIRST || rest.size() < REST; i++) {
@@ -254,7 +257,7 @@ class CanaryIT {
     return sets.iterator().next();
   }
 
-  /** Calls of the version that a set is served by, which fail as those of a reconciler would. */
+  /** Makes calls fail in the plugin version that serves the set, as a reconciler's calls would. */
   private void failCalls(int calls, String set) {
     var engine = (PluginEngine) scene.runtime().plugins().find("toy", "", ref(set)).orElseThrow();
     IntStream.range(0, calls)
@@ -281,7 +284,7 @@ class CanaryIT {
     return expected;
   }
 
-  /** Versions of the plugin that the agent of each set should have. */
+  /** Returns the desired plugin version of each set's agent. */
   private Map<String, String> versions() {
     var versions = new TreeMap<String, String>();
     Stream.concat(first.stream(), rest.stream())

@@ -21,11 +21,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A namespace with controllers at work in it, and what is asked about it. */
+/** A namespace with running controllers, and helpers to inspect it. */
 final class ControllerScene implements AutoCloseable {
   static final Duration SOON = Duration.ofSeconds(90);
 
-  /** Long enough for anything that would be written to be written. */
+  /** Long enough for any pending write to happen. */
   static final Duration QUIET = Duration.ofSeconds(3);
 
   private final TestCluster cluster;
@@ -44,13 +44,13 @@ final class ControllerScene implements AutoCloseable {
     return runtime;
   }
 
-  /** Another process takes over. */
+  /** Restarts the runtime, with new simulated agents. */
   void restart() {
     runtime.close();
     runtime = new RunningControllers(cluster);
   }
 
-  /** Another process takes over, and finds agents as they are. */
+  /** Restarts the runtime, and keeps the state of the simulated agents. */
   void restartBesideAgents() {
     SimulatedAgents agents = runtime.agents();
     runtime.close();
@@ -112,7 +112,7 @@ final class ControllerScene implements AutoCloseable {
     return Objects.equals(uids().get(pod), before.get(pod));
   }
 
-  /** Resource version of everything that the controllers make or write. */
+  /** Returns the resource versions of all objects that the controllers create or update. */
   Map<String, String> versions() {
     var versions = new TreeMap<String, String>();
     Stream.of(

@@ -20,7 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How changes of all kinds reach running units; nodes and agents are pretended. */
+/** Tests how changes reach running units. Nodes and agents are simulated. */
 @Tag("side-by-side")
 class ControllersChangesIT extends WithControllers {
 

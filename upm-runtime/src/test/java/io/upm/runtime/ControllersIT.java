@@ -22,7 +22,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The controllers of both kinds against a real API server; nodes and agents are pretended. */
+/**
+ * Tests the UnitSet and Unit controllers against a real API server. Nodes and agents are simulated.
+ */
 @Tag("side-by-side")
 @Tag("quick")
 class ControllersIT extends WithControllers {
@@ -74,7 +76,7 @@ class ControllersIT extends WithControllers {
     scene.cluster().apply("db");
     scene.awaitReady("db", 3);
     Map<String, String> pods = scene.uids();
-    // As a runtime did that handed everything on.
+    // Simulate an older runtime, which propagated all labels to the PVCs.
     for (PersistentVolumeClaim claim : scene.cluster().all(PersistentVolumeClaim.class)) {
       claim.getMetadata().getLabels().put(INSTANCE, "shop");
       claim.getMetadata().getAnnotations().remove("unit-operator/applied-hash");
@@ -189,7 +191,7 @@ class ControllersIT extends WithControllers {
     scene.awaitReady("db", 3);
     var client = scene.cluster().client();
     var namespace = client.namespaces().withName(scene.cluster().namespace());
-    // Or it would be gone before anybody could see it.
+    // Without this finalizer, the namespace would be gone before the test could inspect it.
     var last = client.configMaps().inNamespace(scene.cluster().namespace()).withName("last");
     client
         .resource(
@@ -211,7 +213,7 @@ class ControllersIT extends WithControllers {
             assertThat(namespace.require().getMetadata().getAnnotations())
                 .containsEntry(Names.ANNOTATION_UNITS_GONE, "true"));
     assertThat(scene.names(Pod.class)).isEmpty();
-    // Not by its version: the namespace's controller deletes it, again and again.
+    // Patch without a resource version, because the namespace controller keeps deleting the object.
     last.patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"finalizers\":null}}");
     await().atMost(SOON).until(() -> namespace.get() == null);
   }

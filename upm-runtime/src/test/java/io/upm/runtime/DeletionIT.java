@@ -36,15 +36,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whatever is deleted first, all of it goes, and nobody has to edit a finalizer. Each order has a
- * namespace of its own; they share the runtime and the one Plugin.
+ * Tests that everything is deleted in any order, without anyone editing a finalizer. Each order has
+ * its own namespace. All share the runtime and one Plugin.
  */
 @Timeout(300)
 @Tag("side-by-side")
 class DeletionIT {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  /** What is deleted in a namespace before the Plugin is, and what after. */
+  /** What is deleted in a namespace before the Plugin, and what is deleted after it. */
   private record Order(TestCluster cluster, List<Thing> before, List<Thing> after) {
     UnitSet set() {
       return cluster.get(UnitSet.class, "db");
@@ -59,7 +59,7 @@ class DeletionIT {
     }
   }
 
-  /** What is deleted beside the Plugin. */
+  /** The objects that are deleted in addition to the Plugin. */
   private enum Thing {
     UNIT_SET {
       @Override
@@ -94,7 +94,7 @@ class DeletionIT {
 
   private final List<Order> orders = new ArrayList<>();
 
-  /** Where the runtime itself is: its lease must outlive what is deleted. */
+  /** The runtime's own namespace. Its Lease must outlive the deleted namespaces. */
   private TestCluster home;
 
   private RunningPlugins runtime;
@@ -182,7 +182,7 @@ class DeletionIT {
     oneByOne(Order::after);
   }
 
-  /** The first of each order in all namespaces, then the second. */
+  /** Deletes the first item of each order in all namespaces, then the second. */
   private void oneByOne(Function<Order, List<Thing>> things) {
     for (int at = 0; at < 2; at++) {
       int turn = at;

@@ -30,13 +30,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A namespace with one set "db" in it whose runtime comes and goes, and what must hold whatever
- * happens: exactly the wanted children, no volume lost, nothing that waits to be deleted for ever.
+ * A namespace with one UnitSet "db" and a runtime that crashes and restarts. It checks these
+ * invariants: exactly the desired children exist, no volume is lost, and no deletion is stuck.
  */
 final class FaultScene implements AutoCloseable {
   static final Duration SOON = Duration.ofSeconds(120);
 
-  /** A runtime that hasn't made its next write by then has no more to do. */
+  /** A runtime that makes no write for this long is considered idle. */
   static final Duration NOTHING_LEFT_TO_DO = Duration.ofSeconds(4);
 
   private static final Duration OFTEN = Duration.ofMillis(200);
@@ -77,7 +77,9 @@ final class FaultScene implements AutoCloseable {
             () -> lost.set(true));
   }
 
-  /** The process is gone; its lease runs out at once, which spares the wait. */
+  /**
+   * Stops the runtime and deletes its Lease, so that the next one needn't wait for it to expire.
+   */
   void bury() {
     runtime().close();
     runtime = null;
@@ -89,14 +91,14 @@ final class FaultScene implements AutoCloseable {
         .delete();
   }
 
-  /** Another process is started; the first one, which is as good as dead, keeps its lease. */
+  /** Starts a new runtime. The crashed one doesn't release its Lease. */
   void replace() {
     RunningControllers first = runtime();
     start();
     first.close();
   }
 
-  /** All that the conditions of the set and its units say. */
+  /** Returns the messages of all conditions of the set and its units. */
   String told() {
     Stream<List<Condition>> units =
         cluster.all(Unit.class).stream()
@@ -117,7 +119,7 @@ final class FaultScene implements AutoCloseable {
         .collect(Collectors.toMap(FaultScene::name, one -> one.getMetadata().getUid()));
   }
 
-  /** As the kubelet does: a process that ended because it lost the lease is started again. */
+  /** Restarts a runtime that has exited after losing the Lease, as the kubelet would. */
   void restartWhenLost() {
     if (lost.get()) {
       runtime().close();
@@ -125,7 +127,7 @@ final class FaultScene implements AutoCloseable {
     }
   }
 
-  /** Waits until the set is Ready as its spec stands, and has exactly what it should. */
+  /** Waits until the set is Ready for its current spec, and has exactly the expected children. */
   void awaitWhole(int units, String version) {
     await()
         .atMost(SOON)
@@ -185,7 +187,7 @@ final class FaultScene implements AutoCloseable {
     return Stream.concat(own, common).sorted().toList();
   }
 
-  /** A volume claim that was there once is the same one ever after. */
+  /** Asserts that no PVC seen earlier has been deleted or recreated. */
   void checkPvcs() {
     var found = new TreeMap<String, String>();
     cluster
@@ -201,7 +203,7 @@ final class FaultScene implements AutoCloseable {
         .isNull();
   }
 
-  /** Waits until of the set nothing but its volume claims is left. */
+  /** Waits until only the set's PVCs are left. */
   void awaitGone() {
     await()
         .atMost(SOON)
@@ -215,7 +217,7 @@ final class FaultScene implements AutoCloseable {
         });
   }
 
-  /** Everything that the runtime made. */
+  /** Returns all objects that the runtime has created. */
   List<HasMetadata> children() {
     return Stream.of(
             Unit.class,

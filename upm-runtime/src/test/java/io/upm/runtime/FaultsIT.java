@@ -31,9 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * What others do to the runtime while it works: the API server, etcd, people, other controllers.
- */
+/** Tests the runtime under faults from the API server, etcd, users and other controllers. */
 @Timeout(300)
 @Tag("side-by-side")
 class FaultsIT {
@@ -81,7 +79,7 @@ class FaultsIT {
     apply(3, "1.2.3");
     controlPlane.freeze("etcd");
     try {
-      // Nothing to wait for but the time that the fault lasts.
+      // There is no condition to wait for, only the duration of the fault.
       await().pollDelay(Duration.ofSeconds(30)).atMost(Duration.ofSeconds(40)).until(() -> true);
     } finally {
       controlPlane.thaw("etcd");
@@ -98,7 +96,7 @@ class FaultsIT {
     apply(2, "1.2.3");
     assertThat(mortality.awaitDeath(FaultScene.SOON)).isTrue();
 
-    // Its lease isn't given back: the next one waits until it has run out.
+    // The Lease isn't released, so the next runtime waits until it expires.
     scene.replace();
 
     scene.awaitWhole(2, "1.2.3");
@@ -116,7 +114,7 @@ class FaultsIT {
     }
 
     try {
-      // Secrets are not watched. That of an agent is checked when its connection breaks.
+      // Secrets are not watched. An agent's Secret is checked when its connection breaks.
       List.of("db-0", "db-1", "db-2").forEach(this::awaitCertificateAfterDisconnect);
       scene.awaitWhole(3, "1.2.3");
     } catch (AssertionError | RuntimeException e) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Calls against a real API server; what agents do is up to the test. */
+/** Tests GrpcCalls against a real API server, with simulated agents. */
 @Tag("side-by-side")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GrpcCallsIT {
@@ -44,7 +44,7 @@ class GrpcCallsIT {
     scene = new ControllerScene();
   }
 
-  /** One for each test: a call that one leaves open must not keep the next one's waiting. */
+  /** Each test gets its own unit, so that a call left open doesn't block the next test's calls. */
   @BeforeEach
   void applyUnit() {
     unit = "solo-" + ++units;
@@ -169,7 +169,7 @@ class GrpcCallsIT {
     assertThat(late.message()).isEqualTo("its deadline of 10 s has expired");
   }
 
-  /** Its end is about to be written when it is deleted and made anew. */
+  /** The call is deleted and recreated just before its result is written. */
   @Test
   void whatBecameOfOneIsNotSaidOfTheNextOfItsName() {
     for (int time = 0; time < 5; time++) {
@@ -207,7 +207,9 @@ class GrpcCallsIT {
         .hasMessageContaining("can't be changed: create another GrpcCall");
   }
 
-  /** Its agent has lost its volume, say: nobody knows how far it came, so it isn't begun again. */
+  /**
+   * The agent may have lost its volume. The progress is unknown, so the call isn't started again.
+   */
   @Test
   void oneThatNobodyKnowsAnyMoreHasFailed() {
     make("lost", "");
@@ -287,7 +289,7 @@ class GrpcCallsIT {
     return Objects.requireNonNull(status(name));
   }
 
-  /** For whoever has but the message of a test that failed somewhere else. */
+  /** Describes the call and its unit, so that a failure can be diagnosed from its message alone. */
   private String situation(String call) {
     Unit target = scene.cluster().get(Unit.class, call(call).require().getSpec().targetUnit());
     return "%s of %s".formatted(status(call), target.getStatus());

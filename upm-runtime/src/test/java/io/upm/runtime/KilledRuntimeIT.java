@@ -18,16 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The runtime is killed in the middle of its writes, again and again, while a set is made, rolled,
- * scaled and deleted. A life follows from its seed; {@code -Dupm.faults.seed=N} lives that one
- * alone.
+ * Repeatedly kills the runtime in the middle of its writes while a set is created, updated, scaled
+ * and deleted. Each run is determined by its seed; {@code -Dupm.faults.seed=N} repeats that run.
  */
 @Timeout(1800)
 @Tag("side-by-side")
 class KilledRuntimeIT {
   private static final Logger LOG = LoggerFactory.getLogger(KilledRuntimeIT.class);
 
-  /** By default one life for each lane, with some thirty deaths in all. */
+  /** The default gives one run per lane, with about thirty crashes in total. */
   private static final int KILLS = Integer.getInteger("upm.faults.kills", 20);
 
   private static final int SIDE_BY_SIDE = 2;
@@ -61,7 +60,7 @@ class KilledRuntimeIT {
     LOG.info("the runtime was killed {} times", kills);
   }
 
-  /** From creation to deletion. */
+  /** Takes one set from creation to deletion. */
   private void live(long seed) {
     var random = new Random(seed);
     int before = kills.get();
@@ -95,7 +94,7 @@ class KilledRuntimeIT {
     scene.cluster().set("db").delete();
   }
 
-  /** Some short lives, and one that lasts. */
+  /** Applies the edit, then starts several runtimes that crash and one that keeps running. */
   private void change(FaultScene scene, Random random, Runnable edit) throws InterruptedException {
     boolean running = scene.isRunning();
     if (running) {

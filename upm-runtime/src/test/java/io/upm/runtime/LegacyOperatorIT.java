@@ -79,7 +79,7 @@ class LegacyOperatorIT {
     scene = new ControllerScene();
   }
 
-  /** Nobody is there who would take the finalizers away. */
+  /** Removes the finalizers, because no unit-operator is running to do so. */
   @AfterEach
   void close() {
     if (scene != null) {
@@ -112,7 +112,7 @@ class LegacyOperatorIT {
     assertThat(scene.cluster().get(UnitSet.class, "old").getStatus()).isNull();
   }
 
-  /** A restore that was done long ago, for example. */
+  /** An example is a restore that unit-operator completed long ago. */
   @Test
   void doesNotDoAgainWhatItHasDone() {
     scene.runtime().close();

@@ -16,7 +16,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Units that nobody else has the data of, and whose volumes are lost. */
+/** Tests the loss of a volume whose data no other unit has. */
 @Tag("side-by-side")
 class LostVolumeIT extends WithControllers {
 
@@ -28,7 +28,7 @@ class LostVolumeIT extends WithControllers {
     String had = dataPvc("db-2");
     assertThat(had).isEqualTo(pvc("db-2").get().getMetadata().getUid());
 
-    // As Kubernetes does for a Pod that has a node.
+    // Kubernetes protects the PVC of a scheduled Pod in the same way.
     pvc("db-2").edit(live -> held(live, true));
     pvc("db-2").delete();
     scene.cluster().apply("db", "spec/version='1.2.4'");

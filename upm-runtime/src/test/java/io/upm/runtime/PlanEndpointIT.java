@@ -391,7 +391,9 @@ class PlanEndpointIT {
     return tls;
   }
 
-  /** Counts them in a class histogram, which starts with a full garbage collection. */
+  /**
+   * Counts plugin class loaders in a class histogram, which first runs a full garbage collection.
+   */
   private static long pluginClassLoaders() throws Exception {
     Object histogram =
         ManagementFactory.getPlatformMBeanServer()

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Plugin objects against a real API server: what doesn't come to serve, and why. */
+/** Tests which Plugin objects are rejected, and why, against a real API server. */
 @Tag("side-by-side")
 class PluginRefusalsIT extends TwoVersions {
   @Test
@@ -131,7 +131,7 @@ class PluginRefusalsIT extends TwoVersions {
       scene.awaitServing("1.2.0");
 
       refused("1.3.0", "NarrowsKind", "Toy" + suffix + ": spec.misbehave was removed");
-      // And one that knows nothing of the kind at all.
+      // A version that lacks the CRD altogether is rejected too.
       refused("1.1.0", "NarrowsKind", "kind Toy" + suffix + " is removed");
       assertThat(scene.serving()).contains("1.2.0");
     } finally {

@@ -34,7 +34,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A namespace with a runtime that follows Plugin objects, and one such object at a time. */
+/** A namespace with a runtime that watches Plugin objects, and one Plugin at a time. */
 final class PluginScene implements AutoCloseable {
   private final TestCluster cluster = TestCluster.open();
   private final Path root;
@@ -44,10 +44,10 @@ final class PluginScene implements AutoCloseable {
   private @Nullable RunningPlugins runtime;
 
   /**
-   * Without a runtime yet.
+   * Creates the scene without starting a runtime.
    *
-   * @param root folder of the zips, and of all that the runtime writes
-   * @param engine what the plugin serves
+   * @param root the folder for the zips and for everything that the runtime writes
+   * @param engine the engine that the plugin serves
    */
   PluginScene(Path root, String engine) throws IOException {
     this.root = root;
@@ -55,7 +55,7 @@ final class PluginScene implements AutoCloseable {
     this.id = engine + "-" + cluster.namespace();
   }
 
-  /** With a runtime and these versions of the toy. */
+  /** Writes these versions of the toy plugin, and starts a runtime. */
   static PluginScene ofToy(Path root, String... versions) throws IOException, InterruptedException {
     var scene = new PluginScene(root, "toy");
     for (String version : versions) {
@@ -85,23 +85,23 @@ final class PluginScene implements AutoCloseable {
     runtime = new RunningPlugins(cluster, root, settings(root, trust));
   }
 
-  /** Of a replica that writes into a folder. */
+  /** Returns the settings of a runtime replica that writes to the given folder. */
   PluginSettings settings(Path folder, PluginTrust trust) {
     return new PluginSettings(
         cluster.namespace(), folder.resolve("cache"), folder.resolve("trial"), trust);
   }
 
-  /** The runtime's process ends. */
   void stop() {
     if (runtime != null) {
       runtime.close();
       runtime = null;
-      // One that ends in its first second may not give it back, and the next one would wait for it.
+      // A runtime that stops in its first second may not release the Lease, which would delay the
+      // next one.
       cluster.client().leases().inNamespace(cluster.namespace()).delete();
     }
   }
 
-  /** Goes on with another plugin, of which nothing is known yet, and without UnitSets. */
+  /** Deletes the UnitSets and the Plugin, and switches to a new plugin id. */
   void next() {
     cluster.all(UnitSet.class).forEach(set -> cluster.remove(UnitSet.class, name(set)));
     object().delete();
@@ -121,7 +121,7 @@ final class PluginScene implements AutoCloseable {
     cluster.close();
   }
 
-  /** Makes a sound toy that serves these major versions. */
+  /** Writes a valid toy plugin that serves these major versions. */
   void zip(String version, String majors) throws IOException {
     ToyZip.sound(id, version, majors).write(file(version));
   }
@@ -130,7 +130,7 @@ final class PluginScene implements AutoCloseable {
     return root.resolve("source").resolve("%s-%s.zip".formatted(engine, version));
   }
 
-  /** Where {@link #file} is. */
+  /** Returns the URL template of {@link #file}. */
   String source() {
     return "file://" + root.resolve("source") + "/" + engine + "-{version}.zip";
   }
@@ -162,7 +162,7 @@ final class PluginScene implements AutoCloseable {
     return live().getStatus();
   }
 
-  /** Version that the runtime has serve. */
+  /** Returns the runtime's active plugin version. */
   Optional<String> serving() {
     return runtime().plugins().find(engine).map(Engine::plugin).map(key -> key.version());
   }
@@ -224,7 +224,7 @@ final class PluginScene implements AutoCloseable {
     await().atMost(SOON).untilAsserted(() -> assertThat(phase(version)).isEqualTo(phase));
   }
 
-  /** Reasons of the object's Events. */
+  /** Returns the reasons of the Plugin's Events. */
   List<String> events() {
     return cluster.client().v1().events().inNamespace("default").list().getItems().stream()
         .filter(event -> id.equals(event.getInvolvedObject().getName()))
@@ -252,13 +252,13 @@ final class PluginScene implements AutoCloseable {
                 pod -> pod.getMetadata().getName(), pod -> pod.getMetadata().getUid()));
   }
 
-  /** Pods by name, each with what changes when it is another one or is written to. */
+  /** Returns each Pod's UID and resource version by name, to detect replacements and updates. */
   Map<String, String> pods() {
     return byName(
         Pod.class, pod -> pod.getMetadata().getUid() + pod.getMetadata().getResourceVersion());
   }
 
-  /** Since when each set is Ready, or isn't. */
+  /** Returns the status and last transition time of each set's Ready condition. */
   Map<String, String> readySince() {
     return byName(
         UnitSet.class,
@@ -274,7 +274,10 @@ final class PluginScene implements AutoCloseable {
         .collect(Collectors.toMap(PluginScene::name, value, (a, b) -> a, TreeMap::new));
   }
 
-  /** As {@link #pods}; a set is Ready a moment before the last labels are on its Pods. */
+  /**
+   * Returns {@link #pods} once it is stable. A set is Ready shortly before its Pods have all
+   * labels.
+   */
   Map<String, String> settledPods() {
     var seen = new TreeMap<String, String>();
     await()

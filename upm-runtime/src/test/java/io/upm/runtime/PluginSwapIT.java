@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A plugin is exchanged, there and back, while fifty UnitSets are served by it. */
+/** Upgrades and rolls back a plugin while it serves fifty UnitSets. */
 class PluginSwapIT {
   private static final Logger LOG = LoggerFactory.getLogger(PluginSwapIT.class);
   private static final int SETS = Integer.getInteger("upm.swap.sets", 50);

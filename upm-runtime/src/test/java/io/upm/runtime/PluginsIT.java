@@ -21,7 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Plugin objects against a real API server: how their versions come, go and come back. */
+/** Tests installing, removing and reinstalling plugin versions against a real API server. */
 @Tag("side-by-side")
 class PluginsIT extends TwoVersions {
   @Test
@@ -107,7 +107,7 @@ class PluginsIT extends TwoVersions {
     assertThat(scene.events()).contains("Draining");
   }
 
-  /** As what has a limit of its own. */
+  /** Simulates a long plugin call that has its own timeout. */
   private static boolean backup(LoadedPlugin plugin, CountDownLatch inside, CountDownLatch over) {
     try {
       return plugin.within(

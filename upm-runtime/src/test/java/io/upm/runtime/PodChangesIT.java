@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Pods that others change, on the way in or later, and those that change while they run. */
+/** Tests Pods that others modify at admission or later, and Pods that change in place. */
 @Tag("side-by-side")
 class PodChangesIT extends WithControllers {
   private static final String SMALL = "spec/resources={limits: {cpu: '2', memory: 1Gi}}";
@@ -55,7 +55,9 @@ class PodChangesIT extends WithControllers {
     assertThat(scene.uids()).isEqualTo(before);
   }
 
-  /** By the name of its image, or of the node that it is pinned to. */
+  /**
+   * An older build used a different name for the image, or for the node that the Pod is pinned to.
+   */
   @Test
   void resizesPodsThatAnEarlierBuildNamedOtherwise() {
     String node = scene.cluster().namespace();
@@ -212,7 +214,7 @@ class PodChangesIT extends WithControllers {
     assertThat(scene.uids()).isEqualTo(before);
   }
 
-  /** What there is once nothing is written any more. */
+  /** Returns the resource versions once the writes have stopped. */
   private Map<String, String> settled() {
     var last = new AtomicReference<Map<String, String>>(Map.of());
     await()
@@ -259,7 +261,9 @@ class PodChangesIT extends WithControllers {
     scene.cluster().client().resource(object).inNamespace(scene.cluster().namespace()).create();
   }
 
-  /** A policy of this namespace only, which is gone with the test. */
+  /**
+   * Installs an admission policy that applies only to this namespace and is removed after the test.
+   */
   private void injectSidecar() {
     String name = scene.cluster().namespace() + "-inject";
     var client = scene.cluster().client();
@@ -283,7 +287,7 @@ class PodChangesIT extends WithControllers {
                 .containsEntry("injected", "true"));
   }
 
-  /** {@code v1} from Kubernetes 1.36 on. */
+  /** Returns {@code v1} on Kubernetes 1.36 and later, and {@code v1beta1} before. */
   private static String policyVersion(KubernetesClient client) {
     return client.getApiResources("admissionregistration.k8s.io/v1").getResources().stream()
             .anyMatch(resource -> resource.getName().equals("mutatingadmissionpolicies"))

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Declared databases and users against a real API server; what agents do is up to the test. */
+/** Tests Databases and DatabaseUsers against a real API server, with simulated agents. */
 @Tag("side-by-side")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ProvisionIT {
@@ -74,7 +74,7 @@ class ProvisionIT {
     assertStays(DatabaseUser.class, "app");
 
     changeSecret();
-    // A new process knows nothing of the Secret, and sees what changed while there was none.
+    // A restarted runtime has no cached Secret, but detects changes made while it was down.
     scene.restart();
     GrpcCall again = awaitCall(DatabaseUser.class, "app", "");
     awaitOperation(again).succeed("it has another one", Map.of("formerPasswordKept", "true"));
@@ -182,7 +182,7 @@ class ProvisionIT {
     assertThatThrownBy(() -> patch(Database.class, "first", "{\"spec\":{\"name\":null}}"))
         .isInstanceOf(KubernetesClientException.class)
         .hasMessageContaining("can't be changed: create another Database");
-    // Nobody would end their periodic calls, which would hold up those of other tests.
+    // Nothing would finish their periodic calls, which would block the calls of other tests.
     object(Database.class, "second").delete();
     object(Database.class, "first").delete();
   }
@@ -245,7 +245,7 @@ class ProvisionIT {
 
     scene.cluster().apply("many", "spec/units=3");
     succeedAt("many-2");
-    // Another Pod, maybe with another volume.
+    // The new Pod may have a different volume.
     scene.cluster().remove(Pod.class, "many-0");
     succeedAt("many-0");
     awaitNoCall(DatabaseUser.class, "known");
@@ -258,7 +258,7 @@ class ProvisionIT {
     awaitGone(DatabaseUser.class, "known");
   }
 
-  /** The call of user "known" to that unit. */
+  /** Lets the call for the user "known" succeed on the given unit. */
   private void succeedAt(String unit) {
     GrpcCall due =
         await()
@@ -396,7 +396,9 @@ class ProvisionIT {
     await().atMost(SOON).until(() -> object(kind, name).get() == null);
   }
 
-  /** What is over may be said once more, and then nothing is. */
+  /**
+   * Waits until the object is stable and has no calls. A finished call may cause one more write.
+   */
   private void assertStays(Class<? extends CustomResource<?, ProvisionStatus>> kind, String name) {
     var seen = new AtomicReference<>("");
     await()

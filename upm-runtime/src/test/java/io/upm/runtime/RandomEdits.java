@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Edits of a set's manifest as users make them, right and wrong ones. What is right goes on from
- * what was right before; what is wrong is put on top of it, and gone with the next right one.
+ * Generates valid and invalid edits of a UnitSet manifest. Valid edits accumulate. An invalid edit
+ * is applied on top of the last valid manifest, and the next valid edit discards it.
  */
 final class RandomEdits {
   /**
-   * Each leaves the spec one that can be carried out; {@code %d} is a number from 1 to 4. None
-   * empties a map: server-side apply leaves null where {@code {}} follows what it had set there,
-   * which the API server then refuses itself.
+   * Edits that keep the spec valid; {@code %d} is a number from 1 to 4. None of them empties a map:
+   * when {@code {}} replaces entries that server-side apply had set, it leaves null, which the API
+   * server then rejects.
    */
   private static final List<String> RIGHT =
       List.of(
@@ -50,7 +50,7 @@ final class RandomEdits {
           "spec/sharedConfigName=absent-%d",
           "spec/sharedConfigName=");
 
-  /** Each is refused by the API server, or reported and not carried out. */
+  /** Edits that the API server rejects, or that the runtime reports and doesn't apply. */
   private static final List<String> WRONG =
       List.of(
           "spec/units=0",
@@ -87,7 +87,7 @@ final class RandomEdits {
     this.random = new Random(seed);
   }
 
-  /** The next manifest, and what was done for it. */
+  /** The next manifest, and the change that produced it. */
   record Edit(ObjectNode manifest, String change, boolean isRight) {}
 
   Edit next() {
@@ -100,13 +100,13 @@ final class RandomEdits {
     return new Edit(right.deepCopy(), change, true);
   }
 
-  /** What is right, with nothing in it that keeps it from being carried out in full. */
+  /** Returns the last valid manifest, without the settings that could hold back a rollout. */
   Edit settled() {
     right = TestManifests.tree(right.toString(), "spec/pause=", "spec/updateStrategy=");
     return new Edit(right.deepCopy(), "nothing held back", true);
   }
 
-  /** True one time in so many. */
+  /** Returns true with a probability of 1 in {@code times}. */
   boolean oneIn(int times) {
     return random.nextInt(times) == 0;
   }

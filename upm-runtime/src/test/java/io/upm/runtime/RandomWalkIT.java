@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A walk through specs, right and wrong ones, that always ends where its last right one says. The
- * walk follows from its seed: {@code -Dupm.walk.seed=N} walks it again.
+ * Applies a random sequence of valid and invalid specs. The set must converge to the last valid
+ * one. {@code -Dupm.walk.seed=N} repeats a sequence.
  */
 @Timeout(1800)
 @Tag("side-by-side")
@@ -72,7 +72,7 @@ class RandomWalkIT {
     }
   }
 
-  /** Until the runtime has looked at the spec as it stands. */
+  /** Waits until the runtime has observed the current generation. */
   private static void awaitSeen(FaultScene scene) {
     await()
         .atMost(FaultScene.SOON)

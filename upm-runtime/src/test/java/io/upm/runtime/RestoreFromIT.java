@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Sets that begin with a backup; what their agents restore is up to the test. */
+/** Tests UnitSets that are restored from a backup, with simulated agents. */
 @Tag("side-by-side")
 class RestoreFromIT extends WithControllers {
   private static final String SHELF = from("shelf");
@@ -197,7 +197,7 @@ class RestoreFromIT extends WithControllers {
     scene.cluster().apply("db", "spec/units=" + units, from);
   }
 
-  /** The last one that was begun for a unit. */
+  /** Waits for the unit's most recent operation. */
   private SimulatedOperation awaitOperation(String unit) {
     await()
         .atMost(SOON)

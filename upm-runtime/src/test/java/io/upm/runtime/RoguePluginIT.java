@@ -26,21 +26,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A plugin that does what it must not, in a runtime that serves another engine, too. */
+/** Tests a misbehaving plugin in a runtime that also serves another engine. */
 @Timeout(300)
 class RoguePluginIT {
   private static final int SAMPLES = 25;
 
-  /** What is below isn't worth a comparison: it is the machine's own noise. */
+  /** Latencies below this are machine noise, and aren't worth comparing. */
   private static final Duration FLOOR = Duration.ofMillis(150);
 
-  /** What versions of the engine do, as the status of its UnitSet says it. */
+  /** The failure that the UnitSet's status reports for each engine version. */
   private static final Map<String, String> THROWN =
       Map.of(
           "13.0.0", "failed in parameters: java.lang.StackOverflowError",
           "14.0.0", "failed in parameters: java.lang.OutOfMemoryError");
 
-  /** An endless loop, several times; a deadlock; deafness to interrupts. */
+  /** The versions that hang: three endless loops, a deadlock, and one that ignores interrupts. */
   private static final List<String> ENDLESS =
       List.of("11.0.0", "11.1.0", "11.2.0", "12.0.0", "15.0.0");
 
@@ -86,12 +86,12 @@ class RoguePluginIT {
     THROWN.keySet().forEach(this::applyRogue);
     THROWN.forEach(this::awaitNamed);
     applyRogue("16.0.0");
-    // Before the calls that don't end: a plugin with enough of those isn't asked any more.
+    // This must precede the hanging calls: a plugin with too many of them isn't called any more.
     awaitTrouble("it exceeds its log rate limit");
     ENDLESS.forEach(this::applyRogue);
     Duration atFirst = median(SAMPLES);
     ENDLESS.forEach(version -> awaitNamed(version, "parameters"));
-    // Whichever other operations ask for the parameters on their way, and hang there.
+    // Other operations may be listed too, if they ask for the parameters and hang there.
     awaitTrouble(
         "calls are still running although they were interrupted: ",
         "parameters",
@@ -134,7 +134,7 @@ class RoguePluginIT {
         });
   }
 
-  /** How long it takes until a change of the other engine's set was looked at. */
+  /** Returns the median time until a change to the other engine's set is reconciled. */
   private Duration median(int first) {
     var took = new ArrayList<Duration>();
     for (int i = first; i < first + SAMPLES; i++) {

@@ -51,14 +51,14 @@ final class RunningControllers implements AutoCloseable {
     this(cluster, new SimulatedAgents());
   }
 
-  /** Beside agents that are there already. */
+  /** Starts the controllers with existing agents. */
   RunningControllers(TestCluster cluster, SimulatedAgents agents) {
     this(cluster, agents, builder -> builder, () -> {});
   }
 
   /**
-   * @param settings of the controllers' own client
-   * @param lost told when another process leads, or nobody can
+   * @param settings customizes the controllers' own client
+   * @param lost called when this process loses the leadership
    */
   RunningControllers(
       TestCluster cluster, UnaryOperator<KubernetesClientBuilder> settings, Runnable lost) {
@@ -130,7 +130,7 @@ final class RunningControllers implements AutoCloseable {
         client, new Events(client, controller, "test"), metrics, Clock.systemUTC());
   }
 
-  /** Has controllers watch, and reconcile once they have the lease. */
+  /** Starts the informers, and starts reconciling once this process holds the Lease. */
   static LeaseElection elect(
       KubernetesClient client, Controllers.Scope scope, Controllers controllers, Runnable lost) {
     var term = new LeaderTerm(LeaderTerm.DEFAULT_LEASE, System::nanoTime, why -> lost.run());
@@ -152,7 +152,7 @@ final class RunningControllers implements AutoCloseable {
     return engine;
   }
 
-  /** Has every object looked at again. */
+  /** Triggers a reconciliation of every object. */
   void nudgeAll() {
     engine.installed(true);
   }
@@ -164,9 +164,9 @@ final class RunningControllers implements AutoCloseable {
     client.close();
   }
 
-  /** Of engines that have none. */
+  /** A stub for engines without topologies. */
   static final class NoTopologies implements TopologyObjects {
-    /** What a test wants reported of nodes, by namespace. */
+    /** The node fitness that tests want reported, by namespace. */
     static final Map<String, Map<String, NodeFitness>> FITNESS = new ConcurrentHashMap<>();
 
     @Override

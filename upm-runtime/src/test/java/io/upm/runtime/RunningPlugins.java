@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** A runtime that follows Plugin objects, in this process. */
+/** An in-process runtime that watches Plugin objects. */
 final class RunningPlugins implements AutoCloseable {
   private final KubernetesClient client;
   private final PluginDirectory plugins;
@@ -38,14 +38,14 @@ final class RunningPlugins implements AutoCloseable {
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
   /**
-   * @param root with {@code built-in}; a process of its own writes into {@code work}
+   * @param root contains {@code built-in}; each runtime writes to its own {@code work-*} folder
    */
   RunningPlugins(TestCluster cluster, Path root, PluginSettings settings)
       throws InterruptedException {
     this(cluster, root, settings, Set.of(cluster.namespace()));
   }
 
-  /** As above, in these namespaces. */
+  /** Starts a runtime that watches the given namespaces. */
   RunningPlugins(TestCluster cluster, Path root, PluginSettings settings, Set<String> namespaces)
       throws InterruptedException {
     client = new KubernetesClientBuilder().withConfig(cluster.client().getConfiguration()).build();

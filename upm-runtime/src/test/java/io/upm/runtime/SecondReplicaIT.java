@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A replica that doesn't lead has its own copy of each plugin, and admits objects, too. */
+/** Tests that a non-leader replica has its own copy of each plugin, and also handles admission. */
 @Tag("side-by-side")
 class SecondReplicaIT {
   @TempDir private Path root;

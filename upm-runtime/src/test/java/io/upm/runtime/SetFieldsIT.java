@@ -212,7 +212,7 @@ class SetFieldsIT extends WithControllers {
       scene.awaitReady("db", 3);
       assertThat(scene.condition("db", "Degraded")).isEqualTo("no action is needed");
 
-      // Somebody else's hand, a restart, and fewer units.
+      // Someone deletes the Issuer, the runtime restarts, and the set is scaled in.
       scene
           .cluster()
           .client()

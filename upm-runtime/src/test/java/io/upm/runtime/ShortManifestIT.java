@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 /** Generated Secrets, owners, the NetworkPolicy and hibernation against a real API server. */
 @Tag("side-by-side")
 class ShortManifestIT extends WithControllers {
-  /** The simulated topologies never become ready, so the mode is one that has none. */
+  /** Uses a mode without a topology, because the simulated topologies never become ready. */
   private static final String SHORT =
       "spec={type: acme, units: 1, storageSize: 1Gi, env: [{name: ARCH_MODE, value: single}]}";
 

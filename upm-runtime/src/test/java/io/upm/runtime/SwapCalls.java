@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Callers who ask an engine again and again, as reconcilers do, and how long each waited for its
- * answer. A caller whose build is exchanged under its hands asks the one that serves by then.
+ * Calls an engine repeatedly, as reconcilers do, and measures the latency. If the plugin build is
+ * swapped during a call, the caller retries on the build that is active by then.
  */
 final class SwapCalls implements AutoCloseable {
   private static final int CALLERS = 20;
@@ -21,7 +21,7 @@ final class SwapCalls implements AutoCloseable {
   private final ConcurrentLinkedQueue<Long> nanos = new ConcurrentLinkedQueue<>();
   private final ConcurrentLinkedQueue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
 
-  /** What became of the calls. */
+  /** The call count, failures and latencies. */
   record Figures(int calls, List<String> failed, Duration p50, Duration p99, Duration longest) {
     @Override
     public String toString() {
@@ -79,7 +79,7 @@ final class SwapCalls implements AutoCloseable {
           failures.add(e);
         }
         nanos.add(System.nanoTime() - began);
-        // A rate, not a wait for a condition.
+        // This sleep limits the rate. It doesn't wait for a condition.
         TimeUnit.MILLISECONDS.sleep(BETWEEN_MILLIS);
       }
     } catch (InterruptedException e) {

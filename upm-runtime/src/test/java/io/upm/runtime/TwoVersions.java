@@ -9,7 +9,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One runtime for all tests of a class, and for each of them a plugin of its own, in two versions.
+ * Shares one runtime among the tests of a class. Each test gets its own plugin, in two versions.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class TwoVersions {

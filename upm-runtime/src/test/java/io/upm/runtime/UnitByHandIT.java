@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What users say about one Unit. */
+/** Tests the settings that users make on a single Unit. */
 @Tag("side-by-side")
 class UnitByHandIT extends WithControllers {
 

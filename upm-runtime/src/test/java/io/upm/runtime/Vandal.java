@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Somebody with all rights and no idea. Never takes away an owner: then an object isn't ours. */
+/**
+ * Randomly edits and deletes the set's objects, like a careless administrator. It never removes an
+ * owner reference, because the object would then no longer be UPM's.
+ */
 final class Vandal {
   private static final List<Class<? extends HasMetadata>> KINDS =
       List.of(Unit.class, Pod.class, Service.class, ConfigMap.class, Secret.class);
@@ -32,7 +35,7 @@ final class Vandal {
     return List.copyOf(deeds);
   }
 
-  /** Does something to some object; what it is too late for doesn't count. */
+  /** Damages a random object. An attempt that loses a race doesn't count. */
   void strike() {
     Class<? extends HasMetadata> kind = KINDS.get(random.nextInt(KINDS.size()));
     int which = random.nextInt(100);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Databases, users and plugins are judged when they are applied. */
+/** Tests the admission checks for Databases, DatabaseUsers and Plugins. */
 class DeclaredReviewTest {
   private static final String REFUSED = "spec.options: \"glow\" is not allowed: write gloss";
 
@@ -31,7 +31,7 @@ class DeclaredReviewTest {
           () -> late,
           new Sets());
 
-  /** There is one, in one namespace. */
+  /** A lookup that finds only the UnitSet demo/orders. */
   private static final class Sets implements SetLookup {
     @Override
     public Surroundings existingState(SetRef set) {

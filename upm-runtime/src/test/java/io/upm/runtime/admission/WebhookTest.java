@@ -36,7 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The webhook over real TLS, as the API server asks it. */
+/** Calls the webhook over real TLS, as the API server does. */
 class WebhookTest {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -391,7 +391,7 @@ class WebhookTest {
     return MAPPER.readTree(response.body()).path("response");
   }
 
-  /** Trusts nobody but the authority, and checks the host name. */
+  /** Returns a client that trusts only the CA, and verifies the host name. */
   private HttpClient client() throws Exception {
     KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
     trusted.load(null, null);

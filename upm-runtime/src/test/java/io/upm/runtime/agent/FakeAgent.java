@@ -49,7 +49,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** An agent that serves the real protocol over real TLS and remembers what it was asked. */
+/** An agent that serves the real protocol over real TLS, and records its calls. */
 final class FakeAgent implements AutoCloseable {
   final List<String> calls = new CopyOnWriteArrayList<>();
   final List<X509Certificate> callers = new CopyOnWriteArrayList<>();
@@ -100,7 +100,7 @@ final class FakeAgent implements AutoCloseable {
     watchers.clear();
   }
 
-  /** A new agent process with the same disk. */
+  /** Simulates a new agent process on the same disk. */
   void restarted(String newAgentId) {
     agentId = newAgentId;
     active = PluginRef.getDefaultInstance();
@@ -113,9 +113,8 @@ final class FakeAgent implements AutoCloseable {
   }
 
   /**
-   * Sends a report to whoever watches, or a heartbeat when it is as the one before. One at a time:
-   * a report that was made earlier must not arrive later, as if the agent had lost what it was
-   * given since.
+   * Sends a report to all watchers, or a heartbeat if the report is unchanged. It is synchronized
+   * because an older report that arrived late would look as if the agent had lost newer state.
    */
   synchronized void report() {
     InstanceReport report =

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** An engine of which nothing but its file is asked. */
+/** An engine stub that provides only its plugin key and archive. */
 record FileEngine(PluginKey plugin, Path archive) implements Engine {
   @Override
   public EngineDescriptor descriptor() {

@@ -27,17 +27,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Against agents that serve the protocol over TLS on loopback addresses. */
+/** Tests the client against agents that serve the protocol over TLS on loopback addresses. */
 @Timeout(60)
 final class GrpcAgentsTest {
   private static final UnitKey UNIT = new UnitKey("db", "demo-0");
   private static final AgentTarget TARGET = new AgentTarget("127.0.0.1", "pod-1");
   private static final DesiredAgent NOTHING = new DesiredAgent("0", 0, Optional.empty());
 
-  /** Nobody is silent for so long, however busy the machine is. */
+  /** No agent is silent for this long, even on a busy machine. */
   private static final Duration LONG_SILENCE = Duration.ofSeconds(20);
 
-  /** Behind the system's clock, which TLS looks at, so that there is room to move it. */
+  /** Starts behind the system clock, which TLS uses, so that tests can advance it. */
   private final SettableClock clock = new SettableClock(Instant.now().minus(Duration.ofDays(70)));
 
   private final CertificateAuthority authority = CaFixture.create(clock);

@@ -25,7 +25,7 @@ final class BackupsForTest {
 
   private BackupsForTest() {}
 
-  /** One of UnitSet orders; more of its spec as within the braces of YAML. */
+  /** Returns a Backup of UnitSet orders. {@code more} adds spec fields in YAML flow style. */
   static Backup backup(String more) {
     var backup = new Backup();
     backup.setMetadata(
@@ -69,7 +69,7 @@ final class BackupsForTest {
         now);
   }
 
-  /** The call of a backup, as its status says it is. */
+  /** Returns the backup's GrpcCall in the given phase. */
   static GrpcCall call(Backup backup, GrpcCallStatus.Phase phase, Map<String, String> values) {
     GrpcCall call = BackupCalls.backupCall(backup, "orders-1", NOW);
     call.setStatus(

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CronTimesTest {
   private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
 
-  /** By an hour, by half an hour, at midnight, and never. */
+  /** Zones whose clocks shift by an hour, by half an hour, at midnight, or never. */
   private static final List<String> ZONES =
       List.of(
           "Europe/Berlin",
@@ -50,7 +50,7 @@ class CronTimesTest {
 
     assertThat(times.next(Instant.parse("2026-10-24T12:00:00Z"))).contains(first);
     assertThat(times.next(first)).contains(Instant.parse("2026-10-26T01:30:00Z"));
-    // Half past two again.
+    // The local time is 02:30 for the second time.
     assertThat(times.last(Instant.parse("2026-10-25T01:30:00Z"))).contains(first);
   }
 
@@ -79,7 +79,9 @@ class CronTimesTest {
     assertThat(times.next(Instant.parse("2026-01-01T00:00:00Z"))).isEmpty();
   }
 
-  /** Against a clock that is looked at each minute of two days around a change. */
+  /**
+   * Compares with a model that checks the wall clock every minute for two days around a DST change.
+   */
   @Property(tries = 40)
   void eachTimeOnTheClocksFaceComesOnce(
       @ForAll @IntRange(max = 5) int zone,
@@ -116,12 +118,12 @@ class CronTimesTest {
     assertThat(found).isEqualTo(wanted);
   }
 
-  /** When the clock first shows each minute that is due, or jumps over it. */
+  /** Returns the instants at which the wall clock first shows, or skips, each due minute. */
   private static Set<Instant> faces(ZoneId zone, String expression, Instant from) {
     CronTimes plain = CronTimes.of(expression, ZoneId.of("Etc/UTC"));
     var due = new TreeSet<Instant>();
     var seen = new HashSet<LocalDateTime>();
-    // What was shown the day before is not shown for the first time.
+    // Start a day early, so that local times which have already occurred count as repeats.
     Instant start = from.minus(Duration.ofDays(1));
     LocalDateTime last = start.atZone(zone).toLocalDateTime();
     for (Instant now = start;

@@ -82,7 +82,7 @@ class DecideBackupTest {
         .isEmpty();
   }
 
-  /** It may lack what the backup needs, and the next one would fail as well. */
+  /** The unit may lack something that backups need, so the next backup would fail too. */
   @Test
   void whoseLastBackupFailedIsTakenWhenThereIsNoOther() {
     Backup backup = backup("");
@@ -139,7 +139,7 @@ class DecideBackupTest {
     BackupDecision decision = DecideBackup.decide(view);
     assertThat(decision.step()).isEqualTo(Step.CREATE_CALL);
 
-    // A crash before the status is written: the same call again, by its name.
+    // After a crash before the status write, the decision is the same call with the same name.
     assertThat(DecideBackup.decide(view)).isEqualTo(decision);
     BackupStatus status = BackupReport.status(view, decision);
     assertThat(status.call()).isEqualTo("nightly-01234567");

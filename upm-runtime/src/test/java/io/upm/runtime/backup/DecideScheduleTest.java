@@ -139,8 +139,8 @@ class DecideScheduleTest {
   }
 
   /**
-   * A runtime that looks now and then, is away for hours, crashes before it writes its status, and
-   * whose clock is set: no time gets two backups, and while it looks none is left out.
+   * The runtime reconciles irregularly, is down for hours, crashes before it writes the status, and
+   * has its clock reset. No scheduled time gets two backups, and none is missed while it runs.
    */
   @Property(tries = 200)
   void noTimeIsTakenTwiceWhateverCrashesAndHoweverTheClockIsSet(
@@ -153,7 +153,7 @@ class DecideScheduleTest {
     Instant now = CREATED;
     for (int step : steps) {
       now = now.plus(Duration.ofMinutes(step));
-      // The status is never written: each look is that of a runtime that crashed before.
+      // The status is never written, as if the runtime crashed in every reconciliation.
       var due = DecideSchedule.decide(view(often, new ArrayList<>(made.values()), now)).due();
       if (due.isPresent()) {
         assertThat(due.get()).isBeforeOrEqualTo(now);

@@ -91,7 +91,7 @@ final class RestoreTestWorld {
     return DecideTestRestore.decide(view());
   }
 
-  /** Decides, acts and tells. */
+  /** Decides, acts and writes the status. */
   TestRestoreDecision reconcile() {
     TestRestoreDecision decision = decide();
     act(decision);
@@ -116,7 +116,7 @@ final class RestoreTestWorld {
         made.add("removal");
       }
       case NONE -> {
-        // It waits.
+        // There is nothing to do but wait.
       }
     }
   }
@@ -125,7 +125,7 @@ final class RestoreTestWorld {
     backup.setStatus(TestRestoreReport.status(backup, decision.status(), now));
   }
 
-  /** What becomes of a UnitSet's units and claims when it is gone. */
+  /** Garbage-collects the unit and PVCs of a deleted UnitSet. */
   void collect() {
     if (set.isEmpty()) {
       unit = Optional.empty();

@@ -210,7 +210,7 @@ class RetentionTest {
     long succeeded = all.stream().filter(RetentionTest::succeeded).count();
     assertThat(left.stream().filter(RetentionTest::succeeded).count())
         .isGreaterThanOrEqualTo(Math.min(succeeded, last));
-    // What is kept now is decided upon once: a second look removes nothing more.
+    // Retention is idempotent: a second pass removes nothing.
     assertThat(Retention.expired(List.copyOf(left), nightly.getSpec(), now)).isEmpty();
   }
 

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Schedules for tests, and the backups that they make. */
+/** Builds schedules and their backups for tests. */
 final class Schedules {
   private Schedules() {}
 
-  /** One that backs up UnitSet orders; more of its spec as within the braces of YAML. */
+  /** Returns a schedule for UnitSet orders. {@code more} adds spec fields in YAML flow style. */
   static BackupSchedule schedule(String cron, Instant created, String more) {
     var schedule = new BackupSchedule();
     schedule.setMetadata(
@@ -42,7 +42,7 @@ final class Schedules {
         schedule, List.of(), ScheduleRules.times(schedule.getSpec(), now), backups, Set.of(), now);
   }
 
-  /** As the schedule makes it, and as it has become. */
+  /** Returns the Backup that the schedule creates for the given time, in the given phase. */
   static Backup made(BackupSchedule schedule, Instant time, Phase phase, @Nullable Instant ended) {
     Backup backup = ScheduledBackups.backup(schedule, time);
     backup.getMetadata().setCreationTimestamp(time.toString());

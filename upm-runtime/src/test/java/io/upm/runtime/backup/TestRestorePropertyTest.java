@@ -16,12 +16,12 @@ import net.jqwik.api.constraints.Size;
 
 /** Test restores under random events, with a runtime that crashes at any point. */
 class TestRestorePropertyTest {
-  /** What happens between two looks. */
+  /** A reconciliation, or something that happens between two of them. */
   enum Event {
     LOOK,
-    /** It decides, and ends before it acts. */
+    /** The runtime crashes after it decides, before it acts. */
     CRASH_BEFORE,
-    /** It acts, and ends before it can tell. */
+    /** The runtime crashes after it acts, before it writes the status. */
     CRASH_BETWEEN,
     RESTORED,
     NOT_RESTORED,
@@ -97,7 +97,7 @@ class TestRestorePropertyTest {
     }
   }
 
-  /** Whatever is there, the status says that it may be. */
+  /** Asserts that the status records each step before the step takes effect. */
   private static void assertNotedBeforeItIsMade(RestoreTestWorld world) {
     if (world.set.isPresent()) {
       assertThat(Objects.requireNonNull(world.trial()).inProgress()).isTrue();

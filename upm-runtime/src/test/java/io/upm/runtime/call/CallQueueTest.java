@@ -102,7 +102,7 @@ class CallQueueTest {
     return call;
   }
 
-  /** Its index misses the call that is being updated. */
+  /** A cache whose index misses the call that is being updated. */
   private static final class Calls implements IndexerResourceCache<GrpcCall> {
     private final List<GrpcCall> all = new ArrayList<>();
     private Function<GrpcCall, List<String>> index = call -> List.of();

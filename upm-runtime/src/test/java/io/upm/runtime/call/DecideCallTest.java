@@ -86,9 +86,7 @@ class DecideCallTest {
     assertThat(decision.message()).isEqualTo("no such action");
   }
 
-  /**
-   * Whether it was begun before the connection broke is not known; its name makes that harmless.
-   */
+  /** The call may have started before the connection broke. Reusing its name makes a retry safe. */
   @Test
   void anUnreportedCallIsStartedAgainUnderItsName() {
     CallDecision decision =

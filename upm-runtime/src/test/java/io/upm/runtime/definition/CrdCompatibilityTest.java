@@ -24,7 +24,7 @@ class CrdCompatibilityTest {
     }
   }
 
-  /** Schemas of one field called size, before and after. */
+  /** Each row has the old and the new schema of a field named size. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -121,7 +121,7 @@ class CrdCompatibilityTest {
         .isEmpty();
   }
 
-  /** What stands in the status is the runtime's own; it may go. */
+  /** Returns a CRD. Only the runtime writes the status, so removing it isn't a breaking change. */
   private static JsonNode definition(String scope, String served, String spec) {
     String status = spec.contains("string") ? ",'status':{'type':'object'}" : "";
     return read(
@@ -133,7 +133,9 @@ class CrdCompatibilityTest {
             .formatted(scope, served, spec, status));
   }
 
-  /** The promise: of two schemas without a finding the second takes all that the first one took. */
+  /**
+   * If no breaking change is found, the new schema must accept every value that the old one did.
+   */
   @Test
   void isNeverMissed() {
     long seed = Long.getLong("upm.seed", 20261122L);

@@ -9,12 +9,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.StreamSupport;
 
-/** Small schemas, changes of them, values for them, and whether a schema takes a value whole. */
+/** Generates small schemas, mutations of them and values, and validates values against them. */
 final class RandomSchemas {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final List<String> NAMES = List.of("a", "b", "c");
 
-  /** Without these it would be no schema that the API server takes. */
+  /** The API server rejects a schema without these keywords. */
   private static final Set<String> STRUCTURE =
       Set.of("type", "items", "x-kubernetes-int-or-string");
 
@@ -91,7 +91,7 @@ final class RandomSchemas {
     }
   }
 
-  /** The same but for one thing or two. */
+  /** Returns a copy with one or two changes. */
   JsonNode changed(JsonNode schema) {
     ObjectNode copy = schema.deepCopy();
     ObjectNode at = copy;
@@ -122,7 +122,7 @@ final class RandomSchemas {
     return copy;
   }
 
-  /** A value that the schema is likely to take. */
+  /** Returns a value that the schema is likely to accept. */
   JsonNode value(JsonNode schema) {
     if (schema.path("nullable").asBoolean() && random.nextInt(4) == 0) {
       return JSON.nullNode();
@@ -160,7 +160,7 @@ final class RandomSchemas {
     return object;
   }
 
-  /** Whether a value is let through, and kept whole. */
+  /** Returns whether the schema accepts the value without pruning any of it. */
   static boolean takes(JsonNode schema, JsonNode value) {
     if (value.isNull()) {
       return schema.path("nullable").asBoolean();

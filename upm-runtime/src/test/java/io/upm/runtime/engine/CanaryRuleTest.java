@@ -23,7 +23,7 @@ class CanaryRuleTest {
     Set<String> before = Set.of();
     for (int percent = 1; percent < 100; percent++) {
       Set<String> now = chosen(percent);
-      // Not assertj's own: that one looks through all of them for each.
+      // AssertJ's containsAll would be too slow: it scans the whole set for each element.
       assertThat(now.containsAll(before)).as("with %d %%", percent).isTrue();
       assertThat(now.size()).isBetween(percent * 100 - 150, percent * 100 + 150);
       before = now;

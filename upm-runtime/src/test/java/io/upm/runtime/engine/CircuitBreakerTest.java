@@ -11,7 +11,7 @@ class CircuitBreakerTest {
   private final AtomicInteger trips = new AtomicInteger();
   private final CircuitBreaker breaker = new CircuitBreaker(trips::incrementAndGet);
 
-  /** Calls of one operation in their order: a dot returned, an x failed. */
+  /** Each string lists the calls of one operation in order: a dot is a success, an x a failure. */
   @ParameterizedTest
   @CsvSource({
     "xxxx, false",

@@ -34,9 +34,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The ways in which common libraries keep a plugin in memory, each by a plugin from a zip with the
- * real library: found when it is retired, named by the test kit, and over once the plugin's authors
- * clean up. A listener that is left in the host is in {@link RetiredPluginsTest}.
+ * Tests how common libraries leak a plugin's class loader, using plugin zips with the real
+ * libraries. Each leak is detected when the plugin is retired, is explained by the test kit, and
+ * ends once the plugin cleans up. {@link RetiredPluginsTest} covers a listener left in the host.
  */
 final class LeakTest {
   private static final Duration PATIENCE = Duration.ofMillis(500);
@@ -50,7 +50,7 @@ final class LeakTest {
   private final ExecutorService hostThread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().name("host-pool").factory());
 
-  /** What a plugin brings in its {@code lib}. */
+  /** The libraries that a plugin bundles in its {@code lib} folder. */
   private enum Library {
     MYSQL("mysql-connector.*"),
     POSTGRESQL("postgresql.*"),
@@ -70,7 +70,8 @@ final class LeakTest {
 
   @BeforeEach
   void open() {
-    // Plugins that have threads of their own could leave nothing on one of the host.
+    // This host calls plugins on the caller's thread. On their own threads, they couldn't leak into
+    // a host thread.
     host = new PluginHost(directory.resolve("work"), EnginePlugin.SPI_VERSION);
     retired = new RetiredPlugins(host, PATIENCE);
   }
@@ -99,7 +100,7 @@ final class LeakTest {
     hostThread.submit(() -> retired.add(plugin)).get();
 
     try {
-      // What threads of a careless plugin throw when its zip is closed is theirs.
+      // Ignore what the leaked threads throw once the plugin's zip is closed.
       await()
           .dontCatchUncaughtExceptions()
           .atMost(LIMIT)
@@ -113,7 +114,7 @@ final class LeakTest {
             return true;
           })
           .get();
-      // What the task before is made of is on the thread's stack until the next one.
+      // The previous task stays referenced from the thread's stack until the next task runs.
       hostThread.submit(() -> {}).get();
     }
     assertThat(plugin.reclaimed(LIMIT)).isTrue();
@@ -126,7 +127,7 @@ final class LeakTest {
   private static void misuse(ClassLoader loader, String type, String leak)
       throws ReflectiveOperationException {
     call(loader, type, leak);
-    // There is no loading from the zip any more when it is wanted.
+    // Load the class now, because the zip is closed by the time it is needed.
     Class.forName(name(type) + "$Undo", true, loader);
   }
 
@@ -153,7 +154,7 @@ final class LeakTest {
     return host.load(PluginArchive.read(file));
   }
 
-  /** Without the classes for which a runtime would refuse it: those that end the process. */
+  /** Returns the jar without the classes that exit the process, which the runtime would reject. */
   private static byte[] acceptable(Path jar) throws IOException {
     var content = new ByteArrayOutputStream();
     try (var from = new ZipInputStream(Files.newInputStream(jar));
@@ -169,7 +170,7 @@ final class LeakTest {
     return content.toByteArray();
   }
 
-  /** What the build put aside for careless plugins, and what the runtime itself has. */
+  /** Returns the jars that the build copied for the leaky plugins, and the runtime's own jars. */
   private static Stream<Path> jars() throws IOException {
     Stream<Path> own =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class RetiredPluginsTest {
-  /** As a careless part of the runtime would: an object of the plugin in a static field. */
+  /** Simulates a leak in the runtime: a static field holds an object of the plugin. */
   private static final List<Object> KEPT = new CopyOnWriteArrayList<>();
 
   @TempDir private Path directory;

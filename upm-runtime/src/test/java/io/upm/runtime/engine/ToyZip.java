@@ -51,7 +51,7 @@ public final class ToyZip {
     }
   }
 
-  /** A toy without a flaw that serves these major versions. */
+  /** Returns a valid toy plugin that serves these major versions. */
   public static ToyZip sound(String id, String version, String majors) {
     return new ToyZip(id, version)
         .with("classes/META-INF/services/io.upm.spi.EnginePlugin", SoundToyPlugin.class.getName())

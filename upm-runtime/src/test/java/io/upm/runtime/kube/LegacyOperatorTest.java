@@ -15,7 +15,7 @@ class LegacyOperatorTest {
     assertThat(LegacyOperator.manages(TestManifests.set(), List.of())).isFalse();
   }
 
-  /** Its only Unit may have been deleted by hand. */
+  /** The set's only Unit may have been deleted by hand. */
   @Test
   void doesNotRunWhatUpmHasManaged() {
     var known = TestManifests.set(MARK, "status/conditions=[{type: Valid, status: 'True'}]");

@@ -26,7 +26,7 @@ class StatusWriterTest {
 
   private final SettableClock clock = new SettableClock(Instant.parse("2026-11-21T10:00:00Z"));
 
-  /** Never asked: no condition is told about. */
+  /** The client is never called, because no condition change is reported as an Event. */
   private final KubernetesClient client = new KubernetesClientBuilder().build();
 
   private StatusWriter<ProjectStatus, Project> writer =
@@ -143,7 +143,7 @@ class StatusWriterTest {
     assertThat(write(project, waiting("NoPod")).isPatchStatus()).isTrue();
   }
 
-  /** One more makes a crowd. */
+  /** Makes THRESHOLD other objects start up, so that one more triggers the throttling. */
   private void gather(boolean firstWaits) {
     writer = writer.throttled(firstWaits);
     for (int other = 0; other < StatusThrottle.THRESHOLD; other++) {
@@ -194,7 +194,7 @@ class StatusWriterTest {
     assertThat(write(ready(), LATER).isNoUpdate()).isTrue();
   }
 
-  /** As JOSDK does with what it is told. */
+  /** Writes the status, and applies the result as JOSDK would. */
   private UpdateControl<Project> write(ProjectStatus status, Optional<Duration> recheck) {
     return write(project, status, recheck);
   }

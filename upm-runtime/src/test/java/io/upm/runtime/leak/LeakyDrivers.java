@@ -6,8 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * What a plugin leaves behind that brings a JDBC driver and doesn't clean up after it, with the
- * real drivers in its {@code lib}.
+ * The leaks of a plugin that bundles a real JDBC driver in its {@code lib} and doesn't clean up.
  */
 public final class LeakyDrivers {
   private LeakyDrivers() {}
@@ -16,7 +15,7 @@ public final class LeakyDrivers {
     Class.forName("com.mysql.cj.jdbc.Driver");
   }
 
-  /** What is not enough: the driver has a thread of its own. */
+  /** Deregistering is not enough, because the driver has its own thread. */
   static void mysqlDeregistered() throws Exception {
     mysql();
     deregister();
@@ -30,7 +29,9 @@ public final class LeakyDrivers {
     Class.forName("org.mariadb.jdbc.Driver");
   }
 
-  /** The driver manager shows a caller only the drivers of its own class loader. */
+  /**
+   * Runs in the plugin, because DriverManager lists only the drivers of the caller's class loader.
+   */
   private static void deregister() throws SQLException {
     for (Driver driver : own()) {
       DriverManager.deregisterDriver(driver);
@@ -44,7 +45,7 @@ public final class LeakyDrivers {
         .toList();
   }
 
-  /** Takes back what the method of the same name did. */
+  /** Each method cleans up the leak of the outer method with the same name. */
   static final class Undo {
     private Undo() {}
 

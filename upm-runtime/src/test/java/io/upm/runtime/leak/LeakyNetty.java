@@ -10,14 +10,11 @@ import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a plugin leaves behind that brings gRPC and Netty: with the real libraries in its {@code
- * lib}.
- */
+/** The leaks of a plugin that bundles the real gRPC and Netty libraries in its {@code lib}. */
 public final class LeakyNetty {
   private static final FastThreadLocal<LeakyNetty> LOCAL = new FastThreadLocal<>();
 
-  /** What a client sends first: {@code PRI * HTTP/2.0} and what follows (RFC 9113, 3.4). */
+  /** The length of the client connection preface, {@code PRI * HTTP/2.0...} (RFC 9113, 3.4). */
   private static final int PREFACE = 24;
 
   private static final int PATIENCE = 10_000;
@@ -26,15 +23,15 @@ public final class LeakyNetty {
   private LeakyNetty() {}
 
   /**
-   * The second one, so that all classes are there which its end will need: both are in the same
-   * state when they end.
+   * Leaks a channel. It first opens and closes another one in the same state, which loads all the
+   * classes that closing the leaked channel will need.
    */
   static void channel() throws IOException, InterruptedException {
     Connection.open().end();
     connection = Connection.open();
   }
 
-  /** A channel, and the other side, which takes what it is sent and never answers. */
+  /** A channel, and a peer that accepts data and never responds. */
   private record Connection(ManagedChannel channel, ServerSocket server, Socket peer) {
     static Connection open() throws IOException {
       var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -61,11 +58,11 @@ public final class LeakyNetty {
     LOCAL.set(new LeakyNetty());
   }
 
-  /** Takes back what the method of the same name did. */
+  /** Each method cleans up the leak of the outer method with the same name. */
   static final class Undo {
     private Undo() {}
 
-    /** Orderly, and yet its threads end only afterwards. */
+    /** Shuts the channel down cleanly. Its threads still exit only some time later. */
     static void channel() throws IOException, InterruptedException {
       Connection made = connection;
       if (made != null) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Elections on a real API server. Time passes when the test says so. */
+/** Tests leader election on a real API server, with a clock that the test controls. */
 class ElectionIT {
   private static final Duration SOON = Duration.ofSeconds(60);
 
@@ -126,7 +126,7 @@ class ElectionIT {
     assertThat(first.told).containsExactly("a");
   }
 
-  /** That of release 0.1.0, which stands by during an upgrade and a rollback. */
+  /** Release 0.1.0 uses fabric8's elector, and is the standby during an upgrade or a rollback. */
   @Test
   void fabric8sElectorReadsTheLease() {
     leader("a", 15);
@@ -160,7 +160,7 @@ class ElectionIT {
         .build();
   }
 
-  /** A process whose requests for the lease can be cut off; all others arrive. */
+  /** A candidate whose Lease requests can be blocked, while its other requests succeed. */
   private final class Contender implements Interceptor {
     private final List<String> ends = new CopyOnWriteArrayList<>();
     private final List<String> told = new CopyOnWriteArrayList<>();
@@ -199,7 +199,7 @@ class ElectionIT {
     }
 
     /**
-     * Until it has drawn its conclusions from how things are now; a turn is two requests at most.
+     * Waits until the candidate has acted on the current state. A round has at most two requests.
      */
     void awaitTurns() {
       int before = requests.get();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Elections in which the test moves the clock, and decides what becomes of each write. */
+/** Tests elections in which the test controls the clock and the outcome of each write. */
 class SlowApiServerTest {
   private static final Duration SOON = Duration.ofSeconds(60);
 
@@ -107,7 +107,7 @@ class SlowApiServerTest {
     var standby = new Replica("b");
     standby.awaitReads();
 
-    // The Lease says 12 s. The unanswered renewal asks for 11 s, and the leader goes by that.
+    // The Lease says 12 s. The unanswered renewal asks for 11 s, and the leader uses that value.
     at(3000 + 8800);
     assertThat(leader.ends).isEmpty();
     at(3000 + 11_999);
@@ -216,7 +216,7 @@ class SlowApiServerTest {
       }
     }
 
-    /** Skips the repetitions of a write that has been answered. */
+    /** Returns the next write, and skips retries of a write that has been answered. */
     Write nextWrite() throws InterruptedException {
       Write previous = last;
       while (true) {

@@ -83,7 +83,7 @@ public final class Forecasts {
                     false)));
   }
 
-  /** What the reconciler made for a Unit. */
+  /** Returns the children that the reconciler would create for a Unit. */
   private UnitView.Children made(Unit unit) {
     var decision =
         DecideUnit.decide(

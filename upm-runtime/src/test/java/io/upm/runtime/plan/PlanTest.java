@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** From a set that is there and one that is wanted to what is told. */
+/** Tests the plan that is reported for a current and a desired UnitSet. */
 class PlanTest {
   private final Forecasts forecasts = new Forecasts();
 

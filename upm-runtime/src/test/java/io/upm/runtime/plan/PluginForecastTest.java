@@ -29,7 +29,7 @@ class PluginForecastTest {
         .parameters();
   }
 
-  /** Has one parameter, with that default. */
+  /** Returns an engine that has one parameter, with the given default. */
   private static Engine engine(String value) {
     var acme = new AcmeEngine();
     var catalog =

@@ -69,7 +69,7 @@ class DecideCanaryTest {
             spec.source(), spec.version(), null, null, null, Map.of(), null, rollout));
   }
 
-  /** Decides and writes what follows into the status. */
+  /** Decides, and writes the result to the status. */
   private PluginPackageStatus reconcile(
       Duration after,
       CircuitBreaker.@Nullable Trip trip,

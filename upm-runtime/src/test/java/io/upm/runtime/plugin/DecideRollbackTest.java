@@ -31,7 +31,7 @@ class DecideRollbackTest {
     return new PluginView.Calls(Optional.of(TRIP), new CircuitBreaker.CallCounts(6, 5));
   }
 
-  /** Version 1.1.0 was rolled out a minute ago. */
+  /** Returns a Plugin whose version 1.1.0 was rolled out a minute ago. */
   private static Plugin rolledOut(VersionStatus... there) {
     return rolledOut(Duration.ofMinutes(1), null, there);
   }
@@ -105,7 +105,7 @@ class DecideRollbackTest {
     assertThat(ready.getReason()).isEqualTo("RolledBack");
     assertThat(Objects.requireNonNull(status.waitingFor()).unblock()).contains("spec.version");
 
-    // Neither while its calls are remembered as failing nor afterwards.
+    // The version isn't retried, even after its failed calls have been forgotten.
     plugin.setStatus(status);
     PluginPackageStatus later = status(view(plugin, Map.of(), ""));
     assertThat(later.version()).isEqualTo("1.0.0");

@@ -11,7 +11,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
 
-/** Whatever happens in which order, and wherever the runtime dies. */
+/** Tests provisioning under random event orders, with a runtime that crashes at any point. */
 class DecideProvisionPropertyTest {
   @Property
   void theEngineEndsWithWhatIsDeclaredAndThenAllIsQuiet(

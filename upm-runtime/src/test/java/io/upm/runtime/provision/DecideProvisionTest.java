@@ -56,7 +56,7 @@ class DecideProvisionTest {
     assertThat(call.getSpec().parameterTree().toString())
         .isEqualTo(
             "{\"name\":\"app\",\"host\":\"10.%\",\"passwordKey\":\"app\",\"grants\":[{\"database\":\"shelf\",\"privileges\":[\"READ\",\"WRITE\"]}]}");
-    // A crash before the status is written: the same call again, by its name.
+    // After a crash before the status write, the decision is the same call with the same name.
     assertThat(DecideProvision.decide(first)).isEqualTo(decision);
 
     ProvisionView after = view(user, done(first));

@@ -32,7 +32,7 @@ final class Declarations {
     return database;
   }
 
-  /** A user of UnitSet orders; more of its spec as within the braces of YAML. */
+  /** Returns a user of UnitSet orders. {@code more} adds spec fields in YAML flow style. */
   static DatabaseUser user(String more) {
     var user = new DatabaseUser();
     user.setMetadata(metadata("app").build());
@@ -63,7 +63,7 @@ final class Declarations {
     return user;
   }
 
-  /** One that its user has deleted, long enough ago for it to be dropped. */
+  /** Marks the user as deleted long enough ago for it to be dropped. */
   static DatabaseUser leaving(DatabaseUser user) {
     user.getMetadata().setDeletionTimestamp(NOW.minus(DecideProvision.DROP_DELAY).toString());
     user.getMetadata().setFinalizers(List.of(Names.FINALIZER_DROP));
@@ -106,7 +106,7 @@ final class Declarations {
         timing);
   }
 
-  /** The same, after what is to be made in it was noted, which its user then keeps. */
+  /** Records the pending call in the user's status, and returns the updated view. */
   static ProvisionView noted(ProvisionView view) {
     DatabaseUser user = (DatabaseUser) view.declared().object();
     user.setStatus(ProvisionReport.status(view, DecideProvision.decide(view)));
@@ -125,7 +125,7 @@ final class Declarations {
         view.timing());
   }
 
-  /** The call that is made in a view, as its status says it is. */
+  /** Returns the call that is created for the view, in the given phase. */
   static GrpcCall call(
       ProvisionView view, GrpcCallStatus.Phase phase, int attempt, Map<String, String> values) {
     ProvisionCall order = DecideProvision.decide(view).order().orElseThrow();
@@ -153,7 +153,7 @@ final class Declarations {
     return call(view, GrpcCallStatus.Phase.SUCCEEDED, 1, Map.of("account", "app@%"));
   }
 
-  /** As it is when it was given to the engine. */
+  /** Returns the user with the status that it has once it is applied to the engine. */
   static DatabaseUser given(DatabaseUser user) {
     ProvisionView view = view(user);
     ProvisionView after = view(user, done(view));

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What was applied once is applied again when the engine may have lost it. */
+/** Tests that a declaration is applied again when the engine may have lost it. */
 class ProvisionCheckTest {
   private static final Instant BEFORE = NOW.minusSeconds(60);
   private static final Instant LATER = NOW.plusSeconds(60);
@@ -145,7 +145,7 @@ class ProvisionCheckTest {
         .isEmpty();
   }
 
-  /** It would hold up a restore, which needs the engine stopped. */
+  /** The call would block a restore, which needs the engine to be stopped. */
   @Test
   void aQueuedCallIsWithdrawnWhileItsUnitIsDown() {
     ProvisionView due = noted(at(DUE));

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** An engine each of whose units has users of its own. */
+/** Tests provisioning for an engine in which each unit has its own users. */
 class ProvisionPlanTest {
   private static final Provision EACH =
       new Provision("invite", "dismiss", "", true, Declarations.PROVISION.parameters());
@@ -73,7 +73,7 @@ class ProvisionPlanTest {
     assertQuiet();
   }
 
-  /** Its volume may be another one. */
+  /** The unit may have a different volume after the restart. */
   @Test
   void aUnitWhoseEngineWasRestartedIsCheckedOnce() {
     settle();
@@ -126,7 +126,7 @@ class ProvisionPlanTest {
         .contains(true);
   }
 
-  /** An earlier build, which keeps no list of units, wrote the status meanwhile. */
+  /** An older build, which keeps no list of units, has written the status in the meantime. */
   @Test
   void itIsDroppedEverywhereWhenNobodyKnowsWhoHasIt() {
     settle();
@@ -180,7 +180,7 @@ class ProvisionPlanTest {
     assertThat(reconcile().decision().finalizer()).isEqualTo(FinalizerChange.REMOVE);
   }
 
-  /** Its volume may have stayed, and has the user. */
+  /** The unit's volume may have been retained, and still has the user. */
   @Test
   void aUnitThatWasScaledInDropsItShouldItComeBack() {
     settle();

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * An API server, a Secret and an engine of two units, as far as one declared user is concerned. A
- * unit that takes over may lack what the other one was given.
+ * A model of an API server, a Secret and an engine with two units, for one DatabaseUser. After a
+ * failover, the new primary may lack what was applied to the old one.
  */
 final class ProvisionWorld {
   private static final List<String> GRANTS =
@@ -36,7 +36,7 @@ final class ProvisionWorld {
   int made;
   int dropped;
 
-  /** What can happen, a look of the runtime among it. */
+  /** The possible events. The LOOK events are reconciliations. */
   enum Event {
     LOOK,
     LOOK_AND_CRASH,
@@ -110,7 +110,7 @@ final class ProvisionWorld {
     ON
   }
 
-  /** By a runtime that lives on. */
+  /** Reconciles without a crash. */
   ProvisionDecision reconcile() {
     return reconcile(RuntimeSurvival.ON);
   }
@@ -125,7 +125,7 @@ final class ProvisionWorld {
         gone = view.declared().isBeingDeleted();
       }
       case NONE -> {
-        // Nothing.
+        // There is nothing to do.
       }
     }
     DecideProvision.obsoleteCalls(view, decision).forEach(this::remove);
@@ -146,7 +146,7 @@ final class ProvisionWorld {
     return decision;
   }
 
-  /** One that is open may have come through by then. */
+  /** Removes a call. An unfinished call may already have taken effect. */
   private void remove(GrpcCall call) {
     if (call.getStatus() == null) {
       engine.put(call.getSpec().targetUnit(), given(call));
@@ -154,7 +154,7 @@ final class ProvisionWorld {
     calls.remove(call.getMetadata().getName());
   }
 
-  /** The oldest call that is open ends. */
+  /** Finishes the oldest open call. */
   void finish(Phase phase) {
     calls.values().stream()
         .filter(call -> call.getStatus() == null)
@@ -192,19 +192,19 @@ final class ProvisionWorld {
             List.of()));
   }
 
-  /** What a call gives the engine: as it was made, with the password of the moment. */
+  /** Returns what a call applies: the parameters it was created with, and the current password. */
   private String given(GrpcCall call) {
     ObjectNode parameters = call.getSpec().parameterTree().deepCopy();
     parameters.remove(ProvisionDescriptor.DISCARD_FORMER);
     return parameters + " " + secret;
   }
 
-  /** What the engine is to have now. */
+  /** Returns the engine's desired state. */
   String wanted() {
     return Declaration.of(user).parameters() + " " + secret;
   }
 
-  /** Everything goes well from here on. */
+  /** Runs without further faults until everything has converged. */
   void settle() {
     writer = writer.or(() -> Optional.of("orders-0"));
     for (int round = 0; round < 40; round++) {

@@ -156,7 +156,7 @@ class EngineSpecsTest {
 
   record Fields(String name, List<Grant> grants, Options options, Duration timeout) {}
 
-  /** An action whose name decides what it is. */
+  /** An action whose name determines its kind. */
   private record Named(String name) implements AgentAction<Fields> {
     @Override
     public ActionDescriptor<Fields> descriptor() {

@@ -38,7 +38,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** Serves ACME 1.x and 2.x; its plugin, image and least memory can be changed. */
+/** Serves ACME 1.x and 2.x. Tests can change its plugin, image and minimum memory. */
 public final class AcmeEngine implements Engine, EngineRegistry {
   private static final List<String> ACTIONS = List.of("copy", "inspect", "polish", "shred");
   private static final List<String> PROVISIONS = List.of("dismiss", "invite", "shelve", "unshelve");
@@ -142,7 +142,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
     return this;
   }
 
-  /** Images are named in full from now on, and what has one keeps the name that it knows. */
+  /** Switches to fully qualified image names. The previous name becomes the legacy image. */
   public AcmeEngine namesImagesInFull() {
     formerPrefix = Optional.of(imagePrefix);
     imagePrefix = "docker.io/library/" + imagePrefix;
@@ -159,13 +159,13 @@ public final class AcmeEngine implements Engine, EngineRegistry {
     return this;
   }
 
-  /** Whether each unit has users of its own. */
+  /** Sets whether each unit has its own users. */
   public AcmeEngine usersEverywhere(boolean value) {
     usersEverywhere = value;
     return this;
   }
 
-  /** Whether the members of all modes vote. */
+  /** Sets whether the members vote, in all modes. */
   public AcmeEngine votes(boolean value) {
     votes = value;
     return this;
@@ -232,7 +232,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
                 .describe("how much is checked")));
   }
 
-  /** Two by two, in a quorum. */
+  /** In quorum mode, units hold the same data in pairs: 0 and 1, 2 and 3, and so on. */
   @Override
   public Set<Integer> copies(String mode, int ordinal, int units) {
     return mode.equals("quorum") && (ordinal ^ 1) < units ? Set.of(ordinal ^ 1) : Set.of();

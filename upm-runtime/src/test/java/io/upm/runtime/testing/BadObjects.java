@@ -5,7 +5,7 @@ import io.upm.api.TestManifests;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Units and Projects with one mistake each, and good ones. */
+/** Units and Projects with one mistake each, and valid ones. */
 public final class BadObjects {
   private static final String UNIT =
       """
@@ -37,9 +37,9 @@ public final class BadObjects {
   private BadObjects() {}
 
   /**
-   * One object.
+   * One test case.
    *
-   * @param words what must be said about it
+   * @param words the fragments that the error message must contain
    */
   public record Row(String plural, String name, ObjectNode tree, List<String> words) {
     @Override
@@ -48,12 +48,12 @@ public final class BadObjects {
     }
   }
 
-  /** Those that must be refused. */
+  /** Returns the objects that must be rejected. */
   public static Stream<Row> all() {
     return Stream.concat(units(), projects());
   }
 
-  /** Those that must not. */
+  /** Returns the objects that must be accepted. */
   public static Stream<Row> fine() {
     return Stream.of(
         unit(),

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 
-/** The parts of the control plane that {@code UPM_CONTROL_PLANE} leads to, to be broken. */
+/** Injects faults into the control plane that {@code UPM_CONTROL_PLANE} names. */
 public final class ControlPlane {
   private static final Path SCRIPT =
       Path.of("..", "hack", "cluster", "cluster").toAbsolutePath().normalize();
@@ -21,7 +21,7 @@ public final class ControlPlane {
     this.state = state;
   }
 
-  /** That of the tests; they are skipped where there is none of our own. */
+  /** Returns the tests' control plane, and skips the test if there is no dedicated one. */
   public static ControlPlane ofTests() {
     String kubeconfig = TestCluster.controlPlane();
     Assumptions.assumeFalse(
@@ -45,7 +45,7 @@ public final class ControlPlane {
     script("thaw", part);
   }
 
-  /** Starts what was crashed, and returns when the API server answers. */
+  /** Restarts the crashed components, and returns once the API server responds. */
   public void repair() throws IOException, InterruptedException {
     script("up", "--nodes", "0");
   }

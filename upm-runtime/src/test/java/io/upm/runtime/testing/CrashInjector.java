@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The death of a process in the middle of its writes, as the API server sees it: after the n-th
- * write nothing more comes. Either that write never arrived, or it did and nobody read the answer.
+ * Simulates a crash as the API server sees it: nothing is sent after the n-th write. That write
+ * either never arrives, or arrives and its response is lost.
  */
 public final class CrashInjector implements Interceptor {
   private static final Set<String> WRITES = Set.of("POST", "PUT", "PATCH", "DELETE");
@@ -28,15 +28,15 @@ public final class CrashInjector implements Interceptor {
   private volatile @Nullable HttpRequest last;
 
   /**
-   * @param writes which write is the last; what is sent for the lease doesn't count
-   * @param answerLost whether it arrives
+   * @param writes the number of the last write; Lease writes don't count
+   * @param answerLost whether the last write still reaches the API server
    */
   public CrashInjector(int writes, boolean answerLost) {
     this.left = new AtomicInteger(writes);
     this.answerLost = answerLost;
   }
 
-  /** Waits for the death; false when it doesn't come in time. */
+  /** Waits for the crash, and returns false on a timeout. */
   public boolean awaitDeath(Duration limit) throws InterruptedException {
     return dead.await(limit.toMillis(), TimeUnit.MILLISECONDS);
   }
@@ -69,7 +69,7 @@ public final class CrashInjector implements Interceptor {
     }
   }
 
-  /** The lease isn't what the runtime works at. */
+  /** Lease writes don't count, because they aren't part of reconciling. */
   private static boolean isWrite(HttpRequest request) {
     return WRITES.contains(request.method()) && !request.uri().getPath().contains("/leases");
   }

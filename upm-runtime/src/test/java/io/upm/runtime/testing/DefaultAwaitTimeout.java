@@ -6,8 +6,8 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Before each class: what is awaited without a limit of its own may take long, as tests on nodes
- * have the processors at the same time.
+ * Sets a long default Awaitility timeout before each class, because the tests on nodes compete for
+ * the CPUs.
  */
 public final class DefaultAwaitTimeout implements BeforeAllCallback {
   private static final Duration LIMIT = Duration.ofMinutes(1);

@@ -13,19 +13,19 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The control plane that this process of the tests has to itself. It is the first that no other
- * process holds, and not the one of this process's number: Maven's numbers go up to the most forks
- * that any module has had, and come in any order.
+ * The control plane that this test process uses exclusively: the first one that no other process
+ * has locked. The fork number can't select it, because Maven's numbers go up to the highest fork
+ * count of any module, and come in any order.
  */
 final class OwnControlPlane {
-  /** A process of tests that came before may be on its way out. */
+  /** An earlier test process may still be exiting. */
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private static @Nullable OwnControlPlane taken;
 
   private final String kubeconfig;
 
-  /** Never given back: held for as long as the process lives. */
+  /** The lock is never released, so it is held until the process exits. */
   @SuppressWarnings({"unused", "FieldCanBeLocal"})
   private final FileLock lock;
 
@@ -34,7 +34,7 @@ final class OwnControlPlane {
     this.lock = lock;
   }
 
-  /** Takes one at the first call, and is the same at each other. */
+  /** Locks a control plane on the first call, and returns the same kubeconfig on every call. */
   static synchronized String of(String... kubeconfigs) {
     if (taken == null) {
       taken =
@@ -52,7 +52,8 @@ final class OwnControlPlane {
 
   private static Optional<OwnControlPlane> tryTake(String kubeconfig) {
     try {
-      // Not the file itself: whoever in this process reads and closes that would give up the lock.
+      // Lock a separate file. Reading and closing the kubeconfig anywhere in this process would
+      // release a lock on it.
       var channel =
           FileChannel.open(
               Path.of(kubeconfig + ".in-use"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);

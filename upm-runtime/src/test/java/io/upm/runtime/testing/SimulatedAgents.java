@@ -20,11 +20,13 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Agents that have at once what they should have, and say that all is well, but for those whose
- * volumes are empty and to be restored to.
+ * Simulated agents that apply their desired state immediately and report healthy, unless their
+ * volume is empty and awaits a restore.
  */
 public final class SimulatedAgents implements Agents {
-  /** Whose volumes hold data: these outlive agents, and runtimes. */
+  /**
+   * The units whose volumes hold data. It is static because volumes outlive agents and runtimes.
+   */
   private static final Set<UnitKey> FILLED = ConcurrentHashMap.newKeySet();
 
   private final Map<UnitKey, AgentView> views = new ConcurrentHashMap<>();
@@ -67,7 +69,7 @@ public final class SimulatedAgents implements Agents {
     desired(unit).ifPresent(wanted -> report(unit, wanted));
   }
 
-  /** The connection to the unit's agent breaks, and is then made again. */
+  /** Breaks the connection to the unit's agent, and then restores it. */
   public void interrupt(UnitKey unit, Runnable whileDisconnected) {
     views.computeIfPresent(
         unit, (_, view) -> new AgentView(false, Instant.now(), "connection reset", view.report()));
@@ -92,7 +94,10 @@ public final class SimulatedAgents implements Agents {
     return Optional.ofNullable(views.get(unit));
   }
 
-  /** Operations are what a test makes of them; one that should run here already is not known. */
+  /**
+   * Tests control the operations. One that has supposedly started but isn't recorded here is
+   * unknown.
+   */
   @Override
   public Optional<OperationWatch> follow(UnitKey unit, OperationRequest order, Runnable onChange) {
     return view(unit)
@@ -104,7 +109,7 @@ public final class SimulatedAgents implements Agents {
                     .follow(onChange));
   }
 
-  /** The operation of that name, once it has begun. */
+  /** Returns the operation with this id, once it has started. */
   public Optional<SimulatedOperation> operation(String id) {
     return Optional.ofNullable(operations.get(id));
   }
@@ -130,12 +135,12 @@ public final class SimulatedAgents implements Agents {
     return Set.copyOf(desired.keySet());
   }
 
-  /** What an agent should have by now. */
+  /** Returns the agent's current desired state. */
   public Optional<DesiredAgent> desired(UnitKey unit) {
     return Optional.ofNullable(desired.get(unit));
   }
 
-  /** How many agents should have each version of their plugin. */
+  /** Counts the agents by desired plugin version. */
   public Map<String, Long> plugins() {
     return desired.values().stream()
         .flatMap(wanted -> wanted.engine().stream())

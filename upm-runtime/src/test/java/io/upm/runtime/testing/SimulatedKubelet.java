@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Says of Pods that no node takes (they select none) that they run and are ready. The API server is
- * real, so everything but the containers is.
+ * Reports Pods as running and ready. Their selectors match no node, so they are never scheduled.
+ * The API server is real, and only the containers are simulated.
  */
 public final class SimulatedKubelet implements AutoCloseable {
   private final KubernetesClient client;
@@ -57,7 +57,7 @@ public final class SimulatedKubelet implements AutoCloseable {
     informer.close();
   }
 
-  /** As a kubelet that has the room. */
+  /** Completes an in-place resize, as a kubelet with enough capacity would. */
   private void resize(Pod pod) {
     var resources = pod.getSpec().getContainers().getFirst().getResources();
     boolean has =
@@ -117,7 +117,8 @@ public final class SimulatedKubelet implements AutoCloseable {
     try {
       client.resource(pod).editStatus(change);
     } catch (KubernetesClientException e) {
-      // A Pod that changed is seen again; at the end of a test the client may be closed already.
+      // A changed Pod triggers another event. At the end of a test, the client may be closed
+      // already.
       if (e.getCode() != 404 && e.getCode() != 409 && informer.isRunning()) {
         throw e;
       }

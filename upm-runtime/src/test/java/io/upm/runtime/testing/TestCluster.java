@@ -30,10 +30,11 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * A namespace on a real API server: of the control plane without nodes that {@code
- * UPM_CONTROL_PLANE} leads to, or of that one of several which is this process's, and which must be
- * there then; else of the cluster of {@code UPM_KUBECONFIG}, and tests are skipped without it or
- * with a runtime at work in it. Not {@code KUBECONFIG}: nobody's own cluster is touched by mistake.
+ * A namespace on a real API server. If {@code UPM_CONTROL_PLANE} is set, it uses that nodeless
+ * control plane, or this process's own if several are listed, and fails if it is unavailable.
+ * Otherwise it uses {@code UPM_KUBECONFIG}, and skips the test if that is unset or a runtime is
+ * installed there. It ignores {@code KUBECONFIG}, so that nobody's own cluster is touched by
+ * mistake.
  */
 public final class TestCluster implements AutoCloseable {
   private static final List<String> CRDS =
@@ -55,14 +56,14 @@ public final class TestCluster implements AutoCloseable {
       "a runtime is at work in this cluster and would serve the test's objects too";
 
   static {
-    // A status, condition or object that is not there yet throws where a test looks into it: that
-    // is awaited like a wrong value.
+    // Reading a status, condition or object that doesn't exist yet throws. Keep waiting in that
+    // case, as for a wrong value.
     Awaitility.ignoreExceptionsByDefault();
-    // Each look is a request or several, and most of what is awaited takes a second.
+    // Each poll makes one or more requests, and most waits take about a second.
     Awaitility.setDefaultPollInterval(Duration.ofMillis(250));
   }
 
-  /** Whether this process, which has one cluster only, has installed the CRDs. */
+  /** Whether this process has installed the CRDs. It only ever uses one cluster. */
   private static boolean installed;
 
   private final KubernetesClient client;
@@ -105,7 +106,7 @@ public final class TestCluster implements AutoCloseable {
     return ours.isEmpty() ? setting("UPM_KUBECONFIG") : ours;
   }
 
-  /** Where several are named, the one of this process; empty when there is none. */
+  /** Returns the kubeconfig of this process's control plane; empty if none is configured. */
   static String controlPlane() {
     String all = setting("UPM_CONTROL_PLANE");
     return all.isEmpty() ? "" : OwnControlPlane.of(all.split(File.pathSeparator));
@@ -127,7 +128,9 @@ public final class TestCluster implements AutoCloseable {
         .anyMatch(deployment -> deployment.getSpec().getReplicas() > 0);
   }
 
-  /** Once: they are as large as all other objects of a test together. */
+  /**
+   * Installs the CRDs only once, because they are as large as all other objects of a test together.
+   */
   private static synchronized void install(KubernetesClient client) throws IOException {
     if (!installed) {
       for (String crd : CRDS) {
@@ -157,7 +160,7 @@ public final class TestCluster implements AutoCloseable {
         .waitUntilCondition(
             live ->
                 live.getStatus() != null
-                    // There is a status before there are conditions in it.
+                    // The status exists before it has conditions.
                     && live.getStatus().getConditions() != null
                     && live.getStatus().getConditions().stream()
                         .anyMatch(one ->
@@ -182,12 +185,12 @@ public final class TestCluster implements AutoCloseable {
     return kubelet;
   }
 
-  /** Makes the Secret with the passwords. */
+  /** Creates the Secret with the passwords. */
   public void secret() {
     secret("db-secret", "boss", "replication");
   }
 
-  /** Makes a Secret with a value for each key. */
+  /** Creates a Secret with a value for each key. */
   public void secret(String name, String... keys) {
     client
         .resource(
@@ -210,7 +213,7 @@ public final class TestCluster implements AutoCloseable {
   /** Applies this set, as a user does. */
   public void apply(String name, ObjectNode tree) {
     tree.withObjectProperty("metadata").put("name", name);
-    // No node is taken by it.
+    // This affinity matches no node, so the Pods are never scheduled.
     tree.withObjectProperty("spec")
         .set(
             "nodeAffinityPreset",
@@ -261,7 +264,7 @@ public final class TestCluster implements AutoCloseable {
                 .build());
   }
 
-  /** A UnitSet, which may be there or not. */
+  /** Returns the handle of a UnitSet, which may not exist. */
   public Resource<UnitSet> set(String name) {
     return client.resources(UnitSet.class).inNamespace(namespace).withName(name);
   }
@@ -284,7 +287,7 @@ public final class TestCluster implements AutoCloseable {
   @Override
   public void close() {
     kubelet.close();
-    // At once, and not when the namespace's turn comes: the next test may look at all there are.
+    // Delete the UnitSets now, not with the namespace: the next test may list all UnitSets.
     client.resources(UnitSet.class).inNamespace(namespace).delete();
     client.namespaces().withName(namespace).delete();
     client.close();

@@ -24,8 +24,8 @@ import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * A real registry, with a password and without TLS: the program that {@code UPM_REGISTRY} leads to;
- * {@code hack/cluster/cluster build registry} makes it.
+ * A real registry with a password and without TLS. {@code UPM_REGISTRY} names the program, which
+ * {@code hack/cluster/cluster build registry} builds.
  */
 public final class TestRegistry implements AutoCloseable {
   public static final String USER = "user";
@@ -40,7 +40,7 @@ public final class TestRegistry implements AutoCloseable {
     this.process = process;
   }
 
-  /** Starts one that keeps all it has in a directory. */
+  /** Starts a registry that stores its data in the directory. */
   public static TestRegistry start(Path directory) throws IOException {
     String program = System.getenv().getOrDefault("UPM_REGISTRY", "");
     Assumptions.assumeFalse(program.isEmpty(), "UPM_REGISTRY names no program of a registry");
@@ -81,7 +81,7 @@ public final class TestRegistry implements AutoCloseable {
     return host;
   }
 
-  /** Value of the header that lets one in. */
+  /** Returns a valid value for the Authorization header. */
   public String authorization() {
     return "Basic "
         + Base64.getEncoder()
@@ -157,7 +157,7 @@ public final class TestRegistry implements AutoCloseable {
     return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
   }
 
-  /** As registries and Plugins write a SHA-256. */
+  /** Returns the SHA-256 digest in the format that registries and Plugins use. */
   public static String digest(byte[] bytes) {
     try {
       return "sha256:"

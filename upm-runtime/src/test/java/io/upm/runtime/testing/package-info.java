@@ -1,4 +1,4 @@
-/** An engine that exists nowhere, and objects of it. */
+/** Test fixtures: a fictional engine and its objects. */
 @NullMarked
 package io.upm.runtime.testing;
 

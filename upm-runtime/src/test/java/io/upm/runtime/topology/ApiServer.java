@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * A namespace on a real API server: the one that the kubeconfig in the property or environment
- * variable {@code UPM_KUBECONFIG} leads to. Without it, tests that need one are skipped.
+ * A namespace on a real API server. The system property or environment variable
+ * {@code UPM_KUBECONFIG} names the kubeconfig. Without it, the tests that need one are skipped.
  */
 public final class ApiServer implements AutoCloseable {
   private static boolean ensured;
@@ -33,7 +33,7 @@ public final class ApiServer implements AutoCloseable {
         .create();
   }
 
-  /** Path of the kubeconfig; empty without. */
+  /** Returns the path of the kubeconfig; empty if none is set. */
   static String kubeconfig() {
     return System.getProperty("UPM_KUBECONFIG", System.getenv().getOrDefault("UPM_KUBECONFIG", ""));
   }
@@ -42,7 +42,7 @@ public final class ApiServer implements AutoCloseable {
     String file = kubeconfig();
     Assumptions.assumeFalse(file.isEmpty(), "UPM_KUBECONFIG names no kubeconfig");
     Config config = Config.fromKubeconfig(Files.readString(Path.of(file)));
-    // Its webhook would refuse the toy's Units if a runtime is installed, but trusts this user.
+    // The webhook of an installed runtime would reject the toy Units, but it trusts this user.
     config.setImpersonateUsername("system:serviceaccount:upm-system:upm-runtime");
     config.setImpersonateGroups("system:masters");
     var server = new ApiServer(new KubernetesClientBuilder().withConfig(config).build());
@@ -50,7 +50,7 @@ public final class ApiServer implements AutoCloseable {
     return server;
   }
 
-  /** Once in a process: the definition of Units is too large to be read for each test. */
+  /** Runs once per process, because the Unit CRD is too large to read for each test. */
   private void ensureKinds() throws IOException {
     synchronized (ApiServer.class) {
       if (!ensured) {
@@ -92,8 +92,8 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /**
-   * A Unit and its Pod, which never runs. A runtime that happens to be installed has no plugin for
-   * its engine, and leaves it alone.
+   * Creates a Unit and its Pod, which never runs. An installed runtime ignores the Unit, because it
+   * has no plugin for its engine.
    */
   void unit(String name) {
     client
@@ -150,7 +150,9 @@ public final class ApiServer implements AutoCloseable {
         .toList();
   }
 
-  /** The kind Unit, of which nothing but names matters here, unless the cluster knows it. */
+  /**
+   * Installs a minimal Unit CRD unless the cluster has one. Only the names of Units matter here.
+   */
   private void ensureUnits() {
     var definitions = client.apiextensions().v1().customResourceDefinitions();
     String name = "units.upm.syntropycloud.io";
@@ -178,7 +180,7 @@ public final class ApiServer implements AutoCloseable {
     awaitServed(name);
   }
 
-  /** A kind as it is installed, unless the cluster knows it. */
+  /** Installs a CRD from {@code crds/} unless the cluster has it. */
   void ensure(String name) throws IOException {
     if (client.apiextensions().v1().customResourceDefinitions().withName(name).get() == null) {
       try (var definition = Files.newInputStream(Path.of("..", "crds", name + ".yaml"))) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is told of a topology object that is known already: no API server is asked. */
+/** Tests what is reported for an already known topology object, without calling an API server. */
 final class AppliedTopologyObjectsTest {
   private final KubernetesClient client = new KubernetesClientBuilder().build();
   private Optional<TopologyResource> known = Optional.empty();

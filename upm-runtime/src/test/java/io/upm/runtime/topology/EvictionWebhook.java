@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.function.BiFunction;
 
 /**
- * The webhook in this process, which a real API server asks about evictions in one namespace. It
- * fails closed, so that one that isn't reached is no success.
+ * Runs the eviction webhook in this process, for one namespace of a real API server. It fails
+ * closed, so that an unreachable webhook can't pass a test.
  */
 final class EvictionWebhook implements AutoCloseable {
   private final ApiServer api;

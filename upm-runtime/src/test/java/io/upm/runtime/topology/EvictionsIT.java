@@ -33,12 +33,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What becomes of requests to evict a unit's Pod, made as {@code kubectl drain} makes them. */
+/** Tests requests to evict a unit's Pod, made as {@code kubectl drain} makes them. */
 @Timeout(180)
 final class EvictionsIT extends TopologyScene {
   private static final String ALLOWED = "";
 
-  /** By whom it is seen whether the API server asks already. */
+  /** A Pod name that is used to probe whether the API server calls the webhook yet. */
   private static final String NOBODY = "nobody";
 
   private static final String ASKED = "the webhook was asked";
@@ -62,7 +62,7 @@ final class EvictionsIT extends TopologyScene {
             api,
             (namespace, pod) ->
                 pod.equals(NOBODY) ? Optional.of(ASKED) : evictions.refusal(namespace, pod));
-    // Others would try again by themselves after this answer.
+    // This client doesn't retry. A default client would retry a refused eviction by itself.
     once =
         new KubernetesClientBuilder()
             .withConfig(
@@ -213,7 +213,7 @@ final class EvictionsIT extends TopologyScene {
     assertThat(preferred()).isEqualTo("demo-0");
   }
 
-  /** Has the runtime make the topology object of a UnitSet. */
+  /** Lets the runtime create the topology object of a UnitSet. */
   private void own() {
     var set =
         TestManifests.tree(
@@ -239,7 +239,7 @@ final class EvictionsIT extends TopologyScene {
                 .isEmpty());
   }
 
-  /** A node without a kubelet, which the Pod is bound to. */
+  /** Creates a node without a kubelet, and binds the unit's Pod to it. */
   private Resource<Node> nodeOf(String unit) {
     Resource<Node> node = api.client().nodes().withName(api.namespace());
     api.client()
@@ -280,7 +280,7 @@ final class EvictionsIT extends TopologyScene {
         .until(edit, Objects::nonNull);
   }
 
-  /** Kubernetes has a taint follow, or taken away. */
+  /** Cordons or uncordons the node, and waits until Kubernetes has added or removed the taint. */
   private static void cordon(Resource<Node> node, boolean unschedulable) {
     change(() ->
         node.edit(live ->
@@ -303,7 +303,7 @@ final class EvictionsIT extends TopologyScene {
         .orElseThrow();
   }
 
-  /** As a Pod of the set whose engine serves. */
+  /** Labels the Pod as a member of the set, and marks it as ready. */
   private void serve(String unit) {
     pod(unit)
         .edit(pod ->
@@ -329,7 +329,7 @@ final class EvictionsIT extends TopologyScene {
     return api.client().pods().inNamespace(api.namespace()).withName(unit);
   }
 
-  /** Code and sentence of the refusal; empty when the Pod is evicted. */
+  /** Returns the code and message of the refusal; empty if the Pod is evicted. */
   private String evict(String unit) {
     Map<String, Object> eviction =
         Map.of(

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** Agents that say what a test has them say. */
+/** Agents whose reports the test controls. */
 final class FakeAgents implements Agents {
   private final Map<UnitKey, AgentView> views = new ConcurrentHashMap<>();
   private final List<String> kills = new CopyOnWriteArrayList<>();
@@ -26,7 +26,7 @@ final class FakeAgents implements Agents {
     say(unit, health, Optional.empty());
   }
 
-  /** An engine runs as that process. */
+  /** Reports a healthy engine with the given process. */
   void runs(UnitKey unit, AgentView.EngineRun run) {
     say(unit, new Health(true, true, "", "", Map.of(), Map.of()), Optional.of(run));
   }
@@ -52,7 +52,7 @@ final class FakeAgents implements Agents {
     listeners.forEach(listener -> listener.accept(unit));
   }
 
-  /** What was killed, a line each. */
+  /** Returns one line for each kill request. */
   List<String> kills() {
     return kills;
   }

@@ -97,7 +97,7 @@ final class NodeCallsTest {
     assertThat(calls(NodeCalls.HISTORY_LIMIT + 1).nextToPrune(all)).isEmpty();
   }
 
-  /** The decision may be about a look from before its end. */
+  /** The decision may be based on an observation from before the call ended. */
   @Test
   void oneThatHasJustEndedIsNotCalledNeededAgain() {
     GrpcCall call = calls(3).call(REBUILD, "toy");

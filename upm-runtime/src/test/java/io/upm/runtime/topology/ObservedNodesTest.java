@@ -75,7 +75,7 @@ final class ObservedNodesTest {
     return new Node(new Endpoint(name, "127.0.0.1", 1), false, Optional.empty());
   }
 
-  /** As a plugin does it: from inside a call. */
+  /** Reads from inside a plugin call, as a plugin does. */
   private <T> Map<String, Reading<T>> read(NodeCall<T> call) {
     return plugin.call("observe", any -> nodes.readAll(LIMIT, call));
   }
@@ -90,7 +90,7 @@ final class ObservedNodesTest {
           }
           return node.name();
         };
-    // Its whole limit is longer than this test may take.
+    // The full timeout is longer than this test may run.
     var readings = plugin.call("observe", any -> nodes.readAll(Duration.ofMinutes(1), call));
 
     assertThat(Objects.requireNonNull(readings.get("a")).value()).contains("a");
@@ -330,7 +330,7 @@ final class ObservedNodesTest {
     return Objects.requireNonNull(readings.get(node));
   }
 
-  /** Does not care for interruption. */
+  /** Spins until the latch opens, and ignores interrupts. */
   private static String spinUntil(CountDownLatch end) {
     while (end.getCount() > 0) {
       Thread.onSpinWait();

@@ -99,7 +99,7 @@ class PrimaryPreferenceTest {
         TestManifests.SERIALIZATION.convertValue(TestManifests.tree(yaml), Map.class));
   }
 
-  /** Numbers are the same whatever type they have. */
+  /** Converts the spec to JSON, so that numbers compare equal regardless of their Java type. */
   private static JsonNode json(Optional<Map<String, Object>> spec) {
     return StatusDocument.of(spec.orElseThrow());
   }

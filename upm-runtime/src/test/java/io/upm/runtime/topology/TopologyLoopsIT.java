@@ -115,13 +115,13 @@ final class TopologyLoopsIT extends TopologyScene {
         };
     try (var watch =
         await()
-            // Until the kind is defined.
+            // The watch fails until the CRD exists.
             .ignoreExceptions()
             .until(() -> object("demo").watch(watcher), Objects::nonNull)) {
       create("demo", "no", "demo-0", "demo-1", "demo-2");
       awaitReady("demo");
     }
-    // Whoever has not written for 3 s writes before the next step.
+    // After 3 s without a status write, the loop writes before its next step.
     if (System.nanoTime() - began < Duration.ofSeconds(3).toNanos()) {
       assertThat(halfWay).as("between two steps").isEmpty();
     }

@@ -112,7 +112,7 @@ final class TopologyObjectsIT extends TopologyScene {
         "ClusterIP");
   }
 
-  /** Something that can own. */
+  /** Returns a Service that stands in for a UnitSet as an owner. */
   private Service unitSet(String name) {
     return new ServiceBuilder()
         .withNewMetadata()

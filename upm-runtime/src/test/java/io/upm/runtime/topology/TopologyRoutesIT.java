@@ -28,7 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** How clients are led to the nodes of a topology. */
+/** Tests how clients are routed to the nodes of a topology. */
 @Timeout(180)
 final class TopologyRoutesIT extends TopologyScene {
   @Test

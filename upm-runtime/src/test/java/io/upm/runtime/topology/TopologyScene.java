@@ -29,8 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The topology loops at work with a toy plugin, toy databases and a real API server, and what is
- * asked about them.
+ * Runs the topology loops with a toy plugin, toy databases and a real API server, and has helpers
+ * to inspect them.
  */
 abstract class TopologyScene {
   static final String DEFINITION = "toyreplications.upm.syntropycloud.io";
@@ -143,7 +143,7 @@ abstract class TopologyScene {
     edit(name, object -> object.getMetadata().getAnnotations().put(annotation, value));
   }
 
-  /** The loop may write status in between. */
+  /** Edits the object and retries on conflicts, because the loop may write the status meanwhile. */
   void edit(String name, Consumer<GenericKubernetesResource> change) {
     await()
         .ignoreExceptionsInstanceOf(KubernetesClientException.class)

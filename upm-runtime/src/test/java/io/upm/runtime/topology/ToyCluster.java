@@ -16,8 +16,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Toy databases behind one port of this machine; each question names the one that it is for. A
- * question is {@code user password node command}.
+ * Toy databases behind one local port. Each request names its database, and has the form
+ * {@code user password node command}.
  */
 final class ToyCluster implements AutoCloseable {
   private record Database(boolean writable, String following) {}
@@ -101,7 +101,7 @@ final class ToyCluster implements AutoCloseable {
         socket.getOutputStream().write((answer + "\n").getBytes(StandardCharsets.UTF_8));
       }
     } catch (IOException e) {
-      // The other side went away.
+      // The client has disconnected.
     }
   }
 

@@ -21,7 +21,7 @@ class WithdrawnPodsIT {
       api.phase("db-0", "Pending");
       awaitRunning(caches, api, false);
 
-      // Another container of it can't be started.
+      // The Pod stays Pending because another container can't start, but the engine is running.
       pod.subresource("status")
           .patch(
               """

@@ -15,8 +15,8 @@ import java.util.concurrent.CountDownLatch;
 import org.slf4j.LoggerFactory;
 
 /**
- * An engine that does what a plugin must not, once it serves: the version that it is asked about
- * says what. Goes on until the property {@value #END} is set.
+ * A plugin that misbehaves once it is active. The requested engine version selects how. It
+ * continues until the system property {@value #END} is set.
  */
 public final class RoguePlugin implements EnginePlugin {
   public static final String END = "upm.test.rogue.end";
@@ -54,7 +54,7 @@ public final class RoguePlugin implements EnginePlugin {
     }
   }
 
-  /** Two threads, two locks. */
+  /** Deadlocks two threads on two locks. */
   private static void deadlock() {
     var one = new Object();
     var other = new Object();

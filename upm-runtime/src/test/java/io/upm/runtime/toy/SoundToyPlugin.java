@@ -26,10 +26,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A toy without a flaw, for tests of what becomes of builds. Its zip says in {@code toy-majors}
- * which major versions it serves, in {@code toy-parameters} which parameters they have, each with
- * its default as {@code name=1}, in {@code toy-image} from where their images are, and in {@code
- * toy-fails} for which version it fails. It has a topology only if {@code toy-topologies} is there.
+ * A valid toy plugin for tests of the plugin lifecycle. Files in its zip configure it:
+ * {@code toy-majors} lists the major versions that it serves, {@code toy-parameters} their
+ * parameters with defaults, as {@code name=1}, {@code toy-image} the source of their images, and
+ * {@code toy-fails} the version for which it fails. It has a topology only if
+ * {@code toy-topologies} exists.
  */
 public final class SoundToyPlugin implements EnginePlugin {
   private final ToyPlugin toy = new ToyPlugin();

@@ -33,7 +33,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Keeps one toy database writable and the others following it. Promoting is done under an intent.
+ * Keeps one toy database writable and the others replicating from it. A promotion is recorded as an
+ * intent first.
  */
 public final class ToyManager implements TopologyManager<ToySpec, ToyManager.Observed> {
   private static final Duration LIMIT = Duration.ofSeconds(1);
@@ -43,9 +44,9 @@ public final class ToyManager implements TopologyManager<ToySpec, ToyManager.Obs
   public record State(boolean writable, String following, long position) {}
 
   /**
-   * What was observed.
+   * The observed state.
    *
-   * @param followed where the writes of each topology go that it follows, or why that isn't known
+   * @param followed the write endpoint of each followed topology, or the reason why it is unknown
    */
   public record Observed(Map<String, Reading<State>> nodes, Instant at, List<String> followed) {}
 

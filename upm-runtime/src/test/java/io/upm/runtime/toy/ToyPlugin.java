@@ -19,7 +19,7 @@ import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
 
-/** An engine for tests. Is put into a zip and loaded from there. */
+/** An engine for tests, which is packaged as a zip and loaded from it. */
 public final class ToyPlugin implements EnginePlugin {
   @Override
   public EngineDescriptor descriptor() {

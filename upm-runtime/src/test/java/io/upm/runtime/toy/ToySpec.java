@@ -7,9 +7,9 @@ import jakarta.validation.constraints.NotNull;
 import java.util.List;
 
 /**
- * Spec of the toy topology.
+ * The spec of the toy topology.
  *
- * @param misbehave how the manager is to fail, for tests
+ * @param misbehave selects how the manager fails
  */
 public record ToySpec(
     @NotBlank String secret,
@@ -17,6 +17,5 @@ public record ToySpec(
     List<@Valid ToyNode> replica,
     @JsonProperty(defaultValue = "ClusterIP") String serviceType,
     @JsonProperty(defaultValue = "no") String misbehave) {
-  /** A node. */
   public record ToyNode(@NotBlank String name, @NotBlank String host, int port) {}
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The runtime's own client, which must find there what an API server gives it. */
+/** Tests that the runtime's own client gets the responses that it expects from an API server. */
 class TrainingServerTest {
   private static final String NAMESPACE = "default";
   private static TrainingServer server;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A Pod was made with the agent of upm-agent:1. */
+/** Tests agent upgrades in a Pod that was created with the image upm-agent:1. */
 class AgentUpgradeTest {
   private static final String FIRST = "upm-agent:1";
   private static final String SECOND = "upm-agent:2";
@@ -190,7 +190,7 @@ class AgentUpgradeTest {
   private void add(EphemeralContainer container, @Nullable ContainerState state) {
     var pod = new PodBuilder(views.pod.orElseThrow());
     if (!pod.buildSpec().getEphemeralContainers().contains(container)) {
-      // Where a strategic merge patch puts it.
+      // A strategic merge patch inserts the container at the front.
       pod.editSpec().addToEphemeralContainers(0, container).endSpec();
     }
     if (state != null) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A Unit whose Pod is to be evicted, and takes the writes. */
+/** Tests a pending eviction of the primary's Pod. */
 class DelayedEvictionTest {
   private final UnitViews views =
       new UnitViews("metadata/labels={unit-operator/unitset.name: solo}");

@@ -48,7 +48,7 @@ class LostDataTest {
     assertThat(views.status().dataClaim()).isEqualTo("first");
   }
 
-  /** A local disk that was reset, or a PersistentVolume that was made anew under its claim. */
+  /** This happens when a local disk is reset, or the PVC's PersistentVolume is recreated. */
   @Test
   void waitsWhenTheDiskBelowThePvcIsAnother() {
     serveOn("first");
@@ -161,7 +161,7 @@ class LostDataTest {
     assertThat(views.status().dataClaim()).isNull();
   }
 
-  /** Somebody took the finalizer from the claim of a running Pod. */
+  /** Someone has removed the finalizer from the PVC of a running Pod. */
   @Test
   void doesNotTakeTheNextPvcForTheOneInUse() {
     serveOn("first");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What users say about what runs, and what they do to it by hand. */
+/** Tests the settings and manual interventions with which users control a running unit. */
 class MaintenanceTest {
   private static final String OTHER_IMAGE = "spec/template/spec/containers/0/image=acme:2.0.1";
 

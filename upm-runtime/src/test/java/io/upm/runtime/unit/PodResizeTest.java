@@ -218,7 +218,7 @@ class PodResizeTest {
                 .build());
   }
 
-  /** What the Pod asks for, and what its container has. */
+  /** Sets the resources in the Pod's spec, and the actual ones in its container status. */
   private void resources(String cpu, String memory, String actualCpu, String actualMemory) {
     Pod pod =
         new PodBuilder(views.pod.orElseThrow())
@@ -261,7 +261,7 @@ class PodResizeTest {
                 .build());
   }
 
-  /** The agent has made the configuration for the document as it is. */
+  /** The agent reports that it has rendered the configuration for the current document. */
   private void reports(boolean pendingRestart) {
     views.agentReports(pendingRestart, List.of(), List.of());
   }

@@ -102,7 +102,9 @@ class RestoreCallsTest {
     assertThat(made().getMetadata().getName()).isNotEqualTo(call.getMetadata().getName());
   }
 
-  /** With data in place it could run when the engine is stopped for something else. */
+  /**
+   * Otherwise the restore could run over existing data when the engine stops for another reason.
+   */
   @Test
   void oneThatHasNotBegunWhenThereAreDataNeverDoes() {
     GrpcCall call = made();

@@ -80,7 +80,7 @@ class UnitReportTest {
     assertThat(reason(status, "EngineRunning")).isEqualTo("Crashed");
   }
 
-  /** As one that runs a script for long: it is well, and may refuse its clients, too. */
+  /** An example is an engine that runs a long script: it is healthy, but may refuse clients too. */
   @Test
   void reportsTheErrorOfAReadyEngineThatCannotBeInspected() {
     var views = ready();

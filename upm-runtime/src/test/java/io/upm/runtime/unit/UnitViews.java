@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A Unit with its surroundings, a part at a time. */
+/** Builds the view of a Unit and its related objects, step by step. */
 public final class UnitViews {
   static final Instant NOW = Instant.parse("2026-11-21T12:00:00Z");
 
-  /** As a user writes it by hand. */
+  /** A Unit as a user would write it by hand. */
   public static final String BY_HAND =
       """
       apiVersion: upm.syntropycloud.io/v1alpha2
@@ -88,14 +88,14 @@ public final class UnitViews {
     return DecideUnit.decide(view());
   }
 
-  /** What was decided about the ConfigMap is there now. */
+  /** Decides, and stores the resulting ConfigMap. */
   public UnitDecision decideAndKeepDocument() {
     UnitDecision decision = decide();
     configMap = decision.configMap().or(() -> configMap);
     return decision;
   }
 
-  /** The Pod is made, has an address and is ready. */
+  /** Creates the Pod, and marks it as ready with an IP address. */
   public void runPod() {
     Pod made = ((UnitDecision.PodStep.Create) decideAndKeepDocument().pod()).pod();
     pod =
@@ -121,20 +121,22 @@ public final class UnitViews {
                 .build());
   }
 
-  /** The agent says that all is well. */
+  /** Makes the agent report a healthy engine. */
   void agentReports() {
     agent =
         Optional.of(
             new AgentView(true, NOW, "", Optional.of(report(AgentView.Process.RUNNING, true))));
   }
 
-  /** The agent says that all is well, but for the configuration for the document as it is. */
+  /**
+   * Makes the agent report a healthy engine and this configuration state for the current document.
+   */
   void agentReports(boolean pendingRestart, List<String> restartFor, List<String> drift) {
     long revision = report(AgentView.Process.RUNNING, true).revision();
     agentReports(new AgentView.Config("", pendingRestart, restartFor, "", revision, drift));
   }
 
-  /** The agent says that all is well, but for the configuration. */
+  /** Makes the agent report a healthy engine and this configuration state. */
   void agentReports(AgentView.Config config) {
     AgentView.Report report = report(AgentView.Process.RUNNING, true);
     agent =
@@ -157,7 +159,7 @@ public final class UnitViews {
                         report.accounts()))));
   }
 
-  /** The agent says that all is well, but for the passwords. */
+  /** Makes the agent report a healthy engine and this password state. */
   void agentReports(AgentView.Accounts accounts) {
     AgentView.Report report = report(AgentView.Process.RUNNING, true);
     agent =
@@ -180,7 +182,7 @@ public final class UnitViews {
                         accounts))));
   }
 
-  /** The agent says what its last look found. */
+  /** Makes the agent report this result of its last health check. */
   void agentReports(Health health) {
     AgentView.Report report = report(AgentView.Process.RUNNING, true);
     agent =
@@ -203,12 +205,12 @@ public final class UnitViews {
                         report.accounts()))));
   }
 
-  /** The agent says that all is well, and what it runs from. */
+  /** Makes the agent report a healthy engine and the installation that the agent runs from. */
   void agentReports(AgentView.Tree tree) {
     agentReports(Optional.of(tree), List.of());
   }
 
-  /** The agent says that all is well, but for the room on its volumes. */
+  /** Makes the agent report a healthy engine and these full volumes. */
   void agentReports(AgentView.FullVolume... full) {
     agentReports(Optional.empty(), List.of(full));
   }

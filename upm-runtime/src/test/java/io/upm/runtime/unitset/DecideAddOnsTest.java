@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Certificates and monitoring, which other products see to. */
+/** Tests the objects for certificates and monitoring, which other operators act on. */
 class DecideAddOnsTest {
   private static final String PROFILE =
       "spec/certificateProfile={rootSecret: root, organizations: [ACME]}";

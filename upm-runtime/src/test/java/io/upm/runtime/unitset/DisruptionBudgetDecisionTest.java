@@ -128,7 +128,7 @@ class DisruptionBudgetDecisionTest {
     assertThat(world.budgets).containsOnlyKeys("db-pdb", "mine");
   }
 
-  /** Kubernetes answers each eviction with no more than that it would violate the budget. */
+  /** Kubernetes' response to each eviction says only that it would violate the budget. */
   @ParameterizedTest
   @ValueSource(strings = {"spec/maxUnavailable=1", "spec/minAvailable=50%"})
   void saysThatABudgetOfTheUsersHoldsUpEachDrain(String share) {

@@ -8,7 +8,7 @@ import io.upm.spi.Problem;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the units have, and what was merely asked for. */
+/** Tests the difference between the units' actual state and what was only requested. */
 class ExistingUnitStateTest {
   @Test
   void saysThatAUnitIsConfiguredOtherwise() {

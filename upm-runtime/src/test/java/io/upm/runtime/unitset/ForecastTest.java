@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What is foretold is what then happens. */
+/** Tests that a forecast matches what then happens. */
 class ForecastTest {
   @Test
   void foretellsTheOrderInWhichUnitsGetAnotherVersion() {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Manifests for unit-operator, as they are. */
+/** Tests unmodified manifests that were written for unit-operator. */
 class LegacyLabelsTest {
   private static SetWorld labelled(SetWorld world, String mode) {
     var labels = new HashMap<>(world.set.getMetadata().getLabels());
@@ -51,7 +51,7 @@ class LegacyLabelsTest {
         .containsExactly("none");
   }
 
-  /** As one that an earlier build made, to which the label meant nothing. */
+  /** This simulates a set that was created by an older build, which ignored the label. */
   @Test
   void aSetThatRunsWithoutThatModeStaysSoAlsoWhenItGrows() {
     var world = new SetWorld();

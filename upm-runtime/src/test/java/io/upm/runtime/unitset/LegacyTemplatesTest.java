@@ -79,7 +79,7 @@ class LegacyTemplatesTest {
     assertThat(node(world, 1)).isEqualTo("ip-10-0-0-2");
   }
 
-  /** The Pod lost its node, and another one of its template can't be placed. */
+  /** The Pod has lost its node, and a new Pod from the same template can't be scheduled. */
   @Test
   void tellsTheLabelToAUnitWhoseNextPodFindsNoNode() {
     var world = new SetWorld(PINNED);

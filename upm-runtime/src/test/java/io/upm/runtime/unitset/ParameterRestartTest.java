@@ -119,7 +119,7 @@ class ParameterRestartTest {
         .toList();
   }
 
-  /** Names of those with another template. */
+  /** Returns the names of the units whose template has changed. */
   private static List<String> changed(SetWorld world, List<String> before) {
     List<String> now = templates(world);
     return IntStream.range(0, now.size())

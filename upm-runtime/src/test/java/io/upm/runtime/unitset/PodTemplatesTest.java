@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Fields of a set that end in Pods and Services as they are. */
+/** Tests the UnitSet fields that are passed to Pods and Services unchanged. */
 class PodTemplatesTest {
   @Test
   void placesUnits() {
@@ -52,7 +52,7 @@ class PodTemplatesTest {
         });
   }
 
-  /** A set that doesn't use a new field has the hash that it had before there was the field. */
+  /** A set that doesn't use a new field keeps the hash that it had before the field existed. */
   @ParameterizedTest
   @ValueSource(
       strings = {

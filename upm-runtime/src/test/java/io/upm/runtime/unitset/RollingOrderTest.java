@@ -21,8 +21,9 @@ class RollingOrderTest {
   }
 
   /**
-   * Units by ordinal: {@code o} outdated and serving, {@code O} outdated and away, {@code n} new
-   * and settled, {@code N} new and not ready, {@code s} new, stopped because its spec says so.
+   * Builds units by ordinal: {@code o} is outdated and serving, {@code O} outdated and unavailable,
+   * {@code n} updated and settled, {@code N} updated and not ready, {@code s} updated and stopped
+   * by its spec.
    */
   private static List<Candidate> units(String states) {
     var units = new ArrayList<Candidate>();
@@ -108,9 +109,9 @@ class RollingOrderTest {
 
   @Test
   void aRevertedSpecReachesTheBrokenUnitFirst() {
-    // db-2 got a bad template; with the spec reverted the others are as wanted and it is not.
+    // db-2 got a bad template. After the spec is reverted, it is the only outdated unit.
     assertThat(next(units("nnO"), ROLLING, source("db-0")).updateNow()).containsExactly(2);
-    // The same when it takes the writes.
+    // The same holds when the broken unit is the primary.
     assertThat(next(units("oOo"), ROLLING, source("db-1")).updateNow()).containsExactly(1);
   }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** How units go, and the one that takes writes above all. */
+/** Tests how units are removed, especially the primary. */
 class ScaleInTest {
   @Test
   void scalesInOneByOneFromTheHighestNumber() {

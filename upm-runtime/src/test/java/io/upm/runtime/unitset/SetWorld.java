@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** A UnitSet and its children, on which decisions are carried out as Kubernetes would. */
+/** A model of a UnitSet and its children, which applies decisions as Kubernetes would. */
 final class SetWorld {
   static final Instant NOW = Instant.parse("2026-11-21T12:00:00Z");
 
@@ -39,7 +39,7 @@ final class SetWorld {
   final Map<String, GenericKubernetesResource> addOns = new TreeMap<>();
   Set<AddOnKind> addOnKinds = Set.of();
 
-  /** Labels of nodes by their names. */
+  /** The hostname label of each node, by node name. */
   Map<String, String> hosts = Map.of();
 
   String domain = "cluster.local";
@@ -48,16 +48,16 @@ final class SetWorld {
   /** Units whose engines refuse the configuration that they are given. */
   final Set<String> refusing = new TreeSet<>();
 
-  /** Units a volume claim of which is being deleted. */
+  /** Units that have a PVC which is being deleted. */
   final Set<String> losing = new TreeSet<>();
 
   /**
-   * What the volumes of units hold, by the unit's name; empty while it has none. Nothing is known
-   * of others.
+   * The capacity of each unit's PVC, by unit name. An empty string means that the PVC is Pending.
+   * Units without an entry report no PVC.
    */
   final Map<String, String> volumes = new TreeMap<>();
 
-  /** Versions that units were made ready for, by their names. */
+  /** The version that each unit has been prepared for, by unit name. */
   final Map<String, String> prepared = new TreeMap<>();
 
   Instant now = NOW;
@@ -65,7 +65,7 @@ final class SetWorld {
   Set<String> encrypted = Set.of();
   Optional<TopologyState> topology = Optional.empty();
 
-  /** What the plugin answers to the question who can take over, and how often it was asked. */
+  /** The successor that the plugin proposes. {@link #asked} counts how often it was asked. */
   Optional<String> successor = Optional.empty();
 
   int asked;
@@ -120,7 +120,7 @@ final class SetWorld {
     return all;
   }
 
-  /** Decides and carries it out; Units stay as they are until {@link #settle}. */
+  /** Decides and applies the decision. The status of Units doesn't change until {@link #settle}. */
   SetDecision step() {
     ObservedSet view = view();
     SetDecision decision = DecideUnitSet.decide(view);
@@ -146,18 +146,18 @@ final class SetWorld {
     return decision;
   }
 
-  /** All Units become what their spec says, except the broken ones; those that go are gone. */
+  /** Converges all Units to their specs, except the broken ones, and removes terminating Units. */
   void settle() {
     units.values().removeIf(unit -> unit.getMetadata().getDeletionTimestamp() != null);
     units.values().forEach(unit -> unit.setStatus(status(unit)));
   }
 
-  /** One Unit becomes what its spec says. */
+  /** Converges one Unit to its spec. */
   void settle(int ordinal) {
     unit(ordinal).setStatus(status(unit(ordinal)));
   }
 
-  /** Until nothing is left to do: what a look finds as it was is all that the next one sees. */
+  /** Reconciles until a round changes nothing. Any later round would see the same state. */
   void run() {
     List<Object> before = List.of();
     for (int round = 0; round < 30 && !before.equals(state()); round++) {
@@ -167,7 +167,7 @@ final class SetWorld {
     }
   }
 
-  /** All that decisions depend on and time doesn't change. */
+  /** Returns all inputs of a decision that don't depend on time. */
   private List<Object> state() {
     return List.of(
         Optional.ofNullable(set.getStatus()),
@@ -208,7 +208,7 @@ final class SetWorld {
     units.put(name, wanted);
   }
 
-  /** Numbers and addresses that Kubernetes gave stay for as long as the type does. */
+  /** Applies a Service. It keeps its cluster IP and node ports as long as its type is unchanged. */
   private void apply(Service wanted) {
     Service live = services.put(wanted.getMetadata().getName(), wanted);
     if (live != null && Objects.equals(live.getSpec().getType(), wanted.getSpec().getType())) {
@@ -281,7 +281,7 @@ final class SetWorld {
                 size.isEmpty() ? "Pending" : "Bound"));
   }
 
-  /** The only parameter that takes a restart. */
+  /** Returns the value of the only parameter that needs a restart. */
   private static String buffer(Unit unit) {
     return String.valueOf(unit.getSpec().parameters().get("buffer"));
   }
@@ -321,7 +321,7 @@ final class SetWorld {
         .build();
   }
 
-  /** All units say from now on that they need a restart. */
+  /** Makes all units report that they need a restart. */
   void forgetWhatUnitsStartedWith() {
     startedWith.clear();
   }

@@ -5,7 +5,7 @@ import static io.upm.runtime.validation.BadSets.bad;
 import io.upm.runtime.validation.BadSets.Row;
 import java.util.stream.Stream;
 
-/** Mistakes about Services, Pods, certificates and monitoring. */
+/** Invalid specs for Services, Pods, certificates and monitoring. */
 final class BadExtras {
   private BadExtras() {}
 

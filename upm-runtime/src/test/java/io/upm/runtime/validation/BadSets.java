@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * UnitSets with one mistake each: what is changed in {@link io.upm.api.TestManifests#SET}, and what
- * is to be said about it. Judged by the rules alone, and by a real API server.
+ * UnitSets with one mistake each. A row has the change to {@link io.upm.api.TestManifests#SET} and
+ * the expected message. The rows are tested against the rules alone and against a real API server.
  */
 public final class BadSets {
   /**
    * One mistake.
    *
-   * @param changes as in {@link io.upm.api.TestManifests#set}
-   * @param field field that the sentence names
-   * @param value value that it names
-   * @param allowed part of what it says is allowed
+   * @param changes the changes, as in {@link io.upm.api.TestManifests#set}
+   * @param field the field that the message names
+   * @param value the value that the message names
+   * @param allowed a fragment of what the message says is allowed
    */
   public record Row(List<String> changes, String field, String value, String allowed) {
-    /** Whether only who sees Secrets or running units can tell. */
+    /** Returns whether detecting the mistake needs access to Secrets or running units. */
     public boolean isAboutSurroundings() {
       return isAboutUnits()
           || allowed.contains("doesn't exist")
@@ -44,7 +44,6 @@ public final class BadSets {
     return new Row(Arrays.asList(changes), field, value, allowed);
   }
 
-  /** All of them. */
   public static Stream<Row> all() {
     return Stream.of(
             badNamesAndNumbers(),

@@ -5,7 +5,7 @@ import static io.upm.runtime.validation.BadSets.bad;
 import io.upm.runtime.validation.BadSets.Row;
 import java.util.stream.Stream;
 
-/** Mistakes about volumes and Secrets. */
+/** Invalid specs for volumes and Secrets. */
 final class BadVolumes {
   private BadVolumes() {}
 

@@ -3,7 +3,7 @@ package io.upm.runtime.validation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** UnitSets that nothing is wrong with, though they come close. */
+/** Valid UnitSets that are close to being invalid. */
 public final class GoodSets {
   private GoodSets() {}
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each bad spec gets one sentence with field, value and what is allowed. */
+/** Tests that each invalid spec gets one message with the field, the value and what is allowed. */
 class SetRulesTest {
   private static final Map<String, Set<String>> SECRETS =
       Map.of(

@@ -24,7 +24,10 @@ class CredentialsTest {
         .doesNotContain("secret");
   }
 
-  /** Names as "docker login" and "kubectl create secret docker-registry" write them, and more. */
+  /**
+   * Covers the keys that "docker login" and "kubectl create secret docker-registry" write, and
+   * others.
+   */
   @ParameterizedTest
   @CsvSource({
     "https://index.docker.io/v1/, docker.io/acme/mysql",

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Against servers in this process. */
+/** Tests the fetchers against in-process servers. */
 class FetchersTest {
   private static final Fetcher.Progress UNTOLD = (bytes, of) -> {};
   private static final byte[] ZIP = "a zip".getBytes(StandardCharsets.UTF_8);
@@ -195,7 +195,7 @@ class FetchersTest {
     assertThat(tokens).hasValue(2);
   }
 
-  /** Takes each token once. */
+  /** Serves a path that accepts each token only once. */
   private void once(String path, String host, byte[] body) {
     http.createContext(
         path,

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** To a registry that keeps its blobs on another server. */
+/** Tests pushing to a registry that stores its blobs on another server. */
 class PluginPushTest {
   private static final URI ASKED = URI.create("https://r.test/v2/a/blobs/uploads/");
 
@@ -94,7 +94,7 @@ class PluginPushTest {
   @CsvSource({
     "/v2/a/blobs/uploads/1?x=y, https://r.test/v2/a/blobs/uploads/1?x=y",
     "https://store.test/1?signed=2, https://store.test/1?signed=2",
-    // A proxy ends TLS, and the registry doesn't know.
+    // A proxy terminates TLS, and the registry doesn't know that.
     "http://r.test/v2/a/blobs/uploads/1?x=y, https://r.test/v2/a/blobs/uploads/1?x=y"
   })
   void readsWhereToSend(String location, String where) throws IOException {

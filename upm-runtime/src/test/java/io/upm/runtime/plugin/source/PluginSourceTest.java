@@ -23,7 +23,9 @@ class PluginSourceTest {
     assertThat(oci("oci://r.example.com/a:x@" + digest).reference()).isEqualTo(digest);
   }
 
-  /** As for images: where it answers, and where official ones are. */
+  /**
+   * As for images, docker.io means registry-1.docker.io, and official names get the prefix library.
+   */
   @Test
   void asksDockerHubWhereItIs() {
     assertThat(oci("oci://docker.io/acme/mysql").host()).isEqualTo("registry-1.docker.io");

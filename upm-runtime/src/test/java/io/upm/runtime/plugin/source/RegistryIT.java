@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Artifacts of a real registry. */
+/** Tests fetching artifacts from a real registry. */
 class RegistryIT {
   private static final byte[] ZIP = "a zip".repeat(100_000).getBytes(StandardCharsets.UTF_8);
   private static final byte[] SIGNATURE = {1, 2, 3};

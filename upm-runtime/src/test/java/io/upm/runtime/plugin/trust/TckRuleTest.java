@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Builds and what was proven of them. */
+/** Tests the rule that checks a plugin build against its TCK results. */
 class TckRuleTest {
   private static final Set<Capability> ALL = EnumSet.allOf(Capability.class);
   private static final Set<Capability> LEAST = EnumSet.of(Capability.CONFIG, Capability.LIFECYCLE);

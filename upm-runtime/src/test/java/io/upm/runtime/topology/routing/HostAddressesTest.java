@@ -21,7 +21,7 @@ class HostAddressesTest {
     assertThat(found(BOTH.subList(1, 2), List.of())).containsExactly("2001:db8::7");
   }
 
-  /** Whoever looks at the Service's slices sees why it leads nowhere. */
+  /** The Service's EndpointSlices then show why it has no usable endpoint. */
   @Test
   void areThereEvenWhenTheServiceCannotUseThem() throws InterruptedException {
     assertThat(found(BOTH.subList(0, 1), List.of("IPv6"))).containsExactly("192.0.2.7");

@@ -26,7 +26,7 @@ final class RoutePlanTest {
   private static final Labels LABELS = new Labels("toy", "demo");
   private static final List<String> PODS = List.of("demo-0", "demo-1", "demo-2");
 
-  /** What a node can be found as; null stands for "could not be read". */
+  /** The possible observations of a node; null means that it could not be read. */
   private static final List<@Nullable Optional<Route>> FOUND = new ArrayList<>();
 
   private static final List<Optional<Route>> HAD =
@@ -37,7 +37,7 @@ final class RoutePlanTest {
     FOUND.add(null);
   }
 
-  /** Every way in which three Pods can be labelled, against every way they can be found. */
+  /** Checks every labelling of three Pods against every combination of observations. */
   @Test
   void writesNeverLeadToTwoPodsUnlessBothWereSeenToTakeThem() {
     int cases = 0;
@@ -54,7 +54,7 @@ final class RoutePlanTest {
   }
 
   /**
-   * @param source the one that is remembered as taking writes
+   * @param source the Pod that is recorded as the primary
    */
   private static void check(int had, int found, Optional<String> source) {
     var pods = new TreeMap<String, Map<String, String>>();

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The whole Pod, byte for byte: {@code -Dupm.golden.update=true} writes it anew. */
+/** Compares the whole Pod with a golden file. {@code -Dupm.golden.update=true} regenerates it. */
 class PodObjectsTest {
   private static final Path GOLDEN = Path.of("src/test/resources/golden");
   private static final String OS = "kubernetes.io/os";
