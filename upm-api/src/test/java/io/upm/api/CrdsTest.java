@@ -28,8 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The CRDs in {@code /crds} are what the types say. {@code -Dupm.crds.update=true} writes them
- * anew.
+ * Checks that the CRDs in {@code /crds} match the Java types. {@code -Dupm.crds.update=true}
+ * regenerates them.
  */
 class CrdsTest {
   private static final Path CRDS = Path.of("..", "crds");
@@ -41,8 +41,8 @@ class CrdsTest {
           .build();
 
   /**
-   * Kubernetes' own types are described by Kubernetes: their fields say under which path {@code
-   * kubectl explain} has them.
+   * Kubernetes documents its own types. This maps each field of such a type to its path in
+   * {@code kubectl explain}.
    */
   private static final Map<String, String> FOREIGN =
       Map.of(
@@ -65,7 +65,7 @@ class CrdsTest {
           "spec.volumeClaimTemplates.spec",
           "persistentvolumeclaim.spec");
 
-  /** Lists whose items have a name: each name is there once, and several appliers can share one. */
+  /** Lists with map keys: each key is unique, and several field managers can share such a list. */
   private static final Map<String, List<String>> KEYED =
       Map.of(
           "storages", List.of("name"),
@@ -156,7 +156,7 @@ class CrdsTest {
     return crd.path("spec").path("versions").path(0).path("schema").path("openAPIV3Schema");
   }
 
-  /** The generator's result, with columns in the order in which they are declared. */
+  /** Returns the generated CRD, with the printer columns in declaration order. */
   private static ObjectNode crd(Class<? extends HasMetadata> kind) throws IOException {
     var output = new Output();
     new CRDGenerator().withOutput(output).customResourceClasses(List.of(kind)).generate();
@@ -229,7 +229,7 @@ class CrdsTest {
         : schema.path("properties");
   }
 
-  /** Keeps what the generator writes. */
+  /** Collects the generator's output in memory. */
   private static final class Output implements CRDGenerator.CRDOutput<OutputStream> {
     private final Map<String, ByteArrayOutputStream> files = new TreeMap<>();
 

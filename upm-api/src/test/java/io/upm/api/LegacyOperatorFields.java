@@ -7,9 +7,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 
 /**
- * Fields by which unit-operator has what UPM has by others. It may still be at work when UPM's
- * definitions replace its own: without these the API server would hide them from it, and it would
- * make Pods without volumes.
+ * Keeps the fields of unit-operator that UPM has replaced with others. unit-operator may still be
+ * running when UPM's CRDs replace its own. Without these fields, the API server would prune them,
+ * and unit-operator would create Pods without volumes.
  */
 final class LegacyOperatorFields {
   private static final String PROPERTIES = "properties";
@@ -18,7 +18,7 @@ final class LegacyOperatorFields {
   private LegacyOperatorFields() {}
 
   /**
-   * @param properties those of the kind's schema
+   * @param properties the properties of the CRD's schema
    */
   static void keep(Class<? extends HasMetadata> kind, JsonNode properties) {
     if (kind == UnitSet.class) {
@@ -53,7 +53,7 @@ final class LegacyOperatorFields {
     return ((ObjectNode) schema).put(OPEN, true);
   }
 
-  /** Metadata without a field around them. */
+  /** Adds name, labels and annotations directly to the schema, not under {@code metadata}. */
   private static void beside(ObjectNode schema) {
     ObjectNode fields = (ObjectNode) schema.path(PROPERTIES);
     fields.set("name", field("string", "name"));

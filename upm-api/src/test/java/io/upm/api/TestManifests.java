@@ -10,13 +10,13 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Objects out of YAML, with changes. */
+/** Builds objects from YAML, with optional changes. */
 public final class TestManifests {
   public static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
   private static final YAMLMapper YAML = new YAMLMapper();
   private static final Map<String, JsonNode> READ = new ConcurrentHashMap<>();
 
-  /** A set that can be carried out. */
+  /** A valid UnitSet. */
   public static final String SET =
       """
       apiVersion: upm.syntropycloud.io/v1alpha2
@@ -45,7 +45,8 @@ public final class TestManifests {
   private TestManifests() {}
 
   /**
-   * The set with changes, each as {@code path=JSON}; the path with slashes, {@code path=} removes.
+   * Returns the UnitSet with changes. Each change is {@code path=JSON} with a slash-separated path;
+   * {@code path=} removes the field.
    */
   public static UnitSet set(String... changes) {
     return SERIALIZATION.convertValue(tree(SET, changes), UnitSet.class);
@@ -72,7 +73,9 @@ public final class TestManifests {
     }
   }
 
-  /** A copy, which may be changed; properties ask for the same few texts thousands of times. */
+  /**
+   * Returns a mutable copy from a cache: property tests read the same few texts thousands of times.
+   */
   private static JsonNode read(String yaml) throws IOException {
     JsonNode known = READ.get(yaml);
     if (known == null) {

@@ -11,8 +11,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
 /**
- * The reference of the command line tool is what the tool says itself; {@code
- * -Dupm.docs.update=true} writes it anew.
+ * Checks that the CLI reference matches the tool's own help. {@code -Dupm.docs.update=true}
+ * regenerates it.
  */
 class CliReferenceTest {
   private static final Path PAGE = Path.of("..", "docs", "reference", "cli.md");

@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Expected output in files; {@code -Dupm.golden.update=true} writes them anew. */
+/** Compares output with golden files. {@code -Dupm.golden.update=true} regenerates them. */
 public final class Golden {
   private static final Path FOLDER = Path.of("src/test/resources/cli");
 

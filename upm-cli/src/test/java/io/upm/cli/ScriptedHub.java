@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * An HTTP server with prepared answers, for the faults and races that a real hub can't be told to
- * have.
+ * An HTTP server with scripted responses, for faults and races that can't be triggered in a real
+ * hub.
  */
 public final class ScriptedHub implements AutoCloseable {
-  /** The status of an answer that closes the connection instead. */
+  /** A pseudo status that closes the connection instead of responding. */
   public static final int CUT = 0;
 
   /** A request that has arrived. Its target has the path below /api/v1, and the query. */
@@ -52,7 +52,7 @@ public final class ScriptedHub implements AutoCloseable {
     return "http://127.0.0.1:" + port();
   }
 
-  /** Returns a user whose variables have this hub and a token. */
+  /** Returns a user whose environment variables point to this hub and a token. */
   public ScriptedUser user(Path home) throws IOException {
     return new ScriptedUser(home)
         .set("UPM_HUB_URL", url())

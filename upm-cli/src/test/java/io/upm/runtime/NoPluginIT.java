@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** A runtime without a single plugin: it is a runtime, and says what it lacks. */
+/** Tests that a runtime without plugins runs, and reports what is missing. */
 @Timeout(180)
 @Tag("side-by-side")
 class NoPluginIT {
@@ -119,7 +119,7 @@ class NoPluginIT {
     }
   }
 
-  /** A process of its own, as in its image, with nothing in the folder of plugins. */
+  /** Starts the runtime as a separate process, as in its image, with an empty plugin folder. */
   private Process start() throws IOException {
     var builder =
         new ProcessBuilder(

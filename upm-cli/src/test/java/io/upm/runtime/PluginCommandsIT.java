@@ -113,7 +113,7 @@ class PluginCommandsIT extends TwoVersions {
     followsThePlan("1.2.0");
   }
 
-  /** A version of the toy with these parameters, and images from there. */
+  /** Writes a version of the toy plugin with the given parameters and image. */
   private void plannable(String version, String parameters, String image) throws IOException {
     ToyZip.sound(scene.id(), version, "1 2")
         .with("classes/toy-parameters", parameters)

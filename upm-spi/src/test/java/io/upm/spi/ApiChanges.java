@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** What a plugin that was built against an older SPI would trip over. */
+/** Finds the API changes that would break a plugin built against an older SPI. */
 final class ApiChanges {
-  /** Plugins call these and never implement them, so they may grow. */
+  /** Plugins call these interfaces and never implement them, so methods may be added. */
   private static final Set<String> IMPLEMENTED_BY_THE_HOST =
       Set.of(
           "io.upm.spi.RuntimeContext",
@@ -37,7 +37,7 @@ final class ApiChanges {
 
   private ApiChanges() {}
 
-  /** Each change that breaks a plugin, binary or when it is compiled again; one line for each. */
+  /** Returns one line for each change that breaks binary or source compatibility. */
   static List<String> breaking(JApiCmpArchive older, JApiCmpArchive newer) {
     Options options = Options.newDefault();
     options.setIgnoreMissingClasses(true);
@@ -76,7 +76,7 @@ final class ApiChanges {
     for (JApiCompatibilityChange change : part.getCompatibilityChanges()) {
       boolean breaks = !change.isBinaryCompatible() || !change.isSourceCompatible();
       boolean growth = GROWTH.contains(change.getType()) && IMPLEMENTED_BY_THE_HOST.contains(type);
-      // A plugin's own method goes before the default, so nothing changes for it.
+      // A plugin's own method overrides the new default, so nothing changes for the plugin.
       boolean eased = change.getType() == JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT;
       if (breaks && !growth && !eased) {
         found.add("%s%s: %s".formatted(type, member, change.getType()));

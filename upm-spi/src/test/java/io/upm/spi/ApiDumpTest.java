@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * The public surface of the SPI, line by line, is checked in as {@code api/upm-spi.api}. A change
- * of it is a decision: run the tests with {@code -Dupm.api.update=true} and let the review see the
- * difference.
+ * Compares the SPI's public API with the checked-in {@code api/upm-spi.api}. A change must be
+ * deliberate: run the tests with {@code -Dupm.api.update=true}, so that the diff shows up in
+ * review.
  */
 class ApiDumpTest {
   private static final Path DUMP = Path.of("api", "upm-spi.api");

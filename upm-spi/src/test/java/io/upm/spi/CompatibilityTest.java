@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A plugin that was built against a supported older SPI works with this one. The older ones lie in
- * {@code api/} as they were released; {@code docs/plugins/spi-compatibility.md} has the rules.
+ * Checks that a plugin built against a supported older SPI works with this one. The released jars
+ * are in {@code api/}, and {@code docs/plugins/spi-compatibility.md} has the rules.
  */
 class CompatibilityTest {
   private static final Path BASELINES = Path.of("api");
@@ -116,7 +116,9 @@ class CompatibilityTest {
             "public enum Impact { A, B }", "public enum Impact { A }", "Impact#B: FIELD_REMOVED"));
   }
 
-  /** Before 1.0 each minor version may break, after it each major one. */
+  /**
+   * Before 1.0, each minor version may break compatibility. From 1.0 on, only a major version may.
+   */
   private static String compatibleSeries(String version) {
     String[] numbers = version.split("\\.");
     return numbers[0].equals("0") ? "0." + numbers[1] : numbers[0];
@@ -130,7 +132,7 @@ class CompatibilityTest {
     return new JApiCmpArchive(jar.toFile(), version);
   }
 
-  /** A class of the SPI's package, of one source. */
+  /** Compiles one source into a class in the SPI's package. */
   private Path compiled(String name, String source) throws IOException {
     Path classes = Files.createDirectories(directory.resolve(name + "-classes"));
     String type = source.replaceAll("public (interface|record|enum) (\\w+).*", "$2");

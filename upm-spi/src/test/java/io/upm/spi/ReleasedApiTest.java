@@ -10,14 +10,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The last builds of SPI 0.1.0 had much more than its first jar, and plugins were built on them.
+ * Checks the API of the last SPI 0.1.0 builds. It was much larger than that of the first jar, and
+ * plugins were built against it.
  */
 class ReleasedApiTest {
   @Test
   void allThatWasReleasedIsStillThere() throws IOException {
     List<String> today = Files.readAllLines(Path.of("api", "upm-spi.api"));
     var kept = new HashSet<>(today);
-    // A method may have got a default since.
+    // An abstract method may have become a default method since then.
     today.forEach(line -> kept.add(line.replace(") public ", ") public abstract ")));
 
     assertThat(Files.readAllLines(Path.of("api", "released.api")))

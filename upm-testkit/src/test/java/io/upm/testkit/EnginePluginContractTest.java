@@ -26,7 +26,7 @@ import org.junit.platform.engine.UniqueId;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
-/** A plugin that keeps the contract passes, and each flaw is found by the test that is about it. */
+/** Tests that a conforming plugin passes, and that each flaw fails the matching contract test. */
 class EnginePluginContractTest {
   private static final Set<String> TESTS = Set.of("method", "test-factory");
 

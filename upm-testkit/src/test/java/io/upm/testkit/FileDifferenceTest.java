@@ -6,7 +6,9 @@ import io.upm.spi.config.ConfigFile;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What an author reads whose configuration isn't the same everywhere. */
+/**
+ * Tests the message that a plugin author gets when the rendered configuration isn't reproducible.
+ */
 class FileDifferenceTest {
   private static final ConfigFile USERS = new ConfigFile("users", "a\n", true);
 

@@ -28,17 +28,17 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
 /**
- * A plugin that was compiled against the oldest supported SPI, as it was released, keeps the
- * contract of this one, and is loaded and unloaded by this host.
+ * Tests that a plugin compiled against the oldest supported SPI release passes the current
+ * contract, and that the current host loads and unloads it.
  */
 class OldestPluginTest {
   private static final Path SOURCES =
       Path.of("src", "test", "java", "io", "upm", "testkit", "paper");
   private static final Path RELEASED = Path.of("..", "upm-spi", "api");
 
-  /** The contract with a plugin of an older SPI; no test by its name. */
+  /** Runs the contract on a plugin for an older SPI. Its name keeps it out of test discovery. */
   static class OlderContract extends EnginePluginContract {
-    @SuppressWarnings("NullAway.Init") // by the test
+    @SuppressWarnings("NullAway.Init") // set by the test
     private static Class<?> subject;
 
     @Override
@@ -79,7 +79,7 @@ class OldestPluginTest {
     }
   }
 
-  /** With nothing of the SPI on the class path but its oldest supported version. */
+  /** Compiles the plugin with only the oldest supported version of the SPI on the class path. */
   private static Path compile(Path into) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     String classPath =
@@ -102,7 +102,9 @@ class OldestPluginTest {
     return into;
   }
 
-  /** Baselines of versions that are not supported any more are removed from there. */
+  /**
+   * Returns the oldest baseline jar. The jars of unsupported versions are removed from the folder.
+   */
   private static Path oldest() throws IOException {
     try (var files = Files.list(RELEASED)) {
       return files
@@ -131,7 +133,7 @@ class OldestPluginTest {
     return directory.toUri().toURL();
   }
 
-  /** All but the engine that is to come from elsewhere. */
+  /** Loads everything except the paper engine, which must come from another class loader. */
   private static final class WithoutPaper extends ClassLoader {
     WithoutPaper() {
       super(OldestPluginTest.class.getClassLoader());

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The contract with whatever plugin a test wants to try it on; no test by its name. */
+/** Runs the contract on a plugin that a test supplies. Its name keeps it out of test discovery. */
 class PaperContract extends EnginePluginContract {
   static final String MANIFEST =
       """

@@ -22,9 +22,9 @@ final class PaperZip {
   }
 
   /**
-   * With the engine's classes from another folder than the tests' own.
+   * Writes the zip with engine classes from a folder other than the tests' own.
    *
-   * @param classes the folder that their packages begin in
+   * @param classes the root folder of their packages
    */
   static Path write(Path directory, Path classes, String crd) throws IOException {
     Path zip = directory.resolve("paper.zip");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** What the contract writes down, and what a zip with it is taken for. */
+/** Tests the report that the contract writes, and how a zip with that report is assessed. */
 class TckReportTest {
   @TempDir private Path directory;
 

@@ -26,7 +26,7 @@ public final class Snapshots {
     return of("set.yaml", List.of("unit-1.yaml", "unit-0.yaml"), List.of("topology.yaml"));
   }
 
-  /** Ready, while the engine of one unit warns of a setting. */
+  /** Returns a ready set in which one unit's engine warns about a setting. */
   public static Snapshot withEngineWarning() {
     return of("set.yaml", List.of("unit-1.yaml", "unit-0-warns.yaml"), List.of("topology.yaml"));
   }
@@ -65,7 +65,7 @@ public final class Snapshots {
         RelatedObjects.NONE);
   }
 
-  /** The healthy one, with a user that waits and calls in all phases. */
+  /** Returns the healthy set, with a waiting DatabaseUser and calls in all phases. */
   public static Snapshot attached() {
     Snapshot healthy = healthy();
     return new Snapshot(
@@ -96,7 +96,7 @@ public final class Snapshots {
         RelatedObjects.NONE);
   }
 
-  /** The same, with warnings about Pods that haven't started. */
+  /** Returns the snapshot with warnings about Pods that haven't started. */
   public static Snapshot warned(Snapshot snapshot, Map<String, String> warnings) {
     return new Snapshot(
         snapshot.set(),

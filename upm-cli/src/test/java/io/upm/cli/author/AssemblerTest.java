@@ -196,7 +196,7 @@ class AssemblerTest {
     return plugin(id, version, "first");
   }
 
-  /** As much of a plugin as can be told apart from none without loading it. */
+  /** Writes the minimal zip that passes for a plugin until it is loaded, and returns its digest. */
   private String plugin(String id, String version, String content) throws IOException {
     Path zip = work.resolve(id + ".zip");
     try (var out = new ZipOutputStream(Files.newOutputStream(zip))) {
@@ -231,7 +231,7 @@ class AssemblerTest {
     return Files.readAllBytes(oci.resolve("blobs").resolve(digest.replace(':', '/')));
   }
 
-  /** Every file below, with its bytes. */
+  /** Returns the hex content of every file under the folder, by relative path. */
   private static Map<String, String> contents(Path folder) throws IOException {
     var contents = new TreeMap<String, String>();
     try (var files = Files.walk(folder)) {

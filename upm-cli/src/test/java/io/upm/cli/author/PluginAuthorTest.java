@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** What authors of plugins do, as far as it needs neither Maven nor a registry. */
+/** Tests the commands for plugin authors that need neither Maven nor a registry. */
 class PluginAuthorTest {
   private static final List<String> UNKNOWN =
       List.of("${artifactId}", "${groupId}", "${package}", "${version}", "${upmVersion}");
@@ -162,7 +162,7 @@ class PluginAuthorTest {
     assertThat(directory.resolve("pom.xml")).content().contains("<url>${upm.repository}</url>");
   }
 
-  /** What an earlier version left in target is not this build's. */
+  /** A zip that an earlier version left in target must not be mistaken for this build's output. */
   @Test
   void aRaisedVersionIsBuiltNextToThePreviousOne() throws IOException {
     Path project = project("1.0.0");
@@ -192,7 +192,7 @@ class PluginAuthorTest {
     assertThat(err.toString()).contains("has no pom.xml");
   }
 
-  /** One whose Maven only copies a zip of that version. */
+  /** Creates a project whose Maven wrapper only copies a zip of the given version. */
   private Path project(String version) throws IOException {
     Path project = Files.createDirectories(directory.resolve("made"));
     ToyZip.sound("toy", version, "1 2").write(project.resolve("made.zip"));

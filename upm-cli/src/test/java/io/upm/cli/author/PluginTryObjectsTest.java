@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code upm plugin try} makes of a project's example, and when it gives up on it. */
+/**
+ * Tests the objects that {@code upm plugin try} derives from a project's example, and when it gives
+ * up.
+ */
 class PluginTryObjectsTest {
   private static final String SET =
       """

@@ -12,7 +12,7 @@ import io.upm.view.status.StatusAssembly;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** From a snapshot of the cluster to what {@code upm status} prints. */
+/** Tests what {@code upm status} prints for a snapshot of the cluster. */
 class StatusOutputTest {
   @Test
   void independentUnitsAreAWarningAndNoTrouble() {

@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The texts for the hub's replies. */
+/** Tests how the hub's replies are rendered as text. */
 class HubTextTest {
   private static final StatusText.Options OPTIONS =
       new StatusText.Options(/* wide= */ false, Style.PLAIN, Instant.parse("2027-03-01T10:00:00Z"));

@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is shown of a topology, and the changes that the tool makes to one. */
+/** Tests how a topology is displayed, and the changes that the tool makes to it. */
 class TopologyTextTest {
   private static final Instant NOW = Instant.parse("2026-11-21T12:00:00Z");
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Parameters and times, as people type them. */
+/** Tests the parsing of parameters and times that users type. */
 class TicketInputTest {
   private static final String WORKFLOW =
       """

@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What is kept of a switchover, and the commands around it, on a real API server. */
+/** Tests the record of a switchover and the related commands on a real API server. */
 @Timeout(180)
 final class FailoverRecordsIT extends TopologyScene {
-  /** What a command said, and its exit code at the end. */
+  /** Runs a command, and returns its output followed by its exit code. */
   private String upm(String... arguments) {
     var said = new StringWriter();
     var writer = new PrintWriter(said, true);

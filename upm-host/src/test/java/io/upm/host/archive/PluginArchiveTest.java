@@ -252,7 +252,7 @@ class PluginArchiveTest {
         .hasMessage(sentence);
   }
 
-  /** Where the zip's directory speaks of an entry. */
+  /** Returns the offset of an entry's header in the zip's central directory. */
   private static int directoryEntry(Path zip, String name) throws IOException {
     String text = Files.readString(zip, StandardCharsets.ISO_8859_1);
     return text.lastIndexOf(name) - 46;

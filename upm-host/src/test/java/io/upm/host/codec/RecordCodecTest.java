@@ -117,7 +117,7 @@ class RecordCodecTest {
     assertThat(codec.read(Spec.class, codec.writeMap(spec), "spec").problems()).isEmpty();
   }
 
-  /** Numbers and booleans in quotes, and words of an enumeration, mean one thing only. */
+  /** Quoted numbers and booleans are unambiguous, and so are enum values in any case. */
   @Test
   void takesValuesWithAndWithoutQuotesAndWordsInAnyCase() {
     Spec spec =
@@ -138,7 +138,7 @@ class RecordCodecTest {
   }
 
   /**
-   * Agents of earlier builds take each value in one form, and may not know fields with defaults.
+   * Older agents accept each value in only one form, and may not know fields that have defaults.
    */
   @Test
   void writesWhatWasGivenAsTheFieldsHaveIt() {
@@ -183,7 +183,7 @@ class RecordCodecTest {
         "{mode: 'rpl_async', source: {host: 'a', port: 99999999999}} | spec.source.port: \"99999999999\" is not allowed: a whole number, at least 1, at most 65535",
         "{mode: 'rpl_async', source: {host: 'a', port: '66000'}} | spec.source.port: \"66000\" is not allowed: a whole number, at least 1, at most 65535",
         "{mode: 'rpl_async', source: {host: 5.10}} | spec.source.host: \"5.1\" is not allowed: text, not empty, a DNS name; put it in quotes",
-        // What YAML makes of 2024_01, and of the name no.
+        // YAML parses 2024_01 as a number, and the name "no" as a boolean.
         "{mode: 'rpl_async', source: {host: 'a'}, tags: [202401]} | spec.tags[0]: \"202401\" is not allowed: text, not empty; put it in quotes",
         "{mode: 'rpl_async', source: {host: false}} | spec.source.host: \"false\" is not allowed: text, not empty, a DNS name; put it in quotes",
         "{mode: 'rpl_async', source: {host: 'a', port: 1.5}} | spec.source.port: \"1.5\" is not allowed: a whole number, at least 1, at most 65535",
@@ -257,7 +257,7 @@ class RecordCodecTest {
     return codec.read(Spec.class, json(tree), "spec");
   }
 
-  /** JSON without the quotes that make it hard to read. */
+  /** Parses JSON with single quotes and unquoted keys, which is easier to read in a test. */
   private static JsonNode json(String text) {
     try {
       return JSON.readTree(text.replace('\'', '"').replaceAll("([{,]\\s*)(\\w+):", "$1\"$2\":"));

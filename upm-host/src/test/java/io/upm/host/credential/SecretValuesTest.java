@@ -55,7 +55,7 @@ class SecretValuesTest {
         .isEqualTo(password);
   }
 
-  /** Made with openssl enc -aes-256-ctr, to be sure that it is not only our own idea of it. */
+  /** The ciphertext comes from openssl enc -aes-256-ctr, an independent implementation. */
   @Test
   void readsWhatOpensslWrote() {
     byte[] vector = new byte[16];

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a plugin does stays its own, in a host that it shares with others. */
+/** Tests that a misbehaving plugin doesn't affect other plugins in the same host. */
 @Timeout(120)
 class ContainmentTest {
   private static final String END = "sample.hostile.end";
@@ -70,7 +70,7 @@ class ContainmentTest {
     for (int i = 0; i < 2 * Runtime.getRuntime().availableProcessors() + 4; i++) {
       stuck.add(callers.submit(() -> ask(hostile, version)));
     }
-    // On common processors none of these would ever come back.
+    // If the plugins shared their carrier threads, none of these calls would return.
     for (int i = 0; i < 20; i++) {
       assertThat(callers.submit(() -> ask(sound, 1)).get(60, TimeUnit.SECONDS)).isNotNull();
     }
@@ -123,7 +123,7 @@ class ContainmentTest {
     PrintStream before = System.out;
     System.setOut(PluginOutput.limited(counting(written)));
     try {
-      // However slow the console is.
+      // The long timeout allows for a slow console.
       hostile.within("a flood of log", Duration.ofSeconds(60), () -> ask(hostile, 16));
       assertThat(written.get()).isPositive().isLessThan(2 << 20);
       long sofar = written.get();

@@ -8,12 +8,11 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class LoaderReferenceTest {
-  /** Stands for a plugin's record with a component of the plugin's own. */
+  /** Stands in for a plugin's record whose component type also belongs to the plugin. */
   public record Whole(Part part) {
-    /** Its component. */
     public record Part(int number) {}
 
-    /** Has Java make its methods. */
+    /** Makes the JVM bootstrap the record's {@code equals} and {@code hashCode}. */
     public static boolean use() {
       var one = new Whole(new Part(1));
       var other = new Whole(new Part(1));

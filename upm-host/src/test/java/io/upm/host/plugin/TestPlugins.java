@@ -26,7 +26,7 @@ import javax.tools.ToolProvider;
 import org.slf4j.Logger;
 
 /**
- * Zips of plugins, compiled when a test asks for them, so that no class of theirs is on our class
+ * Builds plugin zips. They are compiled on demand, so that their classes aren't on the test class
  * path.
  */
 public final class TestPlugins {
@@ -37,7 +37,7 @@ public final class TestPlugins {
 
   private final SortedMap<String, byte[]> entries = new TreeMap<>();
 
-  /** A plugin that is as it should be; {@code sample.Sample} says what it can do. */
+  /** Returns a valid plugin. Its behavior is defined in {@code sample.Sample}. */
   public static TestPlugins sample(String version) {
     return new TestPlugins()
         .properties("sample", version, ">=0.1.0 & <0.2.0")
@@ -79,7 +79,7 @@ public final class TestPlugins {
     return this;
   }
 
-  /** Compiles sources by class name into {@code classes/}. */
+  /** Compiles the sources, keyed by class name, into {@code classes/}. */
   public TestPlugins classes(Map<String, String> sources) {
     COMPILED
         .computeIfAbsent(sources, TestPlugins::compile)
@@ -104,7 +104,7 @@ public final class TestPlugins {
     return bytes.toByteArray();
   }
 
-  /** Class files by path. */
+  /** Compiles the sources, and returns the class files by path. */
   public static Map<String, byte[]> compile(Map<String, String> sources) {
     try {
       Path output = Files.createTempDirectory("upm-test-classes");

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nothing of a plugin is left once it is unloaded, whatever it was asked and however it failed. */
+/** Tests that an unloaded plugin leaves nothing behind, however it was called or has failed. */
 class UnloadTest {
   private static final int CYCLES = 50;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TopologyCrdTest {
-  /** What structural schemas of custom resources must not have. */
+  /** The keywords that the structural schema of a CRD must not contain. */
   private static final Set<String> FORBIDDEN =
       Set.of("$ref", "$defs", "definitions", "uniqueItems", "const", "$schema", "allOf", "anyOf");
 

@@ -46,7 +46,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Plugins with one flaw each, by the name of the contract's test that has to find it. */
+/** Plugins with one flaw each, keyed by the name of the contract test that must detect it. */
 public final class Flaws {
   private Flaws() {}
 
@@ -95,7 +95,7 @@ public final class Flaws {
         Map.entry("startsNoThread", List.of(Busy::new)));
   }
 
-  /** Gives databases, and has nothing that removes them. */
+  /** Provisions databases, but has no action that drops them. */
   public static final class Careless extends Paper {
     /**
      * Parameters of the action.
@@ -141,7 +141,7 @@ public final class Flaws {
     }
   }
 
-  /** Names an image that is not one. */
+  /** Has an invalid image template. */
   public static final class NoImage extends Paper {
     @Override
     public EngineDescriptor descriptor() {
@@ -153,7 +153,7 @@ public final class Flaws {
     }
   }
 
-  /** Has nowhere to put its data. */
+  /** Declares no data volume. */
   public static final class NoVolume extends Paper {
     @Override
     public EngineDescriptor descriptor() {
@@ -164,7 +164,7 @@ public final class Flaws {
     }
   }
 
-  /** A default out of its range. */
+  /** Has a default that is outside the parameter's range. */
   public static final class WrongDefault extends Paper {
     @Override
     public ParameterCatalog parameters(EngineVersion version) {
@@ -185,7 +185,7 @@ public final class Flaws {
     }
   }
 
-  /** Writes numbers as they are written where it runs. */
+  /** Formats numbers in the default locale. */
   public static final class Local extends Paper {
     @Override
     protected String text(ConfigInput input) {
@@ -193,7 +193,7 @@ public final class Flaws {
     }
   }
 
-  /** Takes a parameter and does nothing with it. */
+  /** Accepts a parameter and ignores it. */
   public static final class Deaf extends Paper {
     @Override
     protected String text(ConfigInput input) {
@@ -201,7 +201,7 @@ public final class Flaws {
     }
   }
 
-  /** Takes any size for enough. */
+  /** Accepts any resource limits as sufficient. */
   public static final class Greedy extends Paper {
     @Override
     public ConfigRenderer config() {
@@ -220,7 +220,7 @@ public final class Flaws {
     }
   }
 
-  /** Leaves a thread behind with each use. */
+  /** Leaks a thread on each use. */
   public static final class Busy extends Paper {
     @Override
     public List<TopologyManager<?, ?>> topologies(RuntimeContext context) {
@@ -229,7 +229,7 @@ public final class Flaws {
     }
   }
 
-  /** Paper with another life cycle. */
+  /** The paper engine with a different lifecycle. */
   public static final class WithLifecycle extends Paper {
     private final Function<AgentContext, EngineLifecycle> lifecycle;
 
@@ -243,7 +243,7 @@ public final class Flaws {
     }
   }
 
-  /** Gives the password as an argument. */
+  /** Passes the password as a command-line argument. */
   private static final class Open extends PaperLifecycle {
     private final AgentContext context;
 
@@ -259,7 +259,7 @@ public final class Flaws {
     }
   }
 
-  /** Takes longer than it may. */
+  /** Asks for more time to stop than its budget allows. */
   private static final class Slow extends PaperLifecycle {
     @Override
     public StopRequest stop(Instance instance, Duration budget) {
@@ -267,7 +267,7 @@ public final class Flaws {
     }
   }
 
-  /** Takes an engine that is away for one that is there. */
+  /** Reports an engine that is down as merely not ready. */
   private static final class Hopeful extends PaperLifecycle {
     @Override
     public Health probe(Instance instance) {
@@ -275,7 +275,7 @@ public final class Flaws {
     }
   }
 
-  /** Paper with another topology. */
+  /** The paper engine with a different topology. */
   public static final class WithTopology extends Paper {
     private final PaperPair pair;
 
@@ -289,7 +289,7 @@ public final class Flaws {
     }
   }
 
-  /** A plural that is none. */
+  /** Has an invalid plural name. */
   private static final class Misnamed extends PaperPair {
     @Override
     public TopologyDescriptor<PairSpec> descriptor() {
@@ -305,7 +305,7 @@ public final class Flaws {
     }
   }
 
-  /** Refuses what its documentation shows. */
+  /** Rejects its own documented example. */
   private static final class Strict extends PaperPair {
     @Override
     public List<Problem> validate(PairSpec spec) {
@@ -313,7 +313,7 @@ public final class Flaws {
     }
   }
 
-  /** Fails on a spec that is odd. */
+  /** Throws on a spec without copies. */
   private static final class Fragile extends PaperPair {
     @Override
     public List<Problem> validate(PairSpec spec) {
@@ -330,7 +330,7 @@ public final class Flaws {
     }
   }
 
-  /** Does not say anything of the copies. */
+  /** Omits the copies from its report. */
   private static final class Silent extends PaperPair {
     @Override
     public TopologyReport report(PairSpec spec, Pages observed, Memory memory) {
@@ -339,7 +339,7 @@ public final class Flaws {
     }
   }
 
-  /** Sends writes where the spec says, whether that is there or not. */
+  /** Routes writes to the node that the spec names, even if it is unreachable. */
   private static final class Overconfident extends PaperPair {
     @Override
     public TopologyReport report(PairSpec spec, Pages observed, Memory memory) {

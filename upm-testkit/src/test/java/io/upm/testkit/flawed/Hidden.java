@@ -2,5 +2,5 @@ package io.upm.testkit.flawed;
 
 import io.upm.testkit.paper.Paper;
 
-/** Can't be made by the host. */
+/** The host can't instantiate this plugin, because the class isn't public. */
 final class Hidden extends Paper {}

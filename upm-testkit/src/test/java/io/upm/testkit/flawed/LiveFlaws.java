@@ -13,26 +13,26 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Life cycles that are wrong about what changes in a running engine. */
+/** Lifecycles that mishandle changes to a running engine. */
 final class LiveFlaws {
   private LiveFlaws() {}
 
-  /** Finds a difference where there is none. */
+  /** Reports a parameter change where there is none. */
   static EngineLifecycle restless() {
     return comparing(List.of(new ParameterChange("pages", "1", "1", Impact.DYNAMIC)));
   }
 
-  /** Finds none where there is one. */
+  /** Never reports a parameter change. */
   static EngineLifecycle inattentive() {
     return comparing(List.of());
   }
 
-  /** Says that an engine which is away takes a password. */
+  /** Reports a successful password change although the engine is down. */
   static EngineLifecycle hasty() {
     return changing((wanted, user) -> Optional.empty());
   }
 
-  /** Says the password. */
+  /** Leaks the password in an error message. */
   static EngineLifecycle talkative() {
     return changing((wanted, user) -> {
       throw PluginException.retryable(

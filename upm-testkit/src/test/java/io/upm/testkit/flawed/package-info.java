@@ -1,4 +1,4 @@
-/** Plugins that do not keep the contract, each in one way. */
+/** Plugins that each violate the contract in one way. */
 @NullMarked
 package io.upm.testkit.flawed;
 

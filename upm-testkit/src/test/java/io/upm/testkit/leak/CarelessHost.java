@@ -5,8 +5,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Public, as one package under two loaders is two. What a plugin in the tests can reach of its
- * host.
+ * The host state that a test plugin can reach. It is public because the same package under two
+ * class loaders is two different runtime packages.
  */
 public final class CarelessHost {
   public static final List<Object> LISTENERS = new CopyOnWriteArrayList<>();

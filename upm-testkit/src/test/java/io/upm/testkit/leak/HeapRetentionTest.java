@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What plugins are known to leave behind, each done for real by a class with its own loader. */
+/** Tests known plugin leaks, each reproduced by a class in its own class loader. */
 final class HeapRetentionTest {
   private final ExecutorService host =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().name("host-pool").factory());
@@ -83,7 +83,7 @@ final class HeapRetentionTest {
     return new WeakReference<>(loader);
   }
 
-  /** On the host's thread, as plugins are called. */
+  /** Calls the method on the host's thread, as the host calls plugins. */
   private void call(ClassLoader loader, String type, String method) throws Exception {
     host.submit(
             () -> {
@@ -97,11 +97,11 @@ final class HeapRetentionTest {
               }
             })
         .get();
-    // What the task before is made of is on the thread's stack until the next one.
+    // The previous task stays referenced from the thread's stack until the next task runs.
     host.submit(() -> {}).get();
   }
 
-  /** Defines what is careless itself, and leaves the rest to the host. */
+  /** Defines the {@link Leaky} classes itself, and delegates all others to the host's loader. */
   private static final class OwnLoader extends ClassLoader {
     OwnLoader() {
       super("leaky", OwnLoader.class.getClassLoader());

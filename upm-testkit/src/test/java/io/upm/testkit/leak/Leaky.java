@@ -19,8 +19,8 @@ import javax.management.ObjectName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a careless plugin does. Loaded by a class loader of its own in the tests; each method leaves
- * something behind, and the one of the same name in {@link Undo} takes it back.
+ * The leaks of a careless plugin. Tests load this class in its own class loader. Each method leaks
+ * something, and the method with the same name in {@link Undo} cleans it up.
  */
 public final class Leaky {
   static final ThreadLocal<Leaky> LOCAL = new ThreadLocal<>();
@@ -39,7 +39,10 @@ public final class Leaky {
     awaitWaiting(Thread.ofVirtual().name("leaky-virtual").start(Leaky::await));
   }
 
-  /** What it needs is loaded by then; there is no loading once the plugin is unloaded. */
+  /**
+   * Once the thread waits, it has loaded its classes. It can't load any after the plugin is
+   * unloaded.
+   */
   private static void awaitWaiting(Thread thread) {
     while (thread.getState() != Thread.State.WAITING) {
       Thread.onSpinWait();
@@ -110,7 +113,7 @@ public final class Leaky {
     }
   }
 
-  /** Takes back what the method of the same name did. */
+  /** Each method cleans up the leak of the outer method with the same name. */
   static final class Undo {
     private Undo() {}
 
@@ -163,17 +166,16 @@ public final class Leaky {
     }
   }
 
-  /** On its own, as its thread is there from the beginning. */
+  /** A separate holder class, because a Timer starts its thread as soon as it is created. */
   private static final class Clockwork {
     static final Timer TIMER = new Timer("leaky-timer", true);
   }
 
-  /** What JMX wants of a bean. */
+  /** The management interface that JMX requires for {@link Bean}. */
   public interface BeanMBean {
     int getNumber();
   }
 
-  /** A bean. */
   public static final class Bean implements BeanMBean {
     @Override
     public int getNumber() {
@@ -200,7 +202,7 @@ public final class Leaky {
     public void close() {}
   }
 
-  /** A driver that knows no database. */
+  /** A driver that accepts no URL. */
   static final class JdbcDriver implements Driver {
     @Override
     public @Nullable Connection connect(String url, Properties properties) {

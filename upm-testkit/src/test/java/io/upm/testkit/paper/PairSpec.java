@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A sheet that is written on, and its copies. */
+/** The spec of the paper topology: one writable sheet and its copies. */
 public record PairSpec(
     @JsonPropertyDescription("How copies are made.") @JsonProperty(defaultValue = "by_hand")
         Method method,
@@ -33,14 +33,13 @@ public record PairSpec(
     BY_MACHINE
   }
 
-  /** A sheet. */
   public record Sheet(
       @NotBlank @Pattern(regexp = "[a-z0-9]([a-z0-9-]*[a-z0-9])?", message = "a DNS label")
           String name,
       @NotBlank String host,
       @Min(1) @Max(65535) int port) {}
 
-  /** A sheet that may be left out. */
+  /** A copy, which can be isolated. */
   public record Copy(
       @NotBlank String name,
       @NotBlank String host,
@@ -51,12 +50,10 @@ public record PairSpec(
     }
   }
 
-  /** Where the password is. */
+  /** The Secret and key that hold the password. */
   public record Secret(@NotBlank String name, @JsonProperty(defaultValue = "writer") String key) {}
 
-  /** The Services. */
   public record Service(@JsonProperty(defaultValue = "ClusterIP") Type type) {
-    /** Kinds of Services. */
     public enum Type {
       ClusterIP,
       NodePort

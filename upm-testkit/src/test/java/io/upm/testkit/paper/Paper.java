@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** An engine that keeps the contract. */
+/** An engine that conforms to the contract. */
 public class Paper implements EnginePlugin {
   private static final Limits LEAST = new Limits(256L << 20, 100);
   private static final List<String> COLOURS = List.of("white", "yellow");
@@ -91,7 +91,7 @@ public class Paper implements EnginePlugin {
     };
   }
 
-  /** The configuration; other versions of this engine write it differently. */
+  /** Renders the configuration file. The flawed variants of this engine override it. */
   protected String text(ConfigInput input) {
     Map<String, String> values = new TreeMap<>(input.parameters());
     values.putIfAbsent("tray", String.valueOf(input.instance().limits().memoryBytes() / 4));

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Puts paper on the table and takes it away. */
+/** The lifecycle of the paper engine. */
 public class PaperLifecycle implements EngineLifecycle {
   @Override
   public boolean isInitialized(Instance instance) {

@@ -27,11 +27,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Keeps copies as the original is. */
+/** Keeps the copies in sync with the original. */
 public class PaperPair implements TopologyManager<PairSpec, PaperPair.Pages> {
   private static final Duration LIMIT = Duration.ofSeconds(1);
 
-  /** Pages of each sheet. */
+  /** The observed page count of each sheet. */
   public record Pages(Map<String, Reading<Integer>> counts, Instant at) {}
 
   @Override

@@ -1,4 +1,4 @@
-/** A small engine that exists on paper, to try the test kit on. */
+/** A small fictional engine for testing the test kit. */
 @NullMarked
 package io.upm.testkit.paper;
 

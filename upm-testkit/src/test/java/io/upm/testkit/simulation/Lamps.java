@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Two lamps, of which one has to burn and never both. One that burns takes rows, and both keep all.
+ * A model of two lamps. One must be lit, and never both. A lit lamp accepts writes, and both lamps
+ * keep all rows.
  */
 final class Lamps implements Engines<Lamps.Spec, Boolean, Map<String, Reading<Boolean>>> {
   record Spec() {}
@@ -50,7 +51,7 @@ final class Lamps implements Engines<Lamps.Spec, Boolean, Map<String, Reading<Bo
     lit.add(step.node());
   }
 
-  /** It burns on: what controls it is gone, not the lamp. */
+  /** The lamp stays lit: only its controller has crashed. */
   @Override
   public void crash(String node) {}
 

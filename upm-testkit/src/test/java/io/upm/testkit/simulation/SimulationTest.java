@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
   private static final Duration TROUBLED = Duration.ofSeconds(30);
 
-  /** Only ever lights the left one. */
+  /** A safe strategy, which only ever lights the left lamp. */
   private static Decision careful(
       Lamps.Spec spec, Map<String, Reading<Boolean>> seen, Memory memory) {
     return left(seen).value().filter(lit -> !lit).isPresent()
@@ -22,7 +22,7 @@ class SimulationTest {
         : new Decision.Nothing();
   }
 
-  /** Takes one that it doesn't see for one that doesn't burn. */
+  /** An unsafe strategy, which assumes that an unreachable lamp is off. */
   private static Decision rash(Lamps.Spec spec, Map<String, Reading<Boolean>> seen, Memory memory) {
     boolean dark = seen.values().stream().noneMatch(reading -> reading.value().orElse(false));
     return dark ? light(left(seen).known() ? "left" : "right") : new Decision.Nothing();

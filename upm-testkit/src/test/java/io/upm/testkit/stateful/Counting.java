@@ -5,7 +5,7 @@ import io.upm.testkit.paper.Paper;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Remembers what it was asked. */
+/** Keeps the inputs of its calls in static fields. */
 public final class Counting extends Paper {
   private static final List<ConfigInput> SEEN = new ArrayList<>();
   private static int count;

@@ -1,4 +1,4 @@
-/** Plugins that do not keep the contract, each in one way. */
+/** Plugins that violate the contract by keeping static state. */
 @NullMarked
 package io.upm.testkit.stateful;
 

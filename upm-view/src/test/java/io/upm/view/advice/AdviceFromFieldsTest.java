@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Advice follows from the fields of status, however the messages are worded. */
+/** Tests that hints depend on status fields, not on the wording of messages. */
 class AdviceFromFieldsTest {
 
   @Test

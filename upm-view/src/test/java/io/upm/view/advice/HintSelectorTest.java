@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each piece of advice that {@code upm status} can give, for a unit of a set and for others. */
+/** Tests each hint of {@code upm status}, for units with and without a UnitSet. */
 class HintSelectorTest {
-  /** What a condition that isn't as it should be can say, and the advice that follows. */
+  /** Each row has a failing condition with its reason and message, and the expected hint. */
   private static final String TABLE =
       """
       Valid               | InvalidSpec        | spec.x is wrong    | kubectl -n shop edit unitset orders
@@ -94,7 +94,7 @@ class HintSelectorTest {
       ResourceReady       | SyncResourceFailed |                    | Wait a moment
       """;
 
-  /** Where conditions are made that {@code upm status} shows. */
+  /** The classes that create the conditions which {@code upm status} shows. */
   private static final Set<String> MAKERS =
       Set.of(
           "unit/UnitConditions",
@@ -147,7 +147,9 @@ class HintSelectorTest {
     }
   }
 
-  /** Degraded is trouble when it is true, Progressing never is, and all else when it is false. */
+  /**
+   * Degraded is a problem when true, Progressing never is, and any other condition is when false.
+   */
   private static boolean isTrouble(MatchResult given) {
     String condition = String.valueOf(given.group(2));
     return !condition.endsWith("PROGRESSING")
