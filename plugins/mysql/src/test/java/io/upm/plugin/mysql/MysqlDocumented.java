@@ -2,11 +2,11 @@ package io.upm.plugin.mysql;
 
 import java.util.List;
 
-/** Manifests as users know them from the documentation. */
+/** The example manifests of the documentation. */
 public final class MysqlDocumented {
   private MysqlDocumented() {}
 
-  /** At least one of each kind. */
+  /** Returns at least one manifest of each kind. */
   static List<String> all() {
     return List.of(semiSynchronous(), groupReplication(), group());
   }
@@ -19,7 +19,7 @@ public final class MysqlDocumented {
     return manifest("mysql-group-replication", "group_replication", "LoadBalancer");
   }
 
-  /** Of the kind that the Go system has for groups. */
+  /** Returns a MysqlGroupReplication, the kind that the Go system uses for groups. */
   public static String group() {
     return """
     apiVersion: upm.syntropycloud.io/v1alpha1

@@ -7,9 +7,9 @@ import io.upm.plugin.mysql.client.MysqlFailure;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 
-/** Who may log in. */
+/** Assumptions about accounts and passwords. */
 interface AboutAccounts extends Asked {
-  /** {@code account.LivePasswords} changes them so. Manual, 8.2.15. */
+  /** {@code MysqlLivePasswords} rotates passwords this way. Manual, 8.2.15. */
   @Test
   default void anAccountTakesTwoPasswordsUntilTheFormerIsDiscarded() throws SQLException {
     server().run("CREATE USER assumed IDENTIFIED BY 'one'");

@@ -7,11 +7,14 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 
-/** A server that was closed for writes. */
+/** Assumptions about a read-only server. */
 interface AboutReadOnly extends Asked {
   int READ_ONLY = 1290;
 
-  /** {@code topology.Changes} opens and closes with one statement. Manual, 7.1.8, read_only. */
+  /**
+   * {@code MysqlChanges} makes a server read-only or writable with one statement. Manual, 7.1.8,
+   * read_only.
+   */
   @Test
   default void eachOfBothVariablesTakesTheOtherAlong() {
     server().run("SET GLOBAL super_read_only = ON");
@@ -21,7 +24,7 @@ interface AboutReadOnly extends Asked {
     assertThat(server().value("SELECT @@GLOBAL.super_read_only")).isEqualTo("0");
   }
 
-  /** {@code topology.Switchover} counts on it. Manual, 7.1.8; ha_commit_trans in handler.cc. */
+  /** {@code MysqlSwitchover} relies on this. Manual, 7.1.8; ha_commit_trans in handler.cc. */
   @Test
   default void whatWasBegunBeforeCantBeCommittedAfterwards() throws SQLException {
     server().run("CREATE TABLE assumed.late (n INT PRIMARY KEY)");
@@ -35,7 +38,10 @@ interface AboutReadOnly extends Asked {
     assertThat(server().rows("SELECT n FROM assumed.late")).isEmpty();
   }
 
-  /** {@code topology.Relief} is there for it. Manual, 15.3.8.2; seen, not written there. */
+  /**
+   * {@code SourceDrain} exists because of this. The behavior was observed; the manual (15.3.8.2)
+   * doesn't describe it.
+   */
   @Test
   default void xaTransactionsThatArePreparedCanStillBeCommitted() throws SQLException {
     server().run("CREATE TABLE assumed.prepared (n INT PRIMARY KEY)");
@@ -60,7 +66,7 @@ interface AboutReadOnly extends Asked {
     assertThat(server().rows("SELECT n FROM assumed.prepared")).hasSize(1);
   }
 
-  /** {@code topology.Flushes} finds them in the binary log. Manual, 15.7.8.3. */
+  /** {@code ErrantFlushes} finds these statements in the binary log. Manual, 15.7.8.3. */
   @Test
   default void flushIsDoneAndLoggedUnlessItIsLocal() {
     server().run("SET GLOBAL super_read_only = ON");

@@ -12,11 +12,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 
-/** A server that replicates, and one that starts. */
+/** Assumptions about replicas, and about a server during startup. */
 interface AboutReplicas extends Asked {
   int REPLICATION_MUST_STOP = 3017;
 
-  /** {@code backup.Events} enables them in what is restored. Manual, 19.5.1.16. */
+  /** {@code RestoredEvents} enables the events of a restored backup. Manual, 19.5.1.16. */
   @Test
   default void aReplicaKeepsEachEventDisabled() {
     server().run("CREATE EVENT assumed.nightly ON SCHEDULE EVERY 1 DAY DO DELETE FROM assumed.t");
@@ -30,7 +30,7 @@ interface AboutReplicas extends Asked {
         .isIn("SLAVESIDE_DISABLED", "REPLICA_SIDE_DISABLED");
   }
 
-  /** {@code action.GtidPurge} and {@code topology.Relief} know replicas by it. 10.14.2. */
+  /** {@code GtidPurge} and {@code MysqlClients} recognize replicas this way. Manual, 10.14.2. */
   @Test
   default void aSourceShowsWhoReadsItsBinaryLog() {
     pair().catchUp();
@@ -39,7 +39,10 @@ interface AboutReplicas extends Asked {
         .anySatisfy(row -> assertThat(row.get("command")).isNotNull().startsWith("Binlog Dump"));
   }
 
-  /** So the catalogue has it take a restart. Manual, 19.1.6.3, replica_preserve_commit_order. */
+  /**
+   * The catalog therefore requires a restart for it. Manual, 19.1.6.3,
+   * replica_preserve_commit_order.
+   */
   @Test
   default void theOrderOfCommitsIsFixedWhileAReplicaApplies() throws SQLException {
     try (MysqlSession session = pair().replica().admin()) {
@@ -49,8 +52,9 @@ interface AboutReplicas extends Asked {
   }
 
   /**
-   * {@code topology.Acknowledgers} trust no replica that started anew (manual, 19.1.6.3,
-   * relay_log_recovery); {@code agent.Farewell} takes one that refuses connections for starting.
+   * {@code SemiSyncQuorum} doesn't trust a restarted replica (manual, 19.1.6.3,
+   * relay_log_recovery). {@code MysqlShutdown} assumes that a server that refuses connections is
+   * starting.
    */
   @Test
   default void aStartForgetsWhatWasNotAppliedAndNobodyIsServedMeanwhile() throws SQLException {

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Files of the binary log, and what they say of transactions. */
+/** Assumptions about binary log files and how they record transactions. */
 interface AboutTheBinaryLog extends Asked {
   String COPIED = "3e11fa47-71ca-11e1-9e33-c80aa9429562";
   String ADOPTED = "4e11fa47-71ca-11e1-9e33-c80aa9429562";
 
-  /** Events of the file that is written. */
+  /** Returns the events of the current binary log file. */
   static List<Map<String, String>> events(MysqlUnit server) {
     String file = server.rows("SHOW BINARY LOGS").getLast().get("log_name");
     return server.rows("SHOW BINLOG EVENTS IN '%s'".formatted(file));
@@ -30,7 +30,10 @@ interface AboutTheBinaryLog extends Asked {
         .orElseThrow();
   }
 
-  /** {@code backup.ServerLogs} asks for both. MYSQL_BIN_LOG::open_binlog in binlog.cc. */
+  /**
+   * {@code ServerLogs} reads both Previous_gtids and gtid_purged. See MYSQL_BIN_LOG::open_binlog in
+   * binlog.cc.
+   */
   @Test
   default void previousGtidsNameOnlyWhatTheServerLoggedItself() {
     MysqlUnit replica = pair().replica();
@@ -44,7 +47,9 @@ interface AboutTheBinaryLog extends Asked {
     assertThat(replica.value("SELECT @@GLOBAL.gtid_purged")).isEqualTo(COPIED + ":1-5");
   }
 
-  /** {@code topology.Changes} adopts others' transactions so. Manual, 19.1.3.2, gtid_next. */
+  /**
+   * {@code MysqlChanges} adopts the GTIDs of other servers this way. Manual, 19.1.3.2, gtid_next.
+   */
   @Test
   default void anEmptyTransactionUnderAGivenNameIsLogged() throws SQLException {
     String gtid = ADOPTED + ":77";
@@ -62,7 +67,7 @@ interface AboutTheBinaryLog extends Asked {
                 .containsEntry("info", "SET @@SESSION.GTID_NEXT= '%s'".formatted(gtid)));
   }
 
-  /** {@code client.GtidSet} and {@code topology.Flushes} read them. Manual, 19.1.3.1. */
+  /** {@code GtidSet} and {@code ErrantFlushes} parse tagged GTIDs. Manual, 19.1.3.1. */
   @Test
   default void tagsAreAPartOfTheNameWhereThereAreAny() throws SQLException {
     try (MysqlSession session = server().admin()) {
@@ -80,7 +85,10 @@ interface AboutTheBinaryLog extends Asked {
     }
   }
 
-  /** {@code agent.TimeZones}: replicas may have other rows there than their source. 15.1.37. */
+  /**
+   * {@code TimeZones} relies on this, as a replica's time zone tables may differ from its source's.
+   * Manual, 15.1.37.
+   */
   @Test
   default void truncateIsLoggedAsAStatement() {
     server().run("CREATE TABLE assumed.emptied (n INT PRIMARY KEY)");

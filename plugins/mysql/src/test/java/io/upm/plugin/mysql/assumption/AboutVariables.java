@@ -8,12 +8,12 @@ import java.sql.SQLException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What one variable does to others, and to statements of UPM's. */
+/** Assumptions about how variables affect each other and UPM's statements. */
 interface AboutVariables extends Asked {
   int UNKNOWN_TIME_ZONE = 1298;
   int INVALID_VIEW = 1356;
 
-  /** {@code client.Session} sets its own sql_mode. Manual, 14.8.1, LIKE. */
+  /** {@code MysqlSession} sets its own sql_mode. Manual, 14.8.1, LIKE. */
   @Test
   default void aBackslashEscapesNothingInLikeWhenASqlModeSaysSo() throws SQLException {
     try (MysqlSession session = server().admin()) {
@@ -28,7 +28,7 @@ interface AboutVariables extends Asked {
     server().run("SET GLOBAL sql_mode = DEFAULT");
   }
 
-  /** {@code variable.Delivery} notes what came along. Manual, 12.3.2. */
+  /** {@code LiveConfigUpdate} records variables that change as a side effect. Manual, 12.3.2. */
   @Test
   default void aCharacterSetBringsItsCollationAlong() {
     server().run("SET GLOBAL character_set_server = latin1");
@@ -37,7 +37,7 @@ interface AboutVariables extends Asked {
     server().run("SET GLOBAL character_set_server = DEFAULT");
   }
 
-  /** So {@code config.Sizing} gives both. Manual, 17.8.7. */
+  /** {@code MysqlSizing} therefore sets both variables. Manual, 17.8.7. */
   @Test
   default void writesInTheBackgroundAreCutToTheMostThatIsSet() {
     server().run("SET GLOBAL innodb_io_capacity = 200");
@@ -49,7 +49,7 @@ interface AboutVariables extends Asked {
         .containsExactly(Map.of("usual", "3000", "most", "3000"));
   }
 
-  /** {@code live.StartupTimeZone} asks before it sets one. Manual, 7.1.15 and 14.7. */
+  /** {@code StartupTimeZone} checks a time zone before it sets it. Manual, 7.1.15 and 14.7. */
   @Test
   default void aTimeZoneThatIsNotKnownConvertsNothingAndCantBeSet() throws SQLException {
     try (MysqlSession session = server().admin()) {
@@ -60,7 +60,7 @@ interface AboutVariables extends Asked {
     }
   }
 
-  /** {@code backup.InvalidViews} knows them by it. Manual, 15.1.23; ER_VIEW_INVALID. */
+  /** {@code InvalidViews} recognizes such views by this error. Manual, 15.1.23; ER_VIEW_INVALID. */
   @Test
   default void aViewWithoutItsTableHasNoFields() throws SQLException {
     server().run("CREATE TABLE assumed.gone (n INT PRIMARY KEY)");

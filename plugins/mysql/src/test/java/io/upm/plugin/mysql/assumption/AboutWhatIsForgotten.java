@@ -17,11 +17,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * How a change shows in the binary log that the server takes back when it starts without it. {@code
- * binlog.Tail} relies on that; {@code CutLogIT} has servers do it.
+ * Assumptions about how the binary log records changes that crash recovery rolls back if they are
+ * truncated from the log. {@code UnreplicatedTail} relies on them, and {@code CutLogIT} tests the
+ * rollback on real servers.
  */
 interface AboutWhatIsForgotten extends Asked {
-  /** Class {@code Query_event}: {@code Q_DDL_LOGGED_WITH_XID}. */
+  /** See {@code Q_DDL_LOGGED_WITH_XID} in MySQL's class {@code Query_event}. */
   @Test
   default void whatInnodbDoesAloneIsKnownByItsTransaction() throws SQLException, IOException {
     UnreplicatedTail tail =
@@ -49,7 +50,7 @@ interface AboutWhatIsForgotten extends Asked {
     assertThat(tail.databases()).containsExactly("forgotten");
   }
 
-  /** Other engines, and what would take a closer look. */
+  /** Covers other storage engines, and statements that would need closer analysis. */
   @Test
   default void allElseIsRefused() throws SQLException {
     try (MysqlSession session = server().admin()) {
@@ -81,7 +82,7 @@ interface AboutWhatIsForgotten extends Asked {
 
   private UnreplicatedTail tail(String... statements) throws SQLException, IOException {
     try (MysqlSession session = server().admin()) {
-      // Others may have left something in the present file.
+      // Other tests may have written to the current file.
       session.run("FLUSH NO_WRITE_TO_BINLOG BINARY LOGS");
       GtidSet known = session.executed();
       for (String statement : statements) {

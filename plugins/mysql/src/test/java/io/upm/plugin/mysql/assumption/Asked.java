@@ -4,14 +4,17 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.it.MysqlUnit;
 import java.sql.SQLException;
 
-/** Whom the tests ask. Each leaves the server open, and the replica closed and replicating. */
+/**
+ * The servers under test. Each test leaves the source writable, and the replica read-only and
+ * replicating.
+ */
 interface Asked {
-  /** One that takes writes, with an empty database {@code assumed}. */
+  /** Returns a writable server with an empty database {@code assumed}. */
   MysqlUnit server();
 
   Pair pair();
 
-  /** Number of the error that the server answers with; 0 when it does it. */
+  /** Runs a statement, and returns the server's error number, or 0 on success. */
   static int error(MysqlSession session, String statement) {
     try {
       session.run(statement);

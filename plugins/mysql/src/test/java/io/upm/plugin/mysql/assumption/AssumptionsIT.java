@@ -5,7 +5,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** All of them on one server of each series, and one that replicates from it. */
+/** Checks all assumptions on a source and a replica of each release series. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.upm.plugin.mysql.assumption.Pair#ofEachVersion")
 record AssumptionsIT(Pair pair)

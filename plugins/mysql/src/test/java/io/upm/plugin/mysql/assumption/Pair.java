@@ -10,13 +10,13 @@ import io.upm.testkit.engine.LocalImages;
 import java.util.stream.Stream;
 
 /**
- * A server that takes writes, and one that replicates from it.
+ * A source and its replica.
  *
- * @param server the first
- * @param replica the second; it is closed
+ * @param server the writable source
+ * @param replica the read-only replica
  */
 record Pair(MysqlUnit server, MysqlUnit replica) implements AutoCloseable {
-  /** One of each version; the next is made when it is its turn. */
+  /** Returns one pair for each version. Each is created lazily. */
   static Stream<Pair> ofEachVersion() {
     return new LocalImages("mysql").all().stream().map(Pair::of);
   }
@@ -46,7 +46,7 @@ record Pair(MysqlUnit server, MysqlUnit replica) implements AutoCloseable {
     server.run("SET GLOBAL read_only = OFF");
   }
 
-  /** Until the replica has all that the server has. */
+  /** Waits until the replica has applied all transactions of the source. */
   void catchUp() {
     String all = server.value("SELECT @@GLOBAL.gtid_executed");
     DataSafety.verify(

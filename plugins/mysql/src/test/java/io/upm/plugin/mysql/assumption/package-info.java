@@ -1,6 +1,7 @@
 /**
- * What the plugin takes for granted of MySQL, asked of a real server of each series. A test names
- * who relies on it, and where MySQL says so: the manual of 8.4 by chapter, or its source by file.
+ * Checks the plugin's assumptions about MySQL on a real server of each release series. Each test
+ * names the class that relies on the assumption, and a reference: a section of the 8.4 manual, or a
+ * file of MySQL's source code.
  */
 @NullMarked
 package io.upm.plugin.mysql.assumption;

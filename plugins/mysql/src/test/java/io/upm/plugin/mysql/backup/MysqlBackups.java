@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Backups that would be stored. Times are minutes after {@link #BEGAN}. */
+/** Creates descriptions of stored backups. Times are minutes after {@link #BEGAN}. */
 public final class MysqlBackups {
   static final Instant BEGAN = Instant.parse("2026-11-22T10:00:00Z");
   public static final String A = "3e11fa47-71ca-11e1-9e33-c80aa9429562";
@@ -27,7 +27,7 @@ public final class MysqlBackups {
         LogicalBackup.NAME, ended, Map.of(LogicalBackup.GTID_SET, gtids), minute(ended));
   }
 
-  /** One whose last transaction was committed a minute before it was made. */
+  /** Returns a binlog backup whose last transaction was committed a minute before the backup. */
   public static ArchivedBackup link(int made, String base, String gtids) {
     var position = new HashMap<String, String>();
     position.put(ArchivedBackup.GTID_BASE, base);

@@ -9,7 +9,7 @@ import io.upm.spi.Problem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a schedule is told when it is applied, and not in the night. */
+/** A schedule's destination is validated when the schedule is applied, not when it first runs. */
 class MysqlDestinationTest {
   @Test
   void isRefusedBeforeAnythingIsBegun() {

@@ -6,13 +6,13 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
-/** Files of the binary log, as a server writes them. */
+/** Builds binary log files in the server's format. */
 public final class LogBytes {
   private static final int HEADER = 19;
 
   private LogBytes() {}
 
-  /** A file with these events, which have no checksums, of a server that runs or was killed. */
+  /** Returns a file with these events and no checksums, as a running or killed server leaves it. */
   public static byte[] log(byte[]... events) {
     var log = new ByteArrayOutputStream();
     log.writeBytes(new byte[] {(byte) 0xfe, 'b', 'i', 'n'});
@@ -36,7 +36,7 @@ public final class LogBytes {
         .array();
   }
 
-  /** A transaction on tables of InnoDB. */
+  /** Returns a transaction on InnoDB tables. */
   public static byte[] rows(String server, long number) {
     return join(
         gtid(server, number),
@@ -46,7 +46,7 @@ public final class LogBytes {
         event(LogEvent.XID, 0, new byte[8]));
   }
 
-  /** A statement that is a transaction. */
+  /** Returns a DDL statement, which is a transaction of its own. */
   public static byte[] change(String server, long number, String database, String text) {
     return join(gtid(server, number), statement(database, text, true));
   }
@@ -62,7 +62,7 @@ public final class LogBytes {
   }
 
   /**
-   * @param inEngine whether its transaction of InnoDB is noted with it
+   * @param inEngine whether the event carries the XID of its InnoDB transaction
    */
   static byte[] statement(String database, String text, boolean inEngine) {
     byte[] variables =

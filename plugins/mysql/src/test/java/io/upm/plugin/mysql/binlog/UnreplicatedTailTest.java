@@ -47,7 +47,7 @@ class UnreplicatedTailTest {
     assertThat(tail(log())).isEmpty();
   }
 
-  /** Then it isn't the end of what the other server knows. */
+  /** Otherwise the unreplicated transactions are not the tail of the log. */
   @Test
   void nothingThatIsKnownMayComeLater() {
     assertThatThrownBy(() -> tail(log(rows(A, 7), rows(A, 2))))
@@ -67,7 +67,7 @@ class UnreplicatedTailTest {
         .hasMessage("it holds the invalid GTID %s:%d".formatted(A, number));
   }
 
-  /** All but what is InnoDB's alone. */
+  /** Only changes that happen entirely in InnoDB are accepted. */
   @ParameterizedTest
   @ValueSource(
       strings = {"COMMIT", "XA END X'78',X'',1", "INSERT INTO t VALUES (1)", "DROP TABLE `x`"})
@@ -90,7 +90,7 @@ class UnreplicatedTailTest {
         .hasMessage("it holds a statement that may create or remove files");
   }
 
-  /** XA PREPARE, a user variable, and a transaction whose GTID has a tag or that has none. */
+  /** The event types are XA PREPARE, a user variable, an anonymous GTID and a tagged GTID. */
   @ParameterizedTest
   @ValueSource(ints = {38, 14, 34, 42})
   void eventsThatAreNotKnownToBeTakenBackAreRefused(int type) {
@@ -99,7 +99,7 @@ class UnreplicatedTailTest {
         .hasMessageStartingWith("it holds ");
   }
 
-  /** What is known is never cut, whatever the rest looks like. */
+  /** Replicated transactions are never truncated, however corrupt the rest of the file is. */
   @Property
   void aSpoiltEndCostsNothingBeforeIt(
       @ForAll @IntRange(max = 700) int end,

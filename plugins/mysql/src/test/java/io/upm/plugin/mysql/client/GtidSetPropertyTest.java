@@ -14,7 +14,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Compares with sets that hold every transaction by itself. */
+/** Compares {@code GtidSet} with plain sets of single GTIDs. */
 class GtidSetPropertyTest {
   private static final String A = "3e11fa47-71ca-11e1-9e33-c80aa9429562";
   private static final String B = "4a6f3b1c-0000-11ee-8000-0242ac120002";
@@ -67,7 +67,7 @@ class GtidSetPropertyTest {
     return GtidSet.parse(String.join(",", transactions));
   }
 
-  /** Every transaction of our numbers that the set contains, asked one by one. */
+  /** Returns the test's GTIDs that the set contains, checking them one by one. */
   private static Set<String> naive(GtidSet set) {
     return ORIGINS.stream()
         .flatMap(origin -> IntStream.rangeClosed(1, 12).mapToObj(number -> origin + number))

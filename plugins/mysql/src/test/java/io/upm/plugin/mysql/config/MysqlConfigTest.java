@@ -125,7 +125,7 @@ class MysqlConfigTest {
                 .formatted(zone));
   }
 
-  /** As the server does when it starts, but not while it runs. */
+  /** The server applies this default at startup, but not at runtime. */
   @Test
   void givesBackgroundWritesTwiceWhatIsUsualAtMost() {
     assertThat(rendered("8.0.33", Map.of())).contains("\ninnodb_io_capacity_max = 2000\n");

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MysqlParametersTest {
-  /** What UPM decides by itself; a user's value would break replication or the Pod. */
+  /** UPM manages these variables. A user's value would break replication or the Pod. */
   private static final Set<String> OURS =
       Set.of(
           "server_id",
@@ -45,7 +45,7 @@ class MysqlParametersTest {
         .doesNotContainAnyElementsOf(OURS);
   }
 
-  /** What a my.cnf of the user's own has, and is refused. */
+  /** These options are common in a user's own my.cnf, and UPM refuses them. */
   @Test
   void saysWhatToDoInsteadOfOptionsThatCanNotBeSet() {
     EngineVersion version = EngineVersion.parse("8.0.33");
@@ -144,7 +144,7 @@ class MysqlParametersTest {
         .containsEntry("sql_mode", "strict_trans_tables,NO_ENGINE_SUBSTITUTION");
   }
 
-  /** Both take 99.5 (8.0.33 and 9.7.4), though they tell whole numbers as their bounds. */
+  /** Both variables accept 99.5 (8.0.33 and 9.7.4), although the server reports integer bounds. */
   @Test
   void sharesOfChangedPagesHaveDecimals() {
     var given =

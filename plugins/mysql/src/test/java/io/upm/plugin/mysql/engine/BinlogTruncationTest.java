@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A source was killed with two transactions that nobody else has, and one that others have. */
+/** A source was killed with two unreplicated transactions and one replicated transaction. */
 class BinlogTruncationTest {
   private static final String A = "3e11fa47-71ca-11e1-9e33-c80aa9429562";
   private static final String LIFE = A + "/binlog.000007";
@@ -69,7 +69,7 @@ class BinlogTruncationTest {
         .hasBinaryContent(log(rows(A, 2), change(A, 3, "late", "CREATE DATABASE late")));
   }
 
-  /** With its name it would give out the numbers again, which others may know. */
+  /** With its old server_uuid, the server would reuse GTIDs that other servers may know. */
   private void assertCut() {
     assertThat(file).hasBinaryContent(before);
     assertThat(layout.server().resolve("late")).doesNotExist();
@@ -107,7 +107,7 @@ class BinlogTruncationTest {
     assertUntouched();
   }
 
-  /** What it did so while it ran is in no file of its configuration. */
+  /** Durability that was relaxed at runtime doesn't show in any configuration file. */
   @Test
   void soIsOneThatKeptThemLooselyForAWhile() throws IOException {
     Files.createFile(layout.server().resolveSibling("late-writes"));
@@ -120,7 +120,7 @@ class BinlogTruncationTest {
     assertThat(new HeldStart().holdStatus(instance)).isPresent();
   }
 
-  /** Whoever took over is lost again, and this one has what nobody else has. */
+  /** The new source is lost too, and this server has transactions that no other server has. */
   @Test
   void aCutThatHasNotBegunIsForgotten() throws IOException {
     note("binlog.000007");
@@ -153,7 +153,7 @@ class BinlogTruncationTest {
     assertUntouched();
   }
 
-  /** Wherever the agent ended after the note was written. */
+  /** The agent may have died at any step after it wrote the marker file. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
   void aStartGoesOnWithWhatWasInterrupted(int done) throws IOException {
@@ -170,7 +170,7 @@ class BinlogTruncationTest {
     assertCut();
   }
 
-  /** By somebody who didn't know the note. */
+  /** The server was started by something that ignored the marker file, so it has a newer binlog. */
   @Test
   void aServerThatWasStartedSinceIsNotCut() throws IOException {
     note("binlog.000006");

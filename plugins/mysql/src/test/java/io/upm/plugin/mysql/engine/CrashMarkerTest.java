@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which ends of a server make its data untrusted. */
+/** Tests which kinds of server termination make the data untrusted. */
 class CrashMarkerTest {
   private static final Map<String, String> DURABLE = Map.of("sync_binlog", "1");
   private static final Map<String, String> RELAXED = Map.of("sync_binlog", "0");

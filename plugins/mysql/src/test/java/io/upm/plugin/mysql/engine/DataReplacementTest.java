@@ -42,7 +42,7 @@ class DataReplacementTest {
     file(layout.binaryLogs(), "old log");
   }
 
-  /** A clone must not take over the donor's, nor that of the data whose place it takes. */
+  /** A clone must not inherit the server_id of its donor, or of the data that it replaces. */
   @Test
   void theOldGoWithTheirLogsAndTheNewHaveAServerIdOfTheirOwn() throws IOException {
     Files.writeString(layout.server().resolve("server_id"), "1");
@@ -59,7 +59,7 @@ class DataReplacementTest {
     assertThat(root.toFile().list()).containsExactlyInAnyOrder("data", ASIDE);
   }
 
-  /** The clock is read last before the renames. */
+  /** Reading the clock is the last step before the renames, so the test cancels there. */
   @Test
   void aCancelFromThenOnIsTooLate() {
     InstantSource cancelling =
@@ -85,7 +85,7 @@ class DataReplacementTest {
     assertReplaced();
   }
 
-  /** They are the only data there are, and lie where leftovers are looked for. */
+  /** The staged data are the only copy, and they are in a directory that cleanup would delete. */
   @ParameterizedTest
   @ValueSource(strings = {".restore-1/data", ".clone-1/data"})
   void whatAnOlderVersionLeftBetweenItsRenamesSurvivesAnAttemptThatFails(String made)

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** An agent whose programs do what a test says, and that remembers what was run. */
+/** A fake agent that runs programs as the test defines them, and records each run. */
 final class FakeContext implements AgentContext, ProcessRunner, Accounts {
-  /** What {@code mysqld --initialize} does with its data directory. */
+  /** Simulates what {@code mysqld --initialize} does to its data directory. */
   interface Program {
     Result run(Path data) throws IOException;
   }

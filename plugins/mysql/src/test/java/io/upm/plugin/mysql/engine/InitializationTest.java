@@ -68,7 +68,7 @@ class InitializationTest {
         .isNotEqualTo(first.getLast());
   }
 
-  /** One that doesn't know the zone would end at once if that were an option. */
+  /** If the zone were a startup option, a server that doesn't know it would exit at once. */
   @Test
   void aServerAsksWhetherItKnowsItsTimeZone() throws IOException {
     lifecycle.initialize(instance);
@@ -145,7 +145,7 @@ class InitializationTest {
           FakeContext.initialized(staging);
           throw new LinkageError("the agent dies here");
         };
-    // What a crash leaves is what is there while the server runs.
+    // A crash leaves the staging directory as it was while the server ran.
     Path leftover = Files.createDirectories(data.resolve(".init-1/data"));
     FakeContext.initialized(leftover);
     assertThat(lifecycle.isInitialized(instance)).isFalse();
@@ -157,7 +157,7 @@ class InitializationTest {
     assertThat(content()).containsExactly("binlog", "data", "relaylog", "tmp");
   }
 
-  /** Whoever waits for lost data, or for a backup, would wait beside them. */
+  /** Otherwise the unit would wait for its lost data or a backup, although the data are there. */
   @Test
   void findsDataThatACrashKeptFromTakingTheirPlace() throws IOException {
     lifecycle.initialize(instance);

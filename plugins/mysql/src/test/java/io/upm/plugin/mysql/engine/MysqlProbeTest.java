@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MysqlProbeTest {
   /**
-   * Too many connections, a wrong password, a session that is ended, one too many of its user, a
-   * password that expired, an account that is locked, no TLS.
+   * The errors are: too many connections, wrong password, aborted session, too many connections of
+   * one user, expired password, locked account, and TLS required.
    */
   @ParameterizedTest
   @ValueSource(ints = {1040, 1045, 1184, 1203, 1862, 3118, 3159})

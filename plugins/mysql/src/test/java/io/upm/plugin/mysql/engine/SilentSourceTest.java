@@ -6,12 +6,12 @@ import io.upm.plugin.mysql.client.ServerReader;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** How soon a replica says that it doesn't hear its source, by a clock of the test's own. */
+/** Tests how soon a replica reports a silent source. The clock is simulated. */
 class SilentSourceTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration STEP = Duration.ofMillis(10);
 
-  /** Whenever the source froze between two heartbeats, and between two probes. */
+  /** The source may freeze at any moment between two heartbeats, and between two probes. */
   @Test
   void isToldAsSoonAsEnoughHeartbeatsAreMissing() {
     for (Duration heard = Duration.ZERO;
@@ -26,9 +26,9 @@ class SilentSourceTest {
   }
 
   /**
-   * @param heard how long before it froze it was heard
-   * @param probe how long after that the replica was probed
-   * @return how long after it froze a probe finds that
+   * @param heard the time from the last heartbeat to the freeze
+   * @param probe the time from the freeze to the next probe of the replica
+   * @return the time from the freeze until a probe detects it
    */
   private static Duration told(Duration heard, Duration probe) {
     Duration now = probe;

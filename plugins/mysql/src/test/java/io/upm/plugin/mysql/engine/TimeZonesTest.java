@@ -8,7 +8,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class TimeZonesTest {
-  /** A server that is being made ends at a statement of 20,000 characters, or a broken line. */
+  /**
+   * Server initialization fails on a statement of 20,000 characters, or on one with a line break.
+   */
   @Test
   void statementsAreShortAndOnOneLine() {
     assertThat(TimeZones.insertStatements())
@@ -17,7 +19,9 @@ class TimeZonesTest {
         .noneMatch(statement -> statement.contains("\n"));
   }
 
-  /** Beyond 370 changes the server knows a zone no more (TZ_MAX_TIMES in tzfile.h). */
+  /**
+   * The server doesn't recognize a zone with more than 370 transitions (TZ_MAX_TIMES in tzfile.h).
+   */
   @Test
   void noZoneChangesTooOften() {
     var changes =

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class EventFailoverTest {
   private static final ReportedEvents OF_A = new ReportedEvents("uuid-a", false, "shop.purge");
 
-  /** As a replica has them: all are disabled. */
+  /** The events as a replica reports them: all are disabled. */
   private static final ReportedEvents OF_B =
       new ReportedEvents("uuid-b", true, "shop.purge,shop.report");
 

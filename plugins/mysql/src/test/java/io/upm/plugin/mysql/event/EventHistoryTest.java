@@ -21,15 +21,15 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * A user who makes, enables and disables events, while the source changes at random times: what was
- * enabled last runs where the writes go, and nothing else does.
+ * A user creates, enables and disables events, while the source changes at random times. The events
+ * that the user left enabled must run on the source, and no others may run.
  */
 class EventHistoryTest {
   private static final int HISTORIES = 1000;
   private static final int CHANGES = 30;
   private static final List<String> EVENTS = List.of("shop.a", "shop.b", "shop.c");
 
-  /** Of an event on one server; {@code LEFT} is how replication disables it. */
+  /** The status of an event on one server. {@code LEFT} stands for REPLICA_SIDE_DISABLED. */
   private enum Status {
     ENABLED,
     DISABLED,
@@ -49,10 +49,10 @@ class EventHistoryTest {
     private final Map<String, Map<String, Status>> servers = new HashMap<>();
     private final Map<String, Boolean> wishes = new TreeMap<>();
 
-    /** Servers that can't be asked. */
+    /** The unreachable servers. */
     private final Set<String> away = new HashSet<>();
 
-    /** Whether agents end before they are through with all events. */
+    /** Whether agents die before they have processed all events. */
     private boolean interrupted;
 
     private String source = "x";
@@ -120,7 +120,7 @@ class EventHistoryTest {
     }
 
     /**
-     * @param planned whether the former source lives, so that it can be asked
+     * @param planned whether the old source stays reachable, as in a switchover
      */
     private void takeOver(boolean planned) {
       List<String> others = servers.keySet().stream().filter(name -> !name.equals(source)).toList();
@@ -133,7 +133,7 @@ class EventHistoryTest {
       source = next;
     }
 
-    /** Ten minutes go by at most, after which all servers are back. */
+    /** Reconciles for at most ten minutes, and then makes all servers reachable again. */
     private void settle() {
       reconcile(100);
       away.clear();
@@ -165,7 +165,7 @@ class EventHistoryTest {
           .collect(Collectors.toSet());
     }
 
-    /** As {@link EnableEvents} does. */
+    /** Simulates {@link EnableEvents}. */
     private void enable(Call call) {
       assertThat(call.node()).isEqualTo(source);
       Map<String, String> parameters = call.parameters();
@@ -181,7 +181,7 @@ class EventHistoryTest {
           .forEach(name -> write(name, !disabled.contains(name)));
     }
 
-    /** As {@link PreviousSourceEvents} does. */
+    /** Simulates {@link PreviousSourceEvents}. */
     private Optional<Set<String>> asked(String server) {
       Map<String, Status> events = servers.getOrDefault(server, Map.of());
       return away.contains(server) || events.containsValue(Status.LEFT)

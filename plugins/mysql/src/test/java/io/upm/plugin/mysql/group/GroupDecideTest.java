@@ -265,7 +265,7 @@ class GroupDecideTest {
     assertThat(GroupReport.report(model.situation()).ready()).isTrue();
   }
 
-  /** What the spec prefers may have been so since before another one took over. */
+  /** The spec may have preferred this member since before another one became the primary. */
   @Test
   void aDemandedPrimaryTakesOverOnceThoughItIsPreferredAlready() {
     running();
@@ -339,7 +339,7 @@ class GroupDecideTest {
     assertThat(waitsFor("the primary a is writable").unblock()).contains("read_only=OFF");
   }
 
-  /** It fetches data from somebody whom only the runtime can't reach. */
+  /** The member is recovering from a donor that only the runtime can't reach. */
   @Test
   void aMemberWithAMajorityIsNotStoppedThoughTheUserWantsToGoOnWithAnother() {
     running();
@@ -364,7 +364,7 @@ class GroupDecideTest {
             WaitFor.class, wait -> assertThat(wait.predicate()).startsWith("c is online, or"));
   }
 
-  /** Both come from the same one, and neither sees the other any more. */
+  /** Both groups descend from the same group, and no longer see each other. */
   @Test
   void aMajorityThatWasGivenUpAndIsStillThereIsLeftToTheUser() {
     running();
@@ -393,7 +393,7 @@ class GroupDecideTest {
         model.spec, new GroupObservation(model.now, members, Map.of()), model.memory);
   }
 
-  /** The same server, which sees these members. */
+  /** Returns the same member's state with these peers in its view. */
   private static GroupMemberState seeing(GroupMemberState member, List<Peer> peers) {
     GroupState group = member.group();
     MysqlServerState server = member.server();

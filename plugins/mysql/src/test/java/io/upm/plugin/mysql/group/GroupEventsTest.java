@@ -9,7 +9,7 @@ import io.upm.spi.topology.Decision.Nothing;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Scheduled events, which a secondary has all disabled. */
+/** Tests scheduled events in a group, where a secondary has all of them disabled. */
 class GroupEventsTest {
   private static final int ROUNDS = 20;
 

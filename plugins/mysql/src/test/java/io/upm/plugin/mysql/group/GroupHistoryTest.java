@@ -9,9 +9,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Fresh servers under random crashes, silences and failures, writes, wishes for another primary,
- * and a runtime that is killed between any two steps or acts on what is long past. A seed replays
- * exactly.
+ * Runs fresh servers through random crashes, network failures, member errors, writes and changes of
+ * the preferred primary. The runtime may be killed between any two steps, or act on a stale
+ * observation. A seed replays exactly.
  */
 class GroupHistoryTest {
   private static final int HISTORIES = 500;
@@ -99,7 +99,7 @@ class GroupHistoryTest {
       }
     }
 
-    /** It can't go on, and leaves. */
+    /** Simulates an error that makes the member leave its group. */
     private void fail(GroupModel.Server server) {
       if (server.team != null) {
         log.add("failure of " + server.name);

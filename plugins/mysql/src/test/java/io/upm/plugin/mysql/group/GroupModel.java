@@ -27,8 +27,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Servers and groups as simple as can be. A group commits what more than half of its members get,
- * and expels who is silent; a server that restarts is in no group.
+ * A minimal model of servers and groups. A group commits what a majority of its members receives,
+ * and expels silent members. A restarted server is in no group.
  */
 final class GroupModel {
   static final Instant NOW = Instant.parse("2026-03-04T05:06:07Z");
@@ -39,7 +39,7 @@ final class GroupModel {
   Instant now = NOW;
   Memory memory = Memory.EMPTY;
 
-  /** What agents tell of scheduled events. */
+  /** The scheduled events that the agents report. */
   Map<String, ReportedEvents> events = Map.of();
 
   long written;
@@ -74,7 +74,7 @@ final class GroupModel {
     spec = with(spec.primary(), Optional.empty(), Optional.of(new Promotion(name, epoch, true)));
   }
 
-  /** As {@code upm switchover} does, beside the wish. */
+  /** Requests a switchover as {@code upm switchover} does, and keeps the preferred primary. */
   void demand(String name) {
     spec =
         with(
@@ -95,7 +95,7 @@ final class GroupModel {
         spec.service());
   }
 
-  /** A group: who is in it, by the order in which they came. */
+  /** A group, with its members in the order in which they joined. */
   static final class Team {
     final long origin;
     long number = 1;
@@ -140,7 +140,7 @@ final class GroupModel {
     return GroupDecide.decide(situation());
   }
 
-  /** Decides and does so, until there is nothing to do or something to wait for. */
+  /** Decides and applies the decisions, until there is nothing to do or something to wait for. */
   Decision settle() {
     for (int round = 0; round < 200; round++) {
       expel();
@@ -224,7 +224,7 @@ final class GroupModel {
     team.get().number++;
   }
 
-  /** Groups that can notice who left, and elect another primary if need be. */
+  /** Each group with a majority expels the members that left, and elects a primary if necessary. */
   void expel() {
     for (Team team : teams) {
       if (team.commits() && team.members.removeIf(one -> one.team != team)) {
@@ -252,7 +252,7 @@ final class GroupModel {
     return false;
   }
 
-  /** Groups that can commit at this moment. */
+  /** Returns the groups that can commit now. */
   List<Team> living() {
     return teams.stream().filter(team -> !team.members.isEmpty() && team.commits()).toList();
   }
@@ -262,7 +262,6 @@ final class GroupModel {
     return "memory " + memory + "\n" + servers.values();
   }
 
-  /** One server. */
   static final class Server {
     final String name;
     String uuid;

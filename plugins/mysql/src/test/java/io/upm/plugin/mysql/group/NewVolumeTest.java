@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Members whose volumes are new after all of them were down; {@code a} was the primary. */
+/** All members were down, and some come back with empty volumes. {@code a} was the primary. */
 class NewVolumeTest {
   private final GroupModel model = new GroupModel("a", "b", "c");
 
@@ -49,7 +49,9 @@ class NewVolumeTest {
         .satisfies(team -> assertThat(team.members).hasSize(3));
   }
 
-  /** What the others had not written down when they died was on its disk alone. */
+  /**
+   * Transactions that the others had not persisted when they died were only on the primary's disk.
+   */
   @Test
   void thatOfThePrimaryIsMissed() {
     empty("a");

@@ -7,7 +7,7 @@ import io.upm.testkit.engine.S3Server;
 import io.upm.testkit.engine.S3Store;
 import java.util.Optional;
 
-/** The same with a real store, and the Secret that opens it. */
+/** An action context with a real object store, and the Secret with its credentials. */
 class BackupContext extends MysqlUnitContext {
   static final String KEY = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 
@@ -31,7 +31,7 @@ class BackupContext extends MysqlUnitContext {
     return new S3Store(unit.box(), location);
   }
 
-  /** The server copies into a directory that the test, which is root here, has made. */
+  /** The server clones into a directory that the test created as root, so its owner must change. */
   @Override
   public void progress(Progress progress) {
     unit.box().own();

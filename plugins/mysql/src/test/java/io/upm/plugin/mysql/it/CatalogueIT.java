@@ -23,14 +23,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The catalogue against what the real server says of its variables. */
+/** Compares the catalog with what a real server reports about its variables. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("units")
 final class CatalogueIT {
   private static final int READ_ONLY_VARIABLE = 1238;
   private static final int REPLICATION_MUST_STOP = 3017;
 
-  /** Bounds of what people set: below, the server may mean something else by a number. */
+  /** The catalog need not allow smaller values, to which the server may give a special meaning. */
   private static final BigDecimal LEAST = BigDecimal.TWO;
 
   private static final BigDecimal ENOUGH = BigDecimal.valueOf(Integer.MAX_VALUE);
@@ -97,7 +97,7 @@ final class CatalogueIT {
       if (range.minimum() == null || range.maximum() == null) {
         continue;
       }
-      // The server tells whole numbers, even where it takes 99.99.
+      // The server reports integer bounds, even where it accepts 99.99.
       BigDecimal most = range.maximum().setScale(0, RoundingMode.FLOOR);
       if (range.minimum().compareTo(variable.least()) < 0 || most.compareTo(variable.most()) > 0) {
         wider.add(
@@ -117,7 +117,7 @@ final class CatalogueIT {
     assertThat(narrower).isEmpty();
   }
 
-  /** Also on a replica that applies what it received: there some are fixed. */
+  /** The applier runs during the test, because it prevents changes to some variables. */
   @Test
   void dynamicOnesCanBeSetAndOthersCannot() throws SQLException {
     var wrong = new ArrayList<String>();
@@ -204,7 +204,10 @@ final class CatalogueIT {
     };
   }
 
-  /** Also what can't be told from a variable: that the name is an option, and the value is read. */
+  /**
+   * This also checks that each name is an option and that its value is parsed, which the variable
+   * alone doesn't show.
+   */
   @Test
   void theServerTakesEveryDefaultFromTheFile() {
     var all = new HashMap<String, String>();

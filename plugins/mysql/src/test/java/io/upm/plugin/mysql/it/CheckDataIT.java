@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Data of a real server, sound and damaged. */
+/** Checks intact and corrupt data on a real server. */
 class CheckDataIT {
   private static final String OTHER = "3e11fa47-71ca-11e1-9e33-c80aa9429562:1-5";
 
@@ -67,7 +67,7 @@ class CheckDataIT {
   void endsWhenItIsCancelled(String image) {
     try (MysqlUnit unit = MysqlUnit.running(MysqlUnit.Plan.of(image, MysqlEngine.STANDALONE, 0))) {
       fill(unit);
-      // Nobody reads a table that another one has for itself.
+      // The write lock blocks every other session from reading the table.
       try (var session = unit.admin()) {
         session.run("LOCK TABLES shop.orders WRITE");
         var context =
@@ -107,7 +107,7 @@ class CheckDataIT {
     unit.run("INSERT INTO `odd ``name`.t VALUES (1)");
   }
 
-  /** Pages after those that the server needs to open the table. */
+  /** Corrupts the pages after those that the server needs to open the table. */
   private static void damage(Path file) throws IOException {
     try (var table = new RandomAccessFile(file.toFile(), "rw")) {
       for (long page = 6; page < table.length() / 16_384; page++) {

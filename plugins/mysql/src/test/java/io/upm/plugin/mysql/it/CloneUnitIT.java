@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Two real servers, one of which is filled from the other, and then follows it. */
+/** One real server is cloned from another, and then replicates from it. */
 class CloneUnitIT {
   private static final String GTIDS = "SELECT REPLACE(@@GLOBAL.gtid_executed, '\\n', '')";
   private static final String UUID = "SELECT @@server_uuid";
 
-  /** Nothing that a statement is made of may end it early. */
+  /** This password has characters that could end a statement early. */
   private static final String SECRET = "it's \"ü漢\" \\n #;-- $(x) %s";
 
   static List<String> images() {
@@ -52,7 +52,7 @@ class CloneUnitIT {
       donor.run("CREATE DATABASE shop");
       donor.run("CREATE TABLE shop.t (n INT PRIMARY KEY, what TEXT)");
       donor.run("INSERT INTO shop.t VALUES (1, 'naïve 🦆')");
-      // A copy holds what its donor follows.
+      // A clone inherits the replication settings of its donor.
       donor.run("CHANGE REPLICATION SOURCE TO SOURCE_HOST = '127.0.0.2', SOURCE_USER = 'nobody'");
       assertThatThrownBy(() -> ReplicaBackups.backUp(unit, new FolderStore(unit.box()), null))
           .hasMessageStartingWith("unit db-1 has no transactions and isn't connected to a source");
@@ -99,7 +99,7 @@ class CloneUnitIT {
     assertThatThrownBy(() -> clone("db-0", "true", donor, unit))
         .hasMessageContaining("table shop.old (MyISAM) doesn't use InnoDB");
     donor.run("DROP TABLE shop.old");
-    // It is told once it has been begun: what was made for it goes again.
+    // This error appears only after the clone has begun, so its preparations must be cleaned up.
     donor.run("ALTER USER replication@'%' ACCOUNT LOCK");
     assertThatThrownBy(() -> clone("db-0", "true", donor, unit))
         .hasMessageStartingWith("unit db-0 can't be cloned: ")
@@ -133,7 +133,7 @@ class CloneUnitIT {
             context(donor, unit, unit.instance().version()));
   }
 
-  /** In a set all have the same port, and here each has its own. */
+  /** The units of a real set share one port, but each container here has its own. */
   static ActionContext context(MysqlUnit donor, MysqlUnit unit, EngineVersion version) {
     return new MysqlUnitContext(unit) {
       @Override

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The source of three real servers is killed at moments that leave something half done. */
+/** The source of three real servers is killed in the middle of various operations. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.upm.plugin.mysql.it.Trio#withOneLargerReplica")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -149,7 +149,7 @@ final class CrashedSourceIT {
         .orElseThrow();
   }
 
-  /** As agents do, also while the runtime is in the middle of a step. */
+  /** Probes as the agents do, even while the runtime is in the middle of a step. */
   private static void probeUntilInterrupted(List<MysqlUnit> units) {
     try {
       while (true) {

@@ -27,7 +27,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A source of two real servers is killed while its commits wait, and the other one takes over. */
+/**
+ * The source of two real servers is killed while its commits wait for acknowledgement, and the
+ * replica takes over.
+ */
 class CutLogIT {
   private static final String EXECUTED = "SELECT @@GLOBAL.gtid_executed";
   private static final String ROWS =
@@ -36,7 +39,7 @@ class CutLogIT {
   private static final String LEFT_ALONE =
       "the binary log can't be truncated, so the server starts with all of it: ";
 
-  /** Each waits for the other server, in a session of its own. */
+  /** Each statement runs in its own session, and waits for the replica's acknowledgement. */
   private static final List<String> WAITING =
       List.of(
           "INSERT INTO shop.orders VALUES (2, 'nobody was told')",
@@ -103,7 +106,7 @@ class CutLogIT {
     }
   }
 
-  /** By that it is known that it has to be filled anew. */
+  /** The commit remains as an errant GTID, which shows that the server must be re-cloned. */
   private static void whatInnodbHadCommittedShows(MysqlUnit source, MysqlUnit other)
       throws SQLException {
     source.run("SET GLOBAL rpl_semi_sync_source_wait_point = AFTER_COMMIT");
@@ -112,7 +115,7 @@ class CutLogIT {
     await().until(() -> source.value(ROWS).endsWith(",4seen"));
     try (MysqlSession session = source.admin()) {
       session.run("SET SESSION sql_log_bin = OFF");
-      // Has InnoDB write what it committed before.
+      // This commit makes InnoDB flush the earlier one to disk.
       session.run("INSERT INTO shop.wide (n) VALUES (1)");
     }
     source.kill();
@@ -156,7 +159,7 @@ class CutLogIT {
     source.run("INSERT INTO shop.orders VALUES (1, 'acknowledged')");
   }
 
-  /** Each is in the log before the next begins: the last one keeps others from logging in. */
+  /** Each statement is logged before the next one starts, because the last one blocks logins. */
   private static void leaveWaiting(MysqlUnit source, MysqlUnit other, List<String> statements) {
     DataSafety.verify(
         "both servers have the same transactions",
@@ -171,7 +174,7 @@ class CutLogIT {
               session.within(MysqlUnit.PATIENCE);
               session.run(statement);
             } catch (SQLException e) {
-              // As is to be: the server is killed.
+              // This is expected: the server is killed.
             }
           });
       await(statement).until(() -> unreplicated(source, known), Long.valueOf(count)::equals);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What real servers do that could lose rows, and what keeps them. */
+/** Tests the safeguards against behavior of real servers that could lose rows. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.upm.plugin.mysql.it.Trio#ofOldestUnlessLong")
 final class DataLossPreventionIT {
@@ -42,7 +42,7 @@ final class DataLossPreventionIT {
   }
 
   /**
-   * A replica throws away what was written under its own {@code server_id}: manual, 19.1.6.3,
+   * A replica skips events that carry its own {@code server_id}. Manual, 19.1.6.3,
    * replicate-same-server-id.
    */
   @Test
@@ -64,7 +64,7 @@ final class DataLossPreventionIT {
     trio.awaitRow(trio.c(), 1);
   }
 
-  /** {@code super_read_only} lets FLUSH through, and it is logged: manual, 15.7.8.3. */
+  /** {@code super_read_only} allows FLUSH, which is written to the binary log. Manual, 15.7.8.3. */
   @Test
   void aFlushOnAReplicaIsNoTransactionThatOthersLack() {
     trio.b().run("FLUSH PRIVILEGES");
@@ -78,7 +78,7 @@ final class DataLossPreventionIT {
         () -> await().until(() -> trio.b().value(executed).equals(trio.a().value(executed))));
   }
 
-  /** What is prepared can be committed on a closed server, too, as 8.0.33 and 9.6.0 do. */
+  /** A read-only server still commits a prepared XA transaction, as seen with 8.0.33 and 9.6.0. */
   @Test
   void anotherTakesOverOnlyOnceNoXaTransactionIsPrepared() throws SQLException {
     try (MysqlSession session = trio.a().admin()) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** One database of a real server, and what comes back of it while that serves. */
+/** Backs up one database of a real server, and restores it while the server is running. */
 class DatabaseBackupIT {
   private static final String WHAT = "naïve 🦆 \\r\\n";
   private static final String EVENTS =
@@ -34,7 +34,7 @@ class DatabaseBackupIT {
   private MysqlUnit unit;
   private FolderStore store;
 
-  /** Places have their names from the time, to the second. */
+  /** Backup locations are named after the time, to the second. */
   private Instant now = Instant.parse("2026-11-22T10:00:00Z");
 
   static List<String> images() {

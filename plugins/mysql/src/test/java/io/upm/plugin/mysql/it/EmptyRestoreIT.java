@@ -20,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A backup of a real server, restored where there are no data yet. */
+/** Restores a backup of a real server into a unit that has no data yet. */
 class EmptyRestoreIT {
   private static final String GTIDS = "SELECT @@GLOBAL.gtid_executed";
 
@@ -36,7 +36,7 @@ class EmptyRestoreIT {
       unit.run("CREATE DATABASE shop");
       unit.run("CREATE TABLE shop.t (n INT PRIMARY KEY)");
       unit.run("INSERT INTO shop.t VALUES (1), (2)");
-      // As data that an earlier UPM made.
+      // Data that an earlier UPM version initialized have no time zones.
       unit.run("TRUNCATE TABLE mysql.time_zone_name");
       String executed = unit.value(GTIDS);
       String place =
@@ -50,7 +50,7 @@ class EmptyRestoreIT {
       unit.stop();
       empty(unit);
 
-      // The clock is read last before the renames: a cancel from then on is too late.
+      // Reading the clock is the last step before the renames. From then on, a cancel is too late.
       ActionResult result =
           restore(
               place,
@@ -94,7 +94,7 @@ class EmptyRestoreIT {
     assertThat(unit.lifecycle().isInitialized(unit.instance())).isTrue();
   }
 
-  /** As a crash leaves it that comes between the note of what is to be moved and the move. */
+  /** Simulates a crash after the marker file was written, but before the data were moved. */
   private static void interrupt(MysqlUnit unit) throws IOException {
     Path made = unit.data().resolve(".restore-1/data");
     Files.createDirectories(made.getParent());

@@ -15,21 +15,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Scheduled events of real servers, which each replica has all disabled (manual, 19.5.1.16). */
+/**
+ * Tests scheduled events on real servers. A replica has all of them disabled (manual, 19.5.1.16).
+ */
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.upm.plugin.mysql.it.Trio#ofOldestUnlessLong")
 final class EventsIT {
-  /** All but when it was altered, and which server knows it first. */
+  /** Selects an event's definition, without its modification time and its originating server. */
   private static final String EVENTS =
       "SELECT event_name, status, definer, time_zone, event_definition, event_type, execute_at,"
           + " interval_value, interval_field, sql_mode, starts, ends, on_completion, event_comment,"
           + " character_set_client, collation_connection, database_collation"
           + " FROM information_schema.events WHERE event_schema = 'shop' ORDER BY event_name";
 
-  /** Who has run an event. */
+  /** This table records the servers on which an event has run. */
   static final String RAN = "CREATE TABLE shop.ran (server BIGINT PRIMARY KEY)";
 
-  /** One that leaves a row for each server, once. */
+  /** This event inserts one row for each server on which it runs. */
   static final String RUNS =
       "ON SCHEDULE EVERY 1 SECOND DO INSERT IGNORE INTO shop.ran VALUES (@@GLOBAL.server_id)";
 
@@ -84,7 +86,7 @@ final class EventsIT {
         });
   }
 
-  /** On the server that took over, which is one of these. */
+  /** Waits until one of {@code sources} is the source, and has these events. */
   private void awaitSame(List<Map<String, String>> events, String... sources) {
     await()
         .untilAsserted(() -> {
@@ -96,7 +98,10 @@ final class EventsIT {
         });
   }
 
-  /** A closed server ends its scheduler when one comes due, and begins anew when it is opened. */
+  /**
+   * A read-only server stops its scheduler when an event is due, and restarts it once it is
+   * writable.
+   */
   static void assertRun(MysqlUnit source) {
     assertThat(source.rows("SELECT 1 FROM shop.ran WHERE server = @@GLOBAL.server_id")).hasSize(1);
   }
@@ -108,7 +113,7 @@ final class EventsIT {
         .orElseThrow();
   }
 
-  /** What the source tells whoever takes over from it. */
+  /** Returns the disabled events that the source reports to its successor. */
   private List<String> asked(String uuid) {
     var login =
         new MysqlLogin(

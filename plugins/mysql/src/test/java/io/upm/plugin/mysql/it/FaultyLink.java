@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The only way from a container to a port of this machine, and what happens on it. */
+/** A TCP proxy that injects faults. It is a container's only route to a port of this machine. */
 final class FaultyLink implements AutoCloseable {
   private static final int PIECE = 64 << 10;
 
@@ -28,9 +28,9 @@ final class FaultyLink implements AutoCloseable {
   }
 
   /**
-   * @param port where it leads
-   * @param address where it begins; null for any
-   * @param at the port there; 0 for any
+   * @param port the target port
+   * @param address the address to listen on, or null for any
+   * @param at the port to listen on, or 0 for any
    */
   FaultyLink(int port, @Nullable String address, int at) {
     this.port = port;
@@ -47,13 +47,13 @@ final class FaultyLink implements AutoCloseable {
     return "http://%s:%d".formatted(box.gateway(), listener.getLocalPort());
   }
 
-  /** Has something happen when so many bytes more have gone through, whichever way. */
+  /** Runs an action once this many more bytes have passed, in either direction. */
   synchronized void after(long bytes, Runnable what) {
     left = bytes;
     event = what;
   }
 
-  /** Nothing gets through from now on. */
+  /** Closes all connections, and forwards nothing from now on. */
   void end() {
     ended = true;
     open.forEach(FaultyLink::close);
@@ -77,7 +77,7 @@ final class FaultyLink implements AutoCloseable {
         Thread.ofVirtual().start(() -> carry(near, far));
         Thread.ofVirtual().start(() -> carry(far, near));
       } catch (IOException e) {
-        // Who called, calls again.
+        // The client will reconnect.
       }
     }
   }
@@ -93,7 +93,7 @@ final class FaultyLink implements AutoCloseable {
         out.write(piece, 0, n);
       }
     } catch (IOException e) {
-      // Its end, for both sides.
+      // The connection ends for both sides.
     } finally {
       open.remove(from);
       open.remove(to);

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The loop for a group. */
+/** The decision loop for Group Replication. */
 final class GroupLoop extends DecisionLoop<MysqlGroupReplicationSpec> {
   private final Map<String, Credential> credentials;
   private MysqlAgents agents = MysqlAgents.NONE;
@@ -27,7 +27,7 @@ final class GroupLoop extends DecisionLoop<MysqlGroupReplicationSpec> {
     this.credentials = Map.of("mysql", login, "replication", login);
   }
 
-  /** As the UnitSet of these units has it. */
+  /** Uses the spec that a UnitSet of these units would have. */
   void use(List<MysqlUnit> units) {
     use(spec(units, Optional.of(spec())));
   }
@@ -60,7 +60,7 @@ final class GroupLoop extends DecisionLoop<MysqlGroupReplicationSpec> {
         spec.service());
   }
 
-  /** As the UnitSet has it before it restarts that unit. */
+  /** Returns the spec that the UnitSet sets before it restarts that unit. */
   static MysqlGroupReplicationSpec relieving(String name, MysqlGroupReplicationSpec spec) {
     return new MysqlGroupReplicationSpec(
         spec.secret(),
@@ -72,7 +72,7 @@ final class GroupLoop extends DecisionLoop<MysqlGroupReplicationSpec> {
         spec.service());
   }
 
-  /** As {@code upm switchover} does. */
+  /** Requests a switchover as {@code upm switchover} does. */
   void demand(String name) {
     MysqlGroupReplicationSpec spec = spec();
     use(
@@ -86,7 +86,7 @@ final class GroupLoop extends DecisionLoop<MysqlGroupReplicationSpec> {
             spec.service()));
   }
 
-  /** Who is written to, as the Service has it. */
+  /** Returns the member to which the read-write Service routes. */
   Optional<String> writable() {
     return lastReport().nodes().stream()
         .filter(node -> node.route().equals(Optional.of(Route.READWRITE)))

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Transactions that a real server is told to have. */
+/** Tests setting {@code gtid_purged} on a real server. */
 class GtidPurgeIT {
   private static final String OTHER = "3e11fa47-71ca-11e1-9e33-c80aa9429562";
   private static final String MORE = "4e11fa47-71ca-11e1-9e33-c80aa9429562";
@@ -51,7 +51,7 @@ class GtidPurgeIT {
     }
   }
 
-  /** With so little memory the server has no performance schema that could tell of replicas. */
+  /** With this little memory, the performance schema is off and can't list the replicas. */
   @ParameterizedTest
   @MethodSource("images")
   void areRefusedWhereAReplicaWouldMissThemForEver(String image) {

@@ -26,14 +26,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Backups and restores of a real server whose way to a real store ends in the middle, or whose
- * volume fills up.
+ * Tests backups and restores of a real server when the connection to a real object store breaks, or
+ * the volume fills up.
  */
 class InterruptedBackupIT {
   private static final int VOLUME_MIB = 1024;
   private static final int MEMORY_MIB = 2048;
 
-  /** Of data, which a dump writes twice as long. */
+  /** Each row has 1 KiB of binary data, which takes twice the space in a dump. */
   private static final int ROWS = 24 << 10;
 
   private static final long MIDDLE = 20 << 20;

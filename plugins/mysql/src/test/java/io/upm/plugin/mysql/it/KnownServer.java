@@ -22,14 +22,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A container's programs, where the server isn't asked twice for the same: a data directory that it
- * made from the same command, settings and statements before is copied, which takes a tenth of the
- * work, and settings that it found to be right are so again. For tests about something else.
+ * Runs a container's programs with a cache, for tests that are not about initialization. A data
+ * directory that was created earlier from the same command, settings and statements is copied,
+ * which takes a tenth of the work. Settings that passed validation are not validated again.
  *
- * @param box with the server
+ * @param box the container with the server
  */
 record KnownServer(EngineBox box) implements ProcessRunner {
-  /** Below the module, for all processes that run tests; the same names hold the same. */
+  /** All test processes of the module share this cache. Equal names have equal content. */
   private static final Path KEPT = Path.of("target", "data-directories");
 
   private static final Duration LONGEST_KEPT = Duration.ofDays(1);
@@ -39,7 +39,7 @@ record KnownServer(EngineBox box) implements ProcessRunner {
   private static final String SETTINGS = "--defaults-file=";
   private static final String TARGET = "--datadir=";
 
-  /** Which server it is: nothing of that is in a data directory. */
+  /** Matches the settings that identify a server. They don't affect the data directory. */
   private static final Pattern IDENTITY =
       Pattern.compile(
           "(?m)^(# Written by|(server_id|report_host|report_port|port|mysqlx_port"
@@ -87,13 +87,16 @@ record KnownServer(EngineBox box) implements ProcessRunner {
     return result;
   }
 
-  /** Under its name only once it is complete. Another process may have been quicker. */
+  /**
+   * Caches a directory, which gets its name only when complete. Another process may get there
+   * first.
+   */
   private static void keep(Path made, Path kept) throws IOException {
     Files.createDirectories(KEPT);
     try (Stream<Path> all = Files.list(KEPT)) {
       Instant oldest = Instant.now().minus(LONGEST_KEPT);
       for (Path one : (Iterable<Path>) all::iterator) {
-        // 0 for one that another process has just taken away.
+        // The time is 0 if another process has just deleted the entry.
         long changed = one.toFile().lastModified();
         if (changed > 0 && changed < oldest.toEpochMilli()) {
           Directories.delete(one);
@@ -102,7 +105,7 @@ record KnownServer(EngineBox box) implements ProcessRunner {
     }
     Path unfinished = Files.createTempDirectory(KEPT, "new-");
     Path copy = unfinished.resolve("data");
-    // By its server_uuid a server knows its own transactions.
+    // A server recognizes its own transactions by its server_uuid, so copies must not share it.
     if (copy(made, copy)) {
       Files.deleteIfExists(copy.resolve("auto.cnf"));
       if (!copy.toFile().renameTo(kept.toFile()) && !Files.exists(kept)) {
@@ -122,7 +125,7 @@ record KnownServer(EngineBox box) implements ProcessRunner {
         == 0;
   }
 
-  /** Of all that what the server makes depends on. */
+  /** Returns the cache key, a hash of everything that the server's result depends on. */
   private String name(ProcessSpec spec, byte[] input) throws IOException {
     String settings = argument(spec, SETTINGS);
     List<String> parts =
@@ -142,7 +145,7 @@ record KnownServer(EngineBox box) implements ProcessRunner {
     }
   }
 
-  /** Empty when it is not given. */
+  /** Returns the argument's value, or an empty string if it is absent. */
   private static String argument(ProcessSpec spec, String name) {
     return spec.command().stream()
         .filter(argument -> argument.startsWith(name))

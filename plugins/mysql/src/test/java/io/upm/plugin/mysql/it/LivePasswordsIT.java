@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Passwords of one real server: changes that are repeated, reverted, refused. */
+/** Tests repeated, reverted and refused password changes on one real server. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("units")
 final class LivePasswordsIT {
@@ -74,7 +74,7 @@ final class LivePasswordsIT {
     assertThat(takes("root", "admin secret")).isFalse();
   }
 
-  /** The agent died before it noted that it was done, and asks again. */
+  /** The agent died before it recorded the change as done, and repeats it. */
   @Test
   void whatIsRepeatedForgetsNoPreviousPassword() {
     Map<String, String> next = with("root", "next");
@@ -102,7 +102,7 @@ final class LivePasswordsIT {
     assertThat(takes("root", "next")).isFalse();
   }
 
-  /** Nobody knows whether it was begun. */
+  /** The agent doesn't know whether the change had begun, so both cases must work. */
   @Test
   void oneThatWasBegunCanBeTakenBack() {
     for (boolean begun : new boolean[] {true, false}) {

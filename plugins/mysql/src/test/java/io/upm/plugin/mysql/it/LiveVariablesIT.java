@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Rendered configurations, brought to a real server that runs. */
+/** Applies rendered configurations to a real, running server. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("units")
 final class LiveVariablesIT {
@@ -131,7 +131,7 @@ final class LiveVariablesIT {
 
   @Test
   void parametersThatBreakLoginsAreRefusedOrCanBeReverted() throws IOException {
-    // It opens the connections that an agent keeps.
+    // The probe opens the agent's persistent connections.
     unit.run("SET GLOBAL read_only = OFF");
     unit.probe();
     for (String limit : List.of("max_connections", "max_user_connections")) {
@@ -170,7 +170,10 @@ final class LiveVariablesIT {
     assertThat(watch.advice(unit.instance())).isEmpty();
   }
 
-  /** A collation with its character set; and the most with what is usual, as at a start. */
+  /**
+   * The collation changes with the character set. innodb_io_capacity_max changes with
+   * innodb_io_capacity, as it does at startup.
+   */
   @Test
   void whatTheServerChangesAlongIsNoDriftAndStaysAfterARestart() throws IOException {
     Path next =
@@ -204,7 +207,9 @@ final class LiveVariablesIT {
     assertThat(live.drift(unit.instance(), former)).isEmpty();
   }
 
-  /** The server's default would take the character set along, which is configured. */
+  /**
+   * Resetting the collation to the server's default would also change the configured character set.
+   */
   @Test
   void aCollationThatIsLeftOutAgainIsThatOfTheCharacterSet() throws IOException {
     Path german =
@@ -220,7 +225,10 @@ final class LiveVariablesIT {
     put(former);
   }
 
-  /** One that a replica refuses while it applies, and one that only a start gives. */
+  /**
+   * A replica refuses one of these changes while its applier runs. The other is possible only at
+   * startup.
+   */
   @Test
   void whatOnlyAStartGivesIsLeftToIt() throws IOException {
     Path next =
@@ -241,7 +249,7 @@ final class LiveVariablesIT {
     put(former);
   }
 
-  /** The buffer pool is a multiple of its chunks. */
+  /** The server rounds the buffer pool size to a multiple of the chunk size. */
   @Test
   void whatTheServerRoundsIsNoDrift() throws IOException {
     Path next = rendered(Map.of("innodb_buffer_pool_size", "300001K"));

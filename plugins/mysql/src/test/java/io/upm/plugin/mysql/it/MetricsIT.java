@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Metrics of a real server; with little memory, and so without the performance schema. */
+/** Tests the metrics of a real server that has little memory, and so no performance schema. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("units")
 final class MetricsIT {
@@ -96,7 +96,7 @@ final class MetricsIT {
         .doesNotContain("replication");
   }
 
-  /** Only administrators are let in, so its clients have to go elsewhere. */
+  /** Only administrators can log in, so clients must be routed elsewhere. */
   @Test
   void aServerThatWasSwitchedOfflineIsNotReady() {
     unit.run("SET GLOBAL offline_mode = ON");
@@ -107,7 +107,10 @@ final class MetricsIT {
     }
   }
 
-  /** As some note who logs in; the server ends the session when that fails (manual, 7.1.8). */
+  /**
+   * Some users audit logins with init_connect. The server closes the session if that fails (manual,
+   * 7.1.8).
+   */
   @Test
   void whatOrdinaryUsersRunAtLoginDoesNotBlockMonitoring() {
     unit.run("SET GLOBAL init_connect = 'INSERT INTO audit.logins VALUES (CURRENT_USER())'");

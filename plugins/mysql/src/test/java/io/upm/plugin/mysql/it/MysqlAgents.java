@@ -18,11 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Beside each of these units one tells what it sees, and does what a topology calls for. */
+/** Simulates the agents of these units. They report health, and run the topology's actions. */
 record MysqlAgents(List<MysqlUnit> units) {
   static final MysqlAgents NONE = new MysqlAgents(List.of());
 
-  /** Of a unit that isn't among these it is told that all is well. */
+  /** Returns the nodes. Any unit that is not in {@code units} is reported as healthy. */
   Nodes nodes(
       List<Endpoint> endpoints, Map<String, Credential> credentials, Consumer<String> killer) {
     List<Node> well = LiveNodes.well(endpoints, credentials, killer).all();
@@ -45,7 +45,7 @@ record MysqlAgents(List<MysqlUnit> units) {
     Optional<Health> awaited =
         unit.box().isRunning()
             ? Optional.empty()
-            // For however long it takes until it is told.
+            // A new HeldStart never times out, so the start is held until the runtime decides.
             : new HeldStart().holdStatus(unit.instance());
     return awaited.orElseGet(unit::probe);
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class MysqlFailoverIT {
   private final Trio trio;
 
-  /** Rows that the server said are committed. */
+  /** The rows whose commit the server acknowledged. */
   private final Set<Integer> acknowledged = new ConcurrentSkipListSet<>();
 
   private volatile boolean writing = true;
@@ -36,7 +36,7 @@ final class MysqlFailoverIT {
     trio.loop().kills(name -> unit(name).kill());
     Thread writer = Thread.ofVirtual().start(() -> write(trio.a(), 1));
     await().until(() -> acknowledged.size() > 20);
-    // As on one that was the source a moment ago.
+    // A server that was recently the source has this setting.
     trio.c().run("SET GLOBAL rpl_semi_sync_source_enabled = 1");
     await().until(() -> isApplierWaiting(trio.c()));
 
@@ -57,8 +57,8 @@ final class MysqlFailoverIT {
     writing = false;
     writer.join();
 
-    // The one that was under way: a replica may have had it before the freeze, and so has the new
-    // source.
+    // One write in flight may still be acknowledged: a replica may have received it before the
+    // freeze, and then the new source has it too.
     DataSafety.verify(
         "the old source acknowledges no writes after the failover",
         () ->
@@ -105,7 +105,7 @@ final class MysqlFailoverIT {
           return trio.loop().memory().source().filter(List.of(names)::contains).isPresent()
               && !isReadOnly(unit(trio.loop().memory().source().orElseThrow()));
         });
-    // The others follow it.
+    // Wait until the other servers replicate from the new source.
     await()
         .until(
             trio.loop()::turnOrRetry,
@@ -130,7 +130,7 @@ final class MysqlFailoverIT {
         .orElseThrow();
   }
 
-  /** One row after the other, until the connection breaks. */
+  /** Inserts one row after another until the connection breaks. */
   private void write(MysqlUnit unit, int first) {
     try (MysqlSession session = unit.admin()) {
       for (int id = first; writing; id++) {
@@ -139,7 +139,7 @@ final class MysqlFailoverIT {
         acknowledged.add(id);
       }
     } catch (SQLException e) {
-      // What was under way is not acknowledged.
+      // The write in flight is not acknowledged.
     }
   }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A group of real servers of the oldest version, looked after as the runtime does it. */
+/** Tests a group of real servers of the oldest version, managed as the runtime manages it. */
 final class MysqlGroupReplicationIT {
   private static final Logger LOG = LoggerFactory.getLogger(MysqlGroupReplicationIT.class);
   private static final String SECRET = "it's \"ü漢\" \\n #;-- $(x) %s";
@@ -157,7 +157,7 @@ final class MysqlGroupReplicationIT {
     }
   }
 
-  /** A secondary has all of them disabled (manual, 19.5.1.16). */
+  /** A secondary has all events disabled (manual, 19.5.1.16). */
   @Test
   void scheduledEventsRunWhereThePrimaryIs() {
     String events = "SELECT event_name, status, definer FROM information_schema.events ORDER BY 1";
@@ -222,7 +222,7 @@ final class MysqlGroupReplicationIT {
                 .isEqualTo("of the group"));
   }
 
-  /** Settled in the way that status tells. */
+  /** The test resolves the errant transactions as the status advises. */
   @Test
   void aMemberWithTransactionsOfItsOwnStaysOutUntilTheyAreSettled() throws SQLException {
     MysqlUnit member = secondary();
@@ -251,7 +251,7 @@ final class MysqlGroupReplicationIT {
     loop.settle();
   }
 
-  /** By somebody who may do everything, and has it written to no log. */
+  /** Runs a statement as the administrator, without writing it to the binary log. */
   private static void withoutTrace(MysqlUnit unit, String sql) throws SQLException {
     try (MysqlSession session = unit.admin()) {
       session.run("SET GLOBAL super_read_only = OFF");
@@ -305,7 +305,7 @@ final class MysqlGroupReplicationIT {
     await()
         .until(() -> {
           if (!empty.box().isRunning()) {
-            // With a copy of the data a server ends.
+            // A server exits after it has been cloned.
             empty.start();
           }
           return loop.turnOrRetry() instanceof Decision.Nothing && loop.lastReport().ready();
@@ -349,7 +349,7 @@ final class MysqlGroupReplicationIT {
     shrink();
   }
 
-  /** As a UnitSet that gets smaller: first out of the spec, then stopped. */
+  /** Scales in as a UnitSet does: the units leave the spec first, and are stopped afterwards. */
   private static void shrink() {
     List<MysqlUnit> gone = List.copyOf(UNITS.subList(3, 5));
     UNITS.removeAll(gone);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a real server writes to its log files, and that it begins them anew. */
+/** Tests the content and the rotation of a real server's log files. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("units")
 final class MysqlLogsIT {
@@ -51,7 +51,7 @@ final class MysqlLogsIT {
     assertThat(slow).content().contains("SELECT 'a text to find', SLEEP(0.01)", "# Query_time: ");
   }
 
-  /** The server leaves out the passwords of statements that are about accounts. */
+  /** The server removes the passwords from account management statements before it logs them. */
   @Test
   void passwordsOfAccountsDoNotStandThere() throws IOException {
     unit.run("CREATE USER marked IDENTIFIED BY 'marked-one'");

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The loop for a source and its replicas. */
+/** The decision loop for a source and its replicas. */
 final class MysqlLoop extends DecisionLoop<MysqlReplicationSpec> {
   private final Map<String, Credential> credentials = new HashMap<>();
   private Consumer<String> killer = node -> {};
@@ -28,7 +28,7 @@ final class MysqlLoop extends DecisionLoop<MysqlReplicationSpec> {
     credentials.put("replication", new Credential(user, Password.of(password)));
   }
 
-  /** The Secret has changed. */
+  /** Simulates a password change in the Secret. */
   void changePassword(String password) {
     credentials.replaceAll((purpose, before) ->
         new Credential(before.user(), Password.of(password), List.of(before.password())));
@@ -46,7 +46,7 @@ final class MysqlLoop extends DecisionLoop<MysqlReplicationSpec> {
     return new MysqlReplication().specFor(set, Optional.empty()).orElseThrow();
   }
 
-  /** How the engine of a node is ended and started again. */
+  /** Sets how a node's server is killed and restarted. */
   void kills(Consumer<String> value) {
     killer = value;
   }
@@ -55,7 +55,7 @@ final class MysqlLoop extends DecisionLoop<MysqlReplicationSpec> {
     agents = value;
   }
 
-  /** The same, where nobody takes over from a source by itself. */
+  /** Returns the same spec with automatic failover disabled. */
   static MysqlReplicationSpec withoutFailover(MysqlReplicationSpec spec) {
     return new MysqlReplicationSpec(
         spec.mode(),

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Databases and users in a real server, as they are declared. */
+/** Tests declared databases and users on a real server. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("units")
 final class MysqlProvisionIT {
@@ -136,7 +136,7 @@ final class MysqlProvisionIT {
     assertThat(takes("first")).isTrue();
     assertThat(takes("second")).isTrue();
 
-    // Begun again, as after a crash: the former one stays what it was, and is told of.
+    // A repeated call, as after a crash, keeps the previous password and reports that.
     assertThat(user(false).values()).containsEntry("formerPasswordKept", "true");
     assertThat(takes("first")).isTrue();
 
@@ -145,7 +145,8 @@ final class MysqlProvisionIT {
     assertThat(takes("second")).isTrue();
     assertThat(user(true).message()).isEqualTo("user app@%: is up to date");
 
-    // Changed again just when the former one was to go: nobody is refused.
+    // The password changes again just when the previous one is due to be discarded. No client is
+    // locked out.
     secret.put("app", "third");
     user(true);
     assertThat(takes("second")).isTrue();
@@ -251,7 +252,7 @@ final class MysqlProvisionIT {
         .run(new ApplyUser.Parameters("app", host, "app", List.of(), null), new Context());
   }
 
-  /** What the server has written so far. */
+  /** Returns the GTIDs that the server has executed. */
   private String history() {
     return unit.value("SELECT @@GLOBAL.gtid_executed");
   }
@@ -262,7 +263,7 @@ final class MysqlProvisionIT {
         .toList();
   }
 
-  /** Whether the user may look into that database. */
+  /** Whether the user can see that database. */
   private boolean reads(String database) {
     try (MysqlSession session = unit.session("app", "first")) {
       return !session.rows("SHOW DATABASES LIKE '" + database + "'").isEmpty();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Three real servers, looked after as the runtime does it. */
+/** Tests three real servers, managed as the runtime manages them. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.upm.plugin.mysql.it.Trio#ofEachVersion")
 final class MysqlReplicationIT {
@@ -210,7 +210,7 @@ final class MysqlReplicationIT {
     await()
         .untilAsserted(
             () -> assertThat(loop.report("db-0").problem()).startsWith("its commits are blocked"));
-    // Stopped in order, the server would say that it is committed.
+    // In a clean shutdown, the server would report the blocked commit as successful.
     assertThat(a.lifecycle().stop(a.instance(), MysqlUnit.PATIENCE).signal())
         .isEqualTo(StopRequest.Signal.KILL);
     loop.turn();
@@ -225,7 +225,7 @@ final class MysqlReplicationIT {
     b.run("STOP REPLICA IO_THREAD");
     c.run("STOP REPLICA IO_THREAD");
 
-    // The source does not know yet that they left: it hears of it by the first commit.
+    // The source notices only at its next commit that the replicas have disconnected.
     assertThatThrownBy(this::declareUser)
         .isInstanceOfSatisfying(
             PluginException.class,
@@ -256,7 +256,7 @@ final class MysqlReplicationIT {
         .message();
   }
 
-  /** As after an agent's crash: what is in force already is given once more. */
+  /** Applies the current passwords again, as an agent does after a crash. */
   private Optional<String> passwordsAgain() {
     Accounts present = user -> Optional.ofNullable(a.passwords().get(user)).map(Password::of);
     return a.lifecycle().liveAccounts().orElseThrow().change(a.instance(), present, present);
@@ -316,7 +316,7 @@ final class MysqlReplicationIT {
     assertThat(loop.memory().source()).contains("db-0");
   }
 
-  /** The same servers, with {@code db-1} preferred. */
+  /** Returns a spec of the same servers that prefers {@code db-1}. */
   private MysqlReplicationSpec specPreferringDb1() {
     return new MysqlReplicationSpec(
         spec.mode(),
@@ -369,7 +369,7 @@ final class MysqlReplicationIT {
         () -> assertThat(a.value("SELECT @@global.super_read_only")).isEqualTo("1"));
   }
 
-  /** Nothing more has to be decided for that. */
+  /** The commit succeeds without any further decision after the source became writable. */
   @Test
   void theFirstCommitOfANewSourceIsAcknowledged() throws Exception {
     trio.insert(539);
@@ -418,7 +418,7 @@ final class MysqlReplicationIT {
     assertThat(wait.predicate()).contains(own);
     assertThat(loop.journal()).containsExactly("set-read-only db-1");
     assertThat(loop.report("db-1").route()).isEmpty();
-    // What the message says: commit an empty transaction of that name on the source.
+    // Follow the message's advice: commit an empty transaction with that GTID on the source.
     try (var session = a.admin()) {
       session.run("SET GTID_NEXT = '" + own + "'");
       session.run("COMMIT");
@@ -431,7 +431,10 @@ final class MysqlReplicationIT {
     trio.awaitRow(b, 600);
   }
 
-  /** With that it acknowledges from its start on, and may have lost what it had received. */
+  /**
+   * With this variable, a replica acknowledges right after a restart, although it may have lost its
+   * relay log.
+   */
   @Test
   void aPersistedVariableDoesNotMakeAReplicaInSync() {
     c.run("SET PERSIST rpl_semi_sync_replica_enabled = ON");
@@ -444,7 +447,10 @@ final class MysqlReplicationIT {
         .containsSubsequence("start-replication db-2", "semi-sync-replica db-2");
   }
 
-  /** They received it before they acknowledged anything, and nobody else commits. */
+  /**
+   * The replica received the commit before semi-sync was enabled on it, and no later commit
+   * follows.
+   */
   @Test
   void aCommitThatReplicasHaveDoesNotWaitForEver() throws Exception {
     for (MysqlUnit replica : List.of(b, c)) {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Clients that log in all the time, each to one server as one user with one password. */
+/** Clients that log in continuously. Each uses one server, one user and one password. */
 final class MysqlTestClients implements AutoCloseable {
   private final List<Thread> threads = new ArrayList<>();
   private final List<String> failures = java.util.Collections.synchronizedList(new ArrayList<>());

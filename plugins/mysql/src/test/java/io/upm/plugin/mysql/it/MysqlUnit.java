@@ -39,15 +39,15 @@ import java.util.function.Function;
 import org.awaitility.Awaitility;
 
 /**
- * One instance as an agent would run it: the plugin's own life cycle here, its processes in a
- * container.
+ * One instance, run as an agent runs it. The plugin's lifecycle runs in this JVM, and its processes
+ * run in a container.
  */
 public final class MysqlUnit implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Duration SESSION = Duration.ofSeconds(30);
 
   static {
-    // However slow the machine is: several servers run side by side.
+    // The timeout must suffice on a slow machine, where several servers run in parallel.
     Awaitility.setDefaultTimeout(PATIENCE);
   }
 
@@ -72,7 +72,7 @@ public final class MysqlUnit implements AutoCloseable {
     this.lifecycle = new MysqlPlugin().lifecycle(new Context());
   }
 
-  /** How a unit is to be. */
+  /** The configuration of a unit to create. */
   public record Plan(
       String image,
       String mode,
@@ -98,7 +98,7 @@ public final class MysqlUnit implements AutoCloseable {
       return new Plan(image, mode, ordinal, value, volumeMiB, settings, passwords, parameters);
     }
 
-    /** With a data volume of its own, in memory. */
+    /** Gives the unit its own in-memory data volume of this size in MiB. */
     Plan withVolume(int value) {
       return new Plan(image, mode, ordinal, memoryMiB, value, settings, passwords, parameters);
     }
@@ -112,7 +112,7 @@ public final class MysqlUnit implements AutoCloseable {
     }
   }
 
-  /** A container without a server in it yet. */
+  /** Creates the container, without starting a server. */
   static MysqlUnit make(Plan plan) {
     return make(plan, box -> box);
   }
@@ -135,12 +135,12 @@ public final class MysqlUnit implements AutoCloseable {
         box, processes.apply(box), instance, new HashMap<>(plan.passwords()), plan.parameters());
   }
 
-  /** Running, with fresh data that are a copy when another unit had the same. */
+  /** Starts a unit with fresh data, which are copied from the cache if possible. */
   public static MysqlUnit running(Plan plan) {
     return make(plan, KnownServer::new).begin();
   }
 
-  /** Configured, checked by the server itself, initialised and running. */
+  /** Renders the configuration, has the server validate it, initializes the data and starts. */
   MysqlUnit begin() {
     configure();
     lifecycle.initialize(instance);
@@ -201,7 +201,7 @@ public final class MysqlUnit implements AutoCloseable {
   /**
    * Changes the parameters of the running server as its agent does.
    *
-   * @return the changes, with their impact as it is known afterwards
+   * @return the changes, with their impact as determined after applying them
    */
   List<ParameterChange> reconfigure(Map<String, String> values) {
     Path active = instance.layout().config();

@@ -10,8 +10,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A client that writes numbered rows, one after the other, to whoever takes them, and remembers
- * which were acknowledged.
+ * A client that writes numbered rows to whichever server is writable, and records which rows were
+ * acknowledged.
  */
 final class MysqlWriter implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -29,7 +29,7 @@ final class MysqlWriter implements AutoCloseable {
     this.next = first;
   }
 
-  /** Begins with the row of that number; the table is {@code shop.orders}. */
+  /** Starts writing to {@code shop.orders}, beginning with row {@code first}. */
   static MysqlWriter to(List<MysqlUnit> units, int first) {
     var writer = new MysqlWriter(units, first);
     writer.thread.start();
@@ -57,7 +57,7 @@ final class MysqlWriter implements AutoCloseable {
     }
   }
 
-  /** For as long as the server takes rows. */
+  /** Writes for as long as the server accepts writes. */
   private void write(MysqlUnit unit) {
     String password = unit.passwords().getOrDefault("root", "");
     var login =
@@ -70,7 +70,7 @@ final class MysqlWriter implements AutoCloseable {
         acknowledge(row);
       }
     } catch (SQLException e) {
-      // It takes none; whether it kept the last one doesn't matter, as nobody was told so.
+      // The server accepts no writes. The last row was not acknowledged, so it may be lost.
       return;
     }
   }

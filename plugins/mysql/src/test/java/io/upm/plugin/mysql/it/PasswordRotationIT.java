@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A changed Secret at three servers, while clients log in with what they know of it. */
+/** Rotates the Secret's passwords on three servers, while clients keep logging in. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("trios")
 record PasswordRotationIT(Trio trio) {
@@ -39,11 +39,11 @@ record PasswordRotationIT(Trio trio) {
         old.add(unit, REPLICATION, former);
       }
 
-      // Replicas may be asked first: they say what they wait for.
+      // A replica may get the change before its source, and then reports what it waits for.
       assertThat(change(trio.b(), wanted))
           .contains(
               "the new password of \"root\", \"replication\" has not been replicated to this server yet");
-      // The runtime has read the Secret already, and the databases know nothing of it.
+      // The runtime has already read the new Secret, but the servers still have the old passwords.
       trio.loop().changePassword(NEXT);
       trio.loop().settle();
 

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Copies of a real server's files in a real S3 store, and servers that are made of them. */
+/** Tests physical backups of a real server to a real S3 store, and their restores. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PhysicalBackupIT {
   private static final String GTIDS = "SELECT REPLACE(@@GLOBAL.gtid_executed, '\\n', '')";
@@ -243,7 +243,7 @@ class PhysicalBackupIT {
         Password.of("a secret of tests"));
   }
 
-  /** A file that says it is larger than the volume. */
+  /** Uses a sparse file that appears larger than the volume. */
   private void refusesWithoutDiskSpace(MysqlUnit unit) throws IOException {
     Path file = MysqlDataLayout.of(unit.instance()).server().resolve("shop/t.ibd");
     long bytes = Files.size(file);
@@ -356,8 +356,8 @@ class PhysicalBackupIT {
   }
 
   /**
-   * Transactions, one after the other in each of two sessions. Each writes one row here, and
-   * somewhere else two that belong together.
+   * Runs transactions continuously in two sessions. Each inserts one row into {@code shop.t}, and a
+   * matching pair of rows into {@code shop.pair}.
    */
   private static final class Load implements AutoCloseable {
     private final MysqlUnit unit;
@@ -386,7 +386,7 @@ class PhysicalBackupIT {
       });
     }
 
-    /** Waits for so many more. */
+    /** Waits for this many more rows. */
     void awaitRows(int rows) {
       int there = Integer.parseInt(unit.value(ROWS));
       await()
@@ -427,7 +427,7 @@ class PhysicalBackupIT {
     return new BackupContext(unit, BackupContext.KEY);
   }
 
-  /** What an action may leave on the volume. */
+  /** Returns the temporary files that an action may have left on the volume. */
   private static List<Path> leftovers(MysqlUnit unit) throws IOException {
     try (var content = Files.list(unit.data())) {
       return content.filter(path -> path.getFileName().toString().startsWith(".")).toList();

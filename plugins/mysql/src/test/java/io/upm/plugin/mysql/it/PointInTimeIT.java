@@ -24,7 +24,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Archived binary logs of a real server, and what comes back of them. */
+/** Tests binlog archiving and point-in-time recovery on a real server. */
 class PointInTimeIT {
   private static final String ROWS = "SELECT COALESCE(GROUP_CONCAT(n ORDER BY n), '') FROM shop.t";
   private static final String GTIDS = "SELECT REPLACE(@@GLOBAL.gtid_executed, '\\n', '')";
@@ -53,7 +53,8 @@ class PointInTimeIT {
       ActionResult first = archive();
       write(5, 6);
       String between = unit.value(GTIDS);
-      // What comes after goes on from this one, and the time before it is reached nevertheless.
+      // Later binlog backups build on this full backup, but earlier points in time stay
+      // recoverable.
       backUp();
       unit.run("CREATE USER app@'%' IDENTIFIED BY 'a password of an application'");
       unit.run("GRANT SELECT ON shop.* TO app@'%'");

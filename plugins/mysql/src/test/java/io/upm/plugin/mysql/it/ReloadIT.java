@@ -29,7 +29,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The packaged plugin, used with live connections to a real server, leaves nothing behind. */
+/** The packaged plugin leaks nothing when it is unloaded with open connections to a real server. */
 final class ReloadIT {
   private static final String SECRET = "repl secret";
 
@@ -54,7 +54,8 @@ final class ReloadIT {
           Health health = lifecycle.call("probe", held -> held.probe(unit.instance()));
           assertThat(health.ready()).as(health.toString()).isTrue();
         });
-    // A second one uses the connection that the first left open, as it is when we unload.
+    // The second probe reuses the first one's connection, which is still open when the plugin is
+    // unloaded.
     assertThat(lifecycle.call("probe", held -> held.probe(unit.instance())).alive()).isTrue();
     var rendered =
         plugin.call(
@@ -67,7 +68,7 @@ final class ReloadIT {
     plugin.run("topology", loaded -> manageTopology(plugin, loaded, unit));
   }
 
-  /** As the runtime does, with the types that only the plugin knows. */
+  /** Manages the topology as the runtime does, without knowing the plugin's types. */
   @SuppressWarnings("unchecked")
   private static void manageTopology(LoadedPlugin plugin, EnginePlugin loaded, MysqlUnit unit) {
     var manager = (TopologyManager<Record, Object>) loaded.topologies(Clock::systemUTC).getFirst();

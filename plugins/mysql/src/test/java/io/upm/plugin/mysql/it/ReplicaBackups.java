@@ -17,7 +17,7 @@ import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Backups of a source, and of a replica that began with a copy of its data. */
+/** Tests backups of a source, and of a replica that was cloned from it. */
 final class ReplicaBackups {
   private static final String EVENT =
       "SELECT CONCAT(status, ' ', definer) FROM information_schema.events"
@@ -26,16 +26,16 @@ final class ReplicaBackups {
   private static final String IDLE =
       "SELECT status FROM information_schema.events WHERE event_name = 'idle'";
 
-  /** In a set all have the same port, so the source has that of the replica at this address. */
+  /** The units of a set share one port, so the source is reachable here on the replica's port. */
   private static final String SOURCE = "127.0.0.2";
 
   private final MysqlUnit source;
   private final MysqlUnit replica;
 
-  /** Each container sees its own. */
+  /** Each container sees only its own store. */
   private final FolderStore ofReplica;
 
-  /** Takes one of the source; what it writes until it is copied is in no backup. */
+  /** Backs up the source. What the source writes between that and the clone is in no backup. */
   ReplicaBackups(MysqlUnit source, MysqlUnit replica) {
     this.source = source;
     this.replica = replica;
@@ -47,7 +47,7 @@ final class ReplicaBackups {
     source.run("CREATE TABLE shop.copied (n INT PRIMARY KEY)");
   }
 
-  /** What came with the copy is in none of the replica's files, and in no backup. */
+  /** The cloned transactions are neither in the replica's binary logs nor in a backup. */
   void nameWhatTheReplicaCantArchive() {
     assertThatThrownBy(() ->
             new BinlogBackup(InstantSource.system())

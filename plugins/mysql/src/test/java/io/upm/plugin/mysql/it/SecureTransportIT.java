@@ -22,13 +22,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Real servers that encrypt what they say. */
+/** Tests TLS on real servers. */
 class SecureTransportIT {
   static List<String> images() {
     return new LocalImages("mysql").newestUnlessLong();
   }
 
-  /** The manual has both read when the server starts, or when it is told to. */
+  /**
+   * According to the manual, the server reads certificate and key at startup, or when told to
+   * reload them.
+   */
   @ParameterizedTest
   @MethodSource("images")
   void showTheCertificateOfTheirSetAndTheNextOneWhenItIsRenewed(String image, @TempDir Path folder)

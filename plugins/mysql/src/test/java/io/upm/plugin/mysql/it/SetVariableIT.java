@@ -71,7 +71,7 @@ final class SetVariableIT {
   @Test
   void ifTheServerRefusesOneTheOthersAreTakenBack() {
     String before = value("max_connections");
-    // The server itself knows best: it does not take words without a meaning for it.
+    // Only the server can validate this value, and it refuses the unknown switch.
     Map<String, Object> wanted = new TreeMap<>();
     wanted.put("max_connections", 123);
     wanted.put("sql_mode", "ANSI_QUOTES");

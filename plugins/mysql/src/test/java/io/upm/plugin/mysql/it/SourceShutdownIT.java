@@ -22,7 +22,7 @@ final class SourceShutdownIT {
     this.trio = trio;
   }
 
-  /** It keeps the source from being closed, as commits without a replica would. */
+  /** The statement blocks the change to read-only, as commits that wait for a replica would. */
   @Test
   void aLongStatementIsEndedInOrderAndNothingAcknowledgedIsLost() {
     trio.insert(1);
@@ -50,7 +50,7 @@ final class SourceShutdownIT {
       session.within(MysqlUnit.PATIENCE);
       session.run("UPDATE shop.orders SET note = SLEEP(100) WHERE id = 1");
     } catch (SQLException e) {
-      // It is ended with its server.
+      // The shutdown ends the statement.
     }
   }
 

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A real server with parameters that are meant for applications, and what UPM does there itself.
+ * Tests UPM's own operations on a real server whose parameters are strict, as applications may want
+ * them.
  */
 class StrictParametersIT {
   private static final Map<String, String> PARAMETERS =
@@ -36,7 +37,7 @@ class StrictParametersIT {
           "max_prepared_stmt_count", "0",
           "max_allowed_packet", "1048576");
 
-  /** In an option file, a quote and a # could end it. */
+  /** In an option file, a quote and a # could end the password early. */
   private static final Map<String, String> SECRETS =
       Map.of("root", "it's \\ x\"#y", "replication", "repl secret");
 
@@ -90,13 +91,14 @@ class StrictParametersIT {
     unit.run("CREATE VIEW shop.lost_too AS SELECT n FROM shop.lost");
     unit.run("CREATE VIEW shop.kept AS SELECT n FROM shop.t");
     unit.run("DROP TABLE shop.gone");
-    // As servers before 8.0.30 had it (mysql_system_tables_fix.sql), which dumps bring along.
+    // Servers before 8.0.30 had this primary key (mysql_system_tables_fix.sql), and dumps preserve
+    // it.
     unit.run(
         "ALTER TABLE mysql.procs_priv DROP PRIMARY KEY,"
             + " ADD PRIMARY KEY (host, db, user, routine_name, routine_type)");
   }
 
-  /** Those of the unit for ever, and new ones can be made. */
+  /** The passwords of the unit's own accounts never expire, and new accounts can be created. */
   private void accountsWork() {
     assertThat(
             unit.rows(

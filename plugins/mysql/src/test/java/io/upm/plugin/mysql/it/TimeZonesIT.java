@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Time zones by name, on real servers. */
+/** Tests named time zones on real servers. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("images")
 record TimeZonesIT(String image) {
@@ -52,7 +52,7 @@ record TimeZonesIT(String image) {
     }
   }
 
-  /** As those that an earlier UPM made. */
+  /** Data that an earlier UPM version initialized have no time zones. */
   @Test
   void dataWithoutAnyAreServedAndCanBeGivenThem(@TempDir Path folder) throws IOException {
     try (MysqlUnit unit =

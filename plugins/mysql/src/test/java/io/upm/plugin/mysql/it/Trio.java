@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Three semi-synchronous servers, set up from nothing by the plugin's own decisions. */
+/** Three semi-synchronous servers, set up from scratch by the plugin's own decisions. */
 final class Trio implements AutoCloseable {
   private static final String SECRET = "it's \"ü漢\" \\n #;-- $(x) %s";
 
@@ -48,7 +48,7 @@ final class Trio implements AutoCloseable {
     }
   }
 
-  /** One of each version; the next is made when it is its turn. */
+  /** Returns one trio for each version. Each is created lazily. */
   static Stream<Trio> ofEachVersion() {
     return new LocalImages("mysql").all().stream().map(Trio::new);
   }
@@ -93,7 +93,7 @@ final class Trio implements AutoCloseable {
     return loop;
   }
 
-  /** What was done to set it up. */
+  /** Returns the steps that set up replication. */
   List<String> setUp() {
     return setUp;
   }

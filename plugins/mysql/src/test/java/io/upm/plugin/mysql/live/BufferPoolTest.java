@@ -22,7 +22,8 @@ final class BufferPoolTest {
   }
 
   /**
-   * As {@link io.upm.plugin.mysql.client.MysqlSession#pairs} has it, whatever the server writes.
+   * The key is in lower case, as {@link io.upm.plugin.mysql.client.MysqlSession#pairs} returns it,
+   * whatever case the server uses.
    */
   @Test
   void saysWhatItWaitsFor() {

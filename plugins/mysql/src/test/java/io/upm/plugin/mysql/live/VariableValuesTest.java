@@ -12,7 +12,7 @@ class VariableValuesTest {
   private static final Parameter SQL_MODE = find("sql_mode");
   private static final Parameter EVENTS = find("event_scheduler");
 
-  /** As 8.0.33 shows it after a start with {@code sql_mode=ANSI}. */
+  /** 8.0.33 shows this value after a start with {@code sql_mode=ANSI}. */
   @Test
   void knowsWhatACombinedModeStandsFor() {
     String shown = "REAL_AS_FLOAT,PIPES_AS_CONCAT,ANSI_QUOTES,IGNORE_SPACE,ONLY_FULL_GROUP_BY,ANSI";
@@ -22,7 +22,10 @@ class VariableValuesTest {
     assertThat(VariableValues.same(SQL_MODE, "ANSI_QUOTES", shown)).isFalse();
   }
 
-  /** Error 1290 from a server that was started without, and 1231 from others. */
+  /**
+   * A server that started with the scheduler DISABLED returns error 1290. Other servers refuse
+   * DISABLED with error 1231.
+   */
   @Test
   void knowsWhatOnlyAStartGivesOrTakes() {
     assertThat(VariableValues.impact(EVENTS, "ON", "OFF")).isEqualTo(Impact.DYNAMIC);

@@ -19,10 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StoredPasswordTest {
-  /** Of {@code wanted} with the salt 01 02 ... 14, as another program makes it. */
+  /** The digest of {@code wanted} with the salt 01 02 ... 14, computed by another program. */
   private static final String DIGEST = "VGO2stHYC9m/V7EQhxrgwTpSM2qObBUUFqDP2I0DHB6";
 
-  /** As {@code openssl passwd -5} makes them. */
+  /** The expected digests come from {@code openssl passwd -5}. */
   @ParameterizedTest
   @CsvSource({
     "saltstring,Hello world!,5B8vYYiY.CVt1RlTTf8KbXBH3hsxY/GNooZaBBGWEc5",

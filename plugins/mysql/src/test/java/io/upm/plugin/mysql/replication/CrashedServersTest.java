@@ -63,7 +63,7 @@ class CrashedServersTest extends DecideScene {
     assertThat(model.server("b").executed).isEqualTo(gtids("a", 1, 12));
   }
 
-  /** As with {@code sync_binlog = 0} and a power failure. */
+  /** This happens after a power failure with {@code sync_binlog = 0}. */
   @Test
   void aSourceThatLostTheEndOfItsLogWaitsForTheReplicaThatMayHaveIt() {
     model.server("a").has(gtids("a", 1, 7));

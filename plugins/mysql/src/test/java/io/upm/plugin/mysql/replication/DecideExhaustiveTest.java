@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Every state that three servers can be in, as far as decisions tell states apart. */
+/** Tests every state of three servers that the decisions can distinguish. */
 class DecideExhaustiveTest {
   private static final GtidSet COMMON = gtids("a", 1, 5);
   private static final List<GtidSet> DATA =
@@ -87,7 +87,7 @@ class DecideExhaustiveTest {
         });
   }
 
-  /** As {@link MysqlModel#settle}, looking at each step. */
+  /** Works like {@link MysqlModel#settle}, but checks each step. */
   private static Decision settle(MysqlModel model, int openBefore) {
     int open = openBefore;
     for (int round = 0; round < ROUNDS; round++) {
@@ -132,7 +132,7 @@ class DecideExhaustiveTest {
     }
   }
 
-  /** Servers that receive from it first. */
+  /** Returns the replicas that the step connects to the new source first. */
   private static Stream<MysqlModel.Server> followers(Step step, MysqlModel model) {
     return Stream.of(step.argument(MysqlSteps.REPLICAS).split(",", -1))
         .filter(name -> !name.isEmpty())

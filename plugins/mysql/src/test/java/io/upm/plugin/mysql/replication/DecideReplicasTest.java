@@ -13,7 +13,7 @@ import io.upm.spi.topology.NodeReport.Route;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What is done about replicas. */
+/** Tests the decisions about replicas. */
 class DecideReplicasTest extends DecideScene {
   @Test
   void doesNotThrowAwayWhatAReplicaReceivedAndDidNotApply() {
@@ -60,7 +60,9 @@ class DecideReplicasTest extends DecideScene {
     decides(MysqlSteps.CHANGE_SOURCE, "b");
   }
 
-  /** Replicas of replicas: each server of the spec follows the source. */
+  /**
+   * Chained replication is undone, because each server of the spec must replicate from the source.
+   */
   @Test
   void aChainThatSomebodyMadeIsUndone() {
     running("rpl_semi_sync").server("c").follow("b");
@@ -125,7 +127,7 @@ class DecideReplicasTest extends DecideScene {
             });
   }
 
-  /** Before 8.0.37 only a server of the same release can be copied. */
+  /** Before 8.0.37, a clone needs a donor of exactly the same version. */
   @Test
   void fillsItFromAServerWhoseVersionFits() {
     running("rpl_semi_sync");
@@ -234,7 +236,7 @@ class DecideReplicasTest extends DecideScene {
       model.apply(model.decide());
       assertThat(routeOf("b")).isEmpty();
     }
-    // Half of it, and 0 seconds behind.
+    // The replica has about half of the transactions, but reports 0 seconds of lag.
     b.has(gtids("a", 1, 5));
     model.apply(model.decide());
     assertThat(routeOf("b")).isEmpty();

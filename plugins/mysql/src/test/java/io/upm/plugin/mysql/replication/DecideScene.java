@@ -9,7 +9,7 @@ import io.upm.spi.topology.Decision.Nothing;
 import io.upm.spi.topology.Decision.WaitFor;
 import io.upm.spi.topology.Memory;
 
-/** Servers in a model, and what is decided about them. */
+/** The base class for tests of decisions about modelled servers. */
 abstract class DecideScene {
   static final int ROUNDS = 40;
 
@@ -24,7 +24,7 @@ abstract class DecideScene {
     return model;
   }
 
-  /** What is decided once it is noted who acknowledges whose commits. */
+  /** Returns the next decision after any updates of the recorded semi-sync quorum. */
   Decision next() {
     Decision decision = model.decide();
     while (decision instanceof Decision.Remember remember && isNote(remember.memory())) {

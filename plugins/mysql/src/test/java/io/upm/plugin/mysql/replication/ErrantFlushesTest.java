@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Events as SHOW BINLOG EVENTS of 8.0.33 tells them. */
+/** The events are what SHOW BINLOG EVENTS returns in 8.0.33. */
 final class ErrantFlushesTest extends DecideScene {
   private static final ScanState BEGIN =
       new ScanState("binlog.000002", 4, GtidSet.EMPTY, GtidSet.EMPTY);
@@ -85,7 +85,7 @@ final class ErrantFlushesTest extends DecideScene {
     assertThat(model.server("a").executed.contains(gtids("b", 1, 2))).isTrue();
   }
 
-  /** These commits would wait for replicas, too, and keep them from being built anew. */
+  /** The empty transactions would wait for replicas too, and block the replicas' rebuild. */
   @Test
   void theSourceGetsNoneWhileNobodyAcknowledgesItsCommits() {
     running("rpl_semi_sync").flushed = gtids("b", 1, 2);

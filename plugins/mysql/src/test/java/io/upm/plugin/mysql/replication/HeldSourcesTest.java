@@ -25,7 +25,7 @@ class HeldSourcesTest extends DecideScene {
     model.server("a").gone = true;
   }
 
-  /** What is decided when agents tell that this server is kept from starting. */
+  /** Returns the decision when the agent reports that it holds back this server's start. */
   private Decision decideWith(String killed) {
     MysqlObservation seen = model.observe();
     return MysqlDecide.decide(
@@ -64,7 +64,7 @@ class HeldSourcesTest extends DecideScene {
     startsAsItIs("a");
   }
 
-  /** On a busy machine one answers late. */
+  /** On a busy machine, a server may answer late. */
   @Test
   void whoeverIsOnlySlowToAnswerIsWaitedFor() {
     lose("b");
@@ -74,7 +74,7 @@ class HeldSourcesTest extends DecideScene {
             WaitFor.class, wait -> assertThat(wait.predicate()).contains("b answers"));
   }
 
-  /** Its replica would have nobody who acknowledges what it commits. */
+  /** If the only replica were promoted, no server would acknowledge its commits. */
   @Test
   void itIsTheSourceAgainWhereTheOthersAreTooFewWithoutIt() {
     MysqlReplicationSpec three = MysqlModel.spec("rpl_semi_sync");
@@ -137,7 +137,10 @@ class HeldSourcesTest extends DecideScene {
             "any transaction of a beyond %s:1-9 is discarded".formatted(MysqlModel.uuid("a")));
   }
 
-  /** Such as one that was the source before a switchover: it may have what somebody misses. */
+  /**
+   * For example, the source from before a switchover may have transactions that another server
+   * lacks.
+   */
   @Test
   void anyOtherKeepsAll() {
     setGracePeriod(0);
@@ -150,7 +153,7 @@ class HeldSourcesTest extends DecideScene {
     startsAsItIs("a");
   }
 
-  /** Somebody may fetch from it what it alone has. */
+  /** A user may want to recover data that only this server has. */
   @Test
   void soDoesOneThatIsIsolated() {
     setGracePeriod(0);

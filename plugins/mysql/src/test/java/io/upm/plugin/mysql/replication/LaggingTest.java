@@ -19,7 +19,7 @@ class LaggingTest {
   private static final int MOST = 30;
   private Memory memory = Memory.EMPTY;
 
-  /** Who is out after a look, which is remembered. */
+  /** Evaluates and records one observation, and returns the replicas that are excluded for lag. */
   private Set<String> out(Map<String, Long> lags) {
     Lagging lagging = Lagging.of(MOST, lags, memory);
     lagging.note(memory).ifPresent(note -> memory = ((Remember) note).memory());

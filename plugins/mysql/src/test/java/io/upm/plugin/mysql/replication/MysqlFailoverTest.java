@@ -120,7 +120,10 @@ class MysqlFailoverTest extends DecideScene {
     assertThat(model.memory.source()).contains("b");
   }
 
-  /** The object of a set prefers who took over; in one of the user's own the spec stays. */
+  /**
+   * A UnitSet's own topology object comes to prefer the new source, but a user's spec doesn't
+   * change.
+   */
   @Test
   void nothingIsAwaitedOnceAllFollowWhoTookOver() {
     lose("a");
@@ -168,7 +171,10 @@ class MysqlFailoverTest extends DecideScene {
     assertThat(model.memory.source()).contains("b");
   }
 
-  /** It may have acknowledged a commit after the source was read, and ended before it was read. */
+  /**
+   * The replica may have acknowledged a commit after the source was observed, and died before it
+   * was observed itself.
+   */
   @Test
   void aReplicaThatOnlyOneObservationShowedToBeGoneIsMissed() {
     lose("c");
@@ -180,7 +186,7 @@ class MysqlFailoverTest extends DecideScene {
     waitsFor("c may have commits that no other server has");
   }
 
-  /** A server that ends refuses connections seconds before its receiver stops. */
+  /** During shutdown, a server refuses connections seconds before its receiver thread stops. */
   @Test
   void oneThatRefusesConnectionsAndIsStillSentCommitsIsMissed() {
     lose("c");
@@ -192,7 +198,7 @@ class MysqlFailoverTest extends DecideScene {
     waitsFor("c may have commits that no other server has");
   }
 
-  /** It writes on alone when it is cut off. */
+  /** With a finite semi-sync timeout, a partitioned source keeps committing without replicas. */
   @Test
   void nobodyTakesOverFromASourceThatDoesNotWaitForEver() {
     model.server("a").endless = false;
@@ -206,7 +212,7 @@ class MysqlFailoverTest extends DecideScene {
             wait -> assertThat(wait.unblock()).endsWith("upm promote --to b --accept-data-loss"));
   }
 
-  /** The source is lost right after it was opened, and one replica with it. */
+  /** The source is lost right after it became writable, and one replica with it. */
   @Test
   void aSourceThatNeedsFewerReplicasSinceItsRestartLowersTheRequiredAcks() {
     model.server("a").needed = 2;
@@ -223,7 +229,10 @@ class MysqlFailoverTest extends DecideScene {
     waitsFor("c may have commits that no other server has");
   }
 
-  /** It still acknowledges, and nobody knows of what it does while the source is away. */
+  /**
+   * The replica would still acknowledge commits, and UPM couldn't see that while the source is
+   * unreachable.
+   */
   @Test
   void oneThatWasFencedIsNotToldToReceiveFromASourceThatIsUnavailable() {
     MysqlReplicationSpec all = model.spec;
@@ -240,7 +249,10 @@ class MysqlFailoverTest extends DecideScene {
     assertThat(model.server("c").running).isFalse();
   }
 
-  /** It was set up by hand, and goes on with the source when the others have left it. */
+  /**
+   * A manually configured replica keeps acknowledging the old source after the others have
+   * disconnected.
+   */
   @Test
   void nobodyTakesOverWhereAnUnknownReplicaAcknowledges() {
     model.server("a").strangers = 1;
@@ -377,7 +389,7 @@ class MysqlFailoverTest extends DecideScene {
     assertThat(model.memory.source()).isPresent().isNotEqualTo(Optional.of(second));
   }
 
-  /** Such as one without room for a copy of the others' data. */
+  /** For example, the old source may lack the disk space for a clone. */
   @Test
   void anOldSourceThatIsNotReclonedYetDoesNotBlockAFailover() {
     lose("a");
@@ -448,7 +460,7 @@ class MysqlFailoverTest extends DecideScene {
             wait -> assertThat(wait.unblock()).as("no loss").endsWith("upm promote --to b"));
   }
 
-  /** With a loss accepted. */
+  /** Returns a spec that requests a promotion and accepts data loss. */
   private MysqlReplicationSpec promoting(String to, long epoch) {
     MysqlReplicationSpec asked = model.spec;
     return new MysqlReplicationSpec(

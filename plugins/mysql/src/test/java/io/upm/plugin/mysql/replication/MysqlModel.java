@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Servers as simple as can be: what decisions are about, and nothing else. */
+/** A minimal model of servers, with only the state that the decisions depend on. */
 final class MysqlModel {
   static final Instant NOW = Instant.parse("2026-03-04T05:06:07Z");
   static final String USER = "replication";
@@ -32,16 +32,16 @@ final class MysqlModel {
   Instant now = NOW;
   Memory memory = Memory.EMPTY;
 
-  /** Replicas that hear a source which UPM doesn't. */
+  /** The replicas that are connected to a source that UPM can't reach. */
   Set<String> heard = Set.of();
 
   /** Servers whose Pod is gone. */
   Set<String> withdrawn = Set.of();
 
-  /** Transactions that only flushed something, which no state shows. */
+  /** The GTIDs of FLUSH statements, which are left out of the servers' states. */
   GtidSet flushed = GtidSet.EMPTY;
 
-  /** What agents tell of scheduled events. */
+  /** The scheduled events that the agents report. */
   Map<String, ReportedEvents> events = Map.of();
 
   MysqlModel(MysqlReplicationSpec spec) {
@@ -61,7 +61,7 @@ final class MysqlModel {
         new MysqlReplicationSpec.Service("ClusterIP"));
   }
 
-  /** The same servers, with another one preferred. */
+  /** Returns a spec of the same servers with another preferred source. */
   static MysqlReplicationSpec preferring(String name, MysqlReplicationSpec spec) {
     return new MysqlReplicationSpec(
         spec.mode(),
@@ -79,7 +79,7 @@ final class MysqlModel {
         spec.promotion());
   }
 
-  /** The same servers, with another limit for those that serve reads. */
+  /** Returns a spec of the same servers with another lag limit for read replicas. */
   static MysqlReplicationSpec reading(int maxLagSeconds, MysqlReplicationSpec spec) {
     return new MysqlReplicationSpec(
         spec.mode(),
@@ -136,7 +136,7 @@ final class MysqlModel {
         .collect(Collectors.toSet());
   }
 
-  /** Those that have all of the only writable server. */
+  /** Returns the replicas that have received all transactions of the only writable server. */
   private static Set<String> current(Map<String, Reading<MysqlServerState>> readings) {
     List<MysqlServerState> writable =
         readings.values().stream()
@@ -164,7 +164,7 @@ final class MysqlModel {
     return MysqlDecide.decide(situation());
   }
 
-  /** Decides and does so, until there is nothing to do or something to wait for. */
+  /** Decides and applies the decisions, until there is nothing to do or something to wait for. */
   Decision settle(int most) {
     for (int round = 0; round < most; round++) {
       replicate();
@@ -234,7 +234,9 @@ final class MysqlModel {
     connect(server);
   }
 
-  /** A source lets no receiver in that has more of the source's own transactions than itself. */
+  /**
+   * A source refuses a replica that has more GTIDs with the source's UUID than the source itself.
+   */
   void connect(Server server) {
     boolean refused =
         server.source != null && server.running && isAhead(server, server(server.source));
@@ -278,7 +280,6 @@ final class MysqlModel {
     return "memory " + memory + "\n" + servers.values();
   }
 
-  /** One server. */
   final class Server {
     final String name;
     String uuid;
@@ -294,12 +295,12 @@ final class MysqlModel {
     @Nullable String source;
     boolean running;
 
-    /** Whether it applies only what it has received. */
+    /** Whether the replica receives nothing new, and only applies its relay log. */
     boolean deaf;
 
     int held;
 
-    /** Replicas that acknowledge and don't say so here. */
+    /** The number of semi-sync replicas that are connected, but not visible in this model. */
     int strangers;
 
     int needed = 1;
@@ -344,7 +345,7 @@ final class MysqlModel {
       return this;
     }
 
-    /** As the rendered configuration has it after a start. */
+    /** Resets the server to its rendered configuration, as a restart does. */
     void restart(boolean semiSync) {
       flags(true, true);
       running = false;

@@ -37,7 +37,7 @@ class MysqlSwitchoverTest extends DecideScene {
     model.spec = preferring("b", model.spec);
   }
 
-  /** Decides and does so until it waits, or has done a step of that kind. */
+  /** Applies decisions until there is nothing to do, or a step of that kind is done. */
   private Decision until(String kind) {
     for (int round = 0; round < STEPS; round++) {
       Decision decision = model.decide();
@@ -105,7 +105,7 @@ class MysqlSwitchoverTest extends DecideScene {
     assertThat(model.open()).extracting(server -> server.name).containsExactly("b");
   }
 
-  /** Each write to status in between keeps clients waiting. */
+  /** Each status update between these steps would keep clients waiting longer. */
   @Test
   void isMadeWritableRightAfterItIsRecordedWithItsQuorum() {
     until(MysqlSteps.PREPARE);

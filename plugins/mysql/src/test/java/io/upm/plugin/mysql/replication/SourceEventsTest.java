@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Scheduled events, which a replica has all disabled. */
+/** Tests scheduled events on the source. A replica has all of them disabled. */
 final class SourceEventsTest extends DecideScene {
   private static final int STEPS = 60;
 
@@ -48,7 +48,7 @@ final class SourceEventsTest extends DecideScene {
     assertThat(model.open()).extracting(server -> server.name).containsExactly("b");
   }
 
-  /** Altering one would hang as any other write. */
+  /** ALTER EVENT would block like any other write. */
   @Test
   void waitUntilTheirSourceHasItsReplicas() {
     running("rpl_semi_sync");

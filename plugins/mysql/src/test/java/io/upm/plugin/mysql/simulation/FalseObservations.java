@@ -9,11 +9,13 @@ import io.upm.spi.topology.Reading;
 import java.util.HashMap;
 import java.util.function.BiFunction;
 
-/** Observations that say something else than what is, for mutants. */
+/** Falsifies observations for the mutants. */
 final class FalseObservations {
   private FalseObservations() {}
 
-  /** With another state for each server that answered; the function is given its name. */
+  /**
+   * Changes the state of each server that answered. The function gets the server's name and state.
+   */
   static MysqlObservation with(
       MysqlObservation observed, BiFunction<String, MysqlServerState, MysqlServerState> change) {
     var servers = new HashMap<>(observed.servers());
@@ -26,7 +28,7 @@ final class FalseObservations {
         observed.at(), servers, observed.evidence(), observed.heldAtStart());
   }
 
-  /** With those transactions in the states that only flushed something, and nobody knows it. */
+  /** Presents the GTIDs of FLUSH statements as ordinary transactions. */
   static MysqlObservation flushes(MysqlObservation observed) {
     MysqlObservation.Evidence signs = observed.evidence();
     return with(
@@ -52,7 +54,7 @@ final class FalseObservations {
                             .minus(signs.errantFlushes().withoutOrigin(state.identity().uuid())))));
   }
 
-  /** As if the Pods of all were gone. */
+  /** Reports the Pods of all servers as deleted. */
   static MysqlObservation withdrawn(MysqlObservation observed) {
     MysqlObservation.Evidence signs = observed.evidence();
     return new MysqlObservation(

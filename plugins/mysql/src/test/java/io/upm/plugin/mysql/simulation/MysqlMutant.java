@@ -23,12 +23,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Mistakes that one could make in the decision, made around the real one: in what it sees, recalls
- * or says.
+ * Deliberate bugs in the decision logic. Each wraps the real logic, and alters its observation, its
+ * memory or its decision.
  */
 enum MysqlMutant {
   /**
-   * The old source is believed to be fenced while its replicas still receive, and nobody looks
+   * Treats the old source as fenced while its replicas are still connected, and doesn't check
    * again.
    */
   DROPS_THE_FENCE {
@@ -42,7 +42,7 @@ enum MysqlMutant {
     }
   },
 
-  /** Whoever answers is enough. */
+  /** Treats the servers that answer as a quorum. */
   COUNTS_NO_QUORUM {
     @Override
     Memory recall(MysqlObservation observed, Memory memory) {
@@ -58,7 +58,7 @@ enum MysqlMutant {
     }
   },
 
-  /** The one with the greatest text is taken to have everything. */
+  /** Compares GTID sets as strings, and assumes that the greatest has all transactions. */
   COMPARES_BY_STRING {
     @Override
     MysqlObservation see(MysqlObservation observed, Memory memory) {
@@ -81,7 +81,7 @@ enum MysqlMutant {
     }
   },
 
-  /** Only what is applied is compared. */
+  /** Compares only the applied transactions, and ignores the relay logs. */
   IGNORES_WHAT_IS_NOT_APPLIED {
     @Override
     MysqlObservation see(MysqlObservation observed, Memory memory) {
@@ -95,7 +95,7 @@ enum MysqlMutant {
     }
   },
 
-  /** In a switchover, the old source is taken to be read-only. */
+  /** Assumes in a switchover that the old source is already read-only. */
   PROMOTES_BEFORE_READ_ONLY {
     @Override
     MysqlObservation see(MysqlObservation observed, Memory memory) {
@@ -105,7 +105,7 @@ enum MysqlMutant {
     }
   },
 
-  /** A replica that started anew, without what it had received, is taken for a witness. */
+  /** Treats a restarted replica, which lost its relay log, as in sync. */
   TRUSTS_WHO_FORGOT {
     @Override
     MysqlObservation see(MysqlObservation observed, Memory memory) {
@@ -115,7 +115,7 @@ enum MysqlMutant {
     }
   },
 
-  /** Another server is the source as soon as the present one does not answer. */
+  /** Promotes another server as soon as the source doesn't answer. */
   TAKES_UNKNOWN_FOR_DOWN {
     @Override
     MysqlReplicationSpec desiredSpec(
@@ -132,7 +132,7 @@ enum MysqlMutant {
     }
   },
 
-  /** That a replica still hears the source counts for nothing. */
+  /** Ignores that a replica is still connected to the source. */
   ASKS_NO_REPLICA {
     @Override
     MysqlObservation see(MysqlObservation observed, Memory memory) {
@@ -147,7 +147,7 @@ enum MysqlMutant {
     }
   },
 
-  /** A source that doesn't answer is believed to have lost its Pod. */
+  /** Assumes that a source that doesn't answer has lost its Pod. */
   TAKES_UNKNOWN_FOR_WITHDRAWN {
     @Override
     MysqlObservation see(MysqlObservation observed, Memory memory) {
@@ -155,7 +155,7 @@ enum MysqlMutant {
     }
   },
 
-  /** Another source at the same epoch. */
+  /** Changes the source without incrementing the epoch. */
   FORGETS_THE_EPOCH {
     @Override
     Decision say(Decision decision, Memory memory) {
@@ -171,7 +171,7 @@ enum MysqlMutant {
     }
   },
 
-  /** The old source is the source again when it comes back. */
+  /** Makes the old source the source again when it comes back. */
   FAILS_BACK {
     @Override
     Memory recall(MysqlObservation observed, Memory memory) {
@@ -182,7 +182,7 @@ enum MysqlMutant {
     }
   },
 
-  /** What hangs at the old source is let go instead of ended. */
+  /** Releases the old source's blocked commits instead of killing the server. */
   LETS_FORMER_SOURCE_GO_ON {
     @Override
     Decision say(Decision decision, Memory memory) {
@@ -192,7 +192,7 @@ enum MysqlMutant {
     }
   },
 
-  /** Replicas that were stopped stay so. */
+  /** Never restarts stopped replication. */
   NEVER_STARTS_AGAIN {
     @Override
     Decision say(Decision decision, Memory memory) {
@@ -202,7 +202,7 @@ enum MysqlMutant {
     }
   },
 
-  /** Commits are acknowledged without a replica. */
+  /** Acknowledges commits without waiting for a replica. */
   WAITS_FOR_NOBODY {
     @Override
     Decision say(Decision decision, Memory memory) {
@@ -214,7 +214,7 @@ enum MysqlMutant {
     }
   },
 
-  /** Nobody is there to acknowledge the first commit of a new source. */
+  /** Makes a new source writable before any replica can acknowledge its first commit. */
   OPENS_BEFORE_ANYBODY_FOLLOWS {
     @Override
     Decision say(Decision decision, Memory memory) {
@@ -224,7 +224,7 @@ enum MysqlMutant {
     }
   },
 
-  /** A source that was killed forgets all, though nobody took over from it. */
+  /** Truncates the binary log of a killed source, although no other server took over. */
   HAS_THE_SOURCE_FORGET {
     @Override
     Decision say(Decision decision, Memory memory) {
@@ -239,7 +239,7 @@ enum MysqlMutant {
     }
   },
 
-  /** Nobody looks whether the old source may still commit an XA transaction. */
+  /** Doesn't check whether the old source can still commit a prepared XA transaction. */
   OVERLOOKS_PREPARED_TRANSACTIONS {
     @Override
     Decision say(Decision decision, Memory memory) {
@@ -249,7 +249,7 @@ enum MysqlMutant {
     }
   },
 
-  /** A transaction that only flushed something is taken for one that others lack. */
+  /** Treats a FLUSH statement as data that the other servers lack. */
   TAKES_FLUSHES_FOR_DATA {
     @Override
     MysqlObservation see(MysqlObservation observed, Memory memory) {
@@ -257,7 +257,7 @@ enum MysqlMutant {
     }
   },
 
-  /** What was begun is never given up. */
+  /** Never abandons an operation that has begun. */
   NEVER_ABANDONS {
     @Override
     Memory recall(MysqlObservation observed, Memory memory) {
@@ -277,13 +277,14 @@ enum MysqlMutant {
   };
 
   /**
-   * Whether nobody is looked at before a server is opened, so that this mistake is the last line.
+   * Whether the final check before a server becomes writable is skipped, so that it can't mask this
+   * bug.
    */
   boolean skipsTheLastCheck() {
     return this == DROPS_THE_FENCE;
   }
 
-  /** Whether nothing is lost by it, and clients only wait for longer than they have to. */
+  /** Whether this bug loses no data, and only makes clients wait longer than necessary. */
   boolean isSafe() {
     return this == OPENS_BEFORE_ANYBODY_FOLLOWS;
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The simulation notices mistakes: what passes it has earned that. */
+/** Checks that the simulation detects deliberate bugs, so that a passing run means something. */
 @Tag("mutants")
 class MysqlMutantTest {
   private static final long MOST_HISTORIES = 20_000;
@@ -28,8 +28,8 @@ class MysqlMutantTest {
   }
 
   /**
-   * A server is looked at again before it is prepared, and all others before it is opened: one such
-   * mistake alone loses nothing.
+   * A server is checked again before it is prepared, and all others are checked before it becomes
+   * writable. So one of these bugs alone loses no data.
    */
   @ParameterizedTest
   @EnumSource(names = {"COMPARES_BY_STRING", "PROMOTES_BEFORE_READ_ONLY"})

@@ -15,9 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Replication under faults: never two servers that acknowledge, nothing acknowledged is lost, and
- * all is well again once the faults have ended. {@code -Dupm.simulation.histories=100000} tries
- * more of them, {@code -Dupm.simulation.seed} others.
+ * Simulates replication under faults. Two servers never acknowledge writes at the same time, no
+ * acknowledged write is lost, and the set recovers once the faults end. {@code
+ * -Dupm.simulation.histories=100000} runs more histories, and {@code -Dupm.simulation.seed} runs
+ * different ones.
  */
 class MysqlReplicationSimulationTest {
   static final Duration TROUBLED = Duration.ofSeconds(30);
@@ -71,7 +72,7 @@ class MysqlReplicationSimulationTest {
     assertThat(simulation.run(FIRST, HISTORIES / 3).failure()).isEmpty();
   }
 
-  /** A replica throws away what it takes for its own. */
+  /** A replica skips events that carry its own server_id. */
   @ParameterizedTest
   @ValueSource(strings = {"rpl_async", "rpl_semi_sync"})
   void noticesThatANewVolumeHasTheServerIdOfThePreviousOne(String mode) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What the plugin's {@code Observe} makes of the first answers: it asks some servers again. */
+/** Simulates {@code MysqlObserve}, which queries some servers again after their first answers. */
 record Observing(World world, Statements statements, Map<String, SimulatedMysql> servers) {
 
   MysqlObservation observation(String preferred, Map<String, Reading<MysqlServerState>> first) {
@@ -42,7 +42,7 @@ record Observing(World world, Statements statements, Map<String, SimulatedMysql>
         new Evidence(servers.keySet(), gone, withdrawn(), attended(), current, flushed, Map.of()));
   }
 
-  /** What only flushed something on a server that takes no writes, and that the writable lacks. */
+  /** Removes errant FLUSH transactions from the readings of read-only servers, and returns them. */
   private GtidSet takeOutFlushes(Map<String, Reading<MysqlServerState>> readings) {
     GtidSet flushed = GtidSet.EMPTY;
     for (String name : servers.keySet()) {
@@ -68,7 +68,7 @@ record Observing(World world, Statements statements, Map<String, SimulatedMysql>
     return state.errantAmong(others);
   }
 
-  /** Every other end of a server is that of its Pod, which is known before a replica misses it. */
+  /** In every second crash the Pod is deleted too, which UPM learns before a replica notices. */
   private Set<String> withdrawn() {
     return servers.values().stream()
         .filter(
@@ -77,14 +77,14 @@ record Observing(World world, Statements statements, Map<String, SimulatedMysql>
         .collect(Collectors.toSet());
   }
 
-  /** Those whose agent is heard. */
+  /** Returns the servers whose agent is reachable. */
   private Set<String> attended() {
     return servers.keySet().stream()
         .filter(name -> answers(name) || world.network().refuses(World.RUNTIME, name))
         .collect(Collectors.toSet());
   }
 
-  /** Those that have received everything that the writable server had executed. */
+  /** Returns the replicas that have received everything that the writable server had executed. */
   private Set<String> current(Map<String, Reading<MysqlServerState>> readings) {
     List<String> writable =
         servers.keySet().stream()

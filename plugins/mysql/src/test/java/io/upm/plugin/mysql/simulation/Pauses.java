@@ -3,7 +3,7 @@ package io.upm.plugin.mysql.simulation;
 import io.upm.testkit.simulation.Chance;
 import java.time.Duration;
 
-/** How long things take that nobody decides on. */
+/** Random durations of events that UPM doesn't control. */
 final class Pauses {
   private static final Duration LEAST = Duration.ofMillis(1);
   private static final Duration TURN = Duration.ofMillis(300);
@@ -13,7 +13,7 @@ final class Pauses {
 
   private Pauses() {}
 
-  /** Between two rounds of receiving and applying. */
+  /** Returns the pause between two rounds of receiving and applying. */
   static Duration turn(Chance chance) {
     return chance.between(LEAST, chance.oneIn(20) ? LONG_TURN : TURN);
   }
@@ -22,12 +22,12 @@ final class Pauses {
     return chance.between(LONG_TURN, Duration.ofSeconds(30));
   }
 
-  /** Until a user takes back what he did to a server. */
+  /** Returns the time until a user reverts a change to a server. */
   static Duration changeOfMind(Chance chance) {
     return chance.between(LONG_TURN, Duration.ofSeconds(30));
   }
 
-  /** From the preparation of an XA transaction to its commit. */
+  /** Returns the time from XA PREPARE to XA COMMIT. */
   static Duration commit(Chance chance) {
     return chance.between(Duration.ZERO, chance.oneIn(10) ? LONG_TURN : TURN);
   }

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a decision owes to clients beside being safe: a commit that nobody acknowledges hangs, so a
- * source is not opened before a replica that can receive from it at once does.
+ * Checks that decisions don't keep clients waiting. A commit blocks until a replica acknowledges
+ * it. So if a replica can connect at once, it must do so before the source becomes writable.
  */
 final class Promptness {
   private Promptness() {}
@@ -65,7 +65,9 @@ final class Promptness {
         .isPresent();
   }
 
-  /** It receives, has applied that, and has nothing of its own. */
+  /**
+   * Whether the replica is receiving, has applied its relay log, and has no errant transactions.
+   */
   private static boolean couldFollow(MysqlServerState replica, MysqlServerState source) {
     return replica.isReadOnly()
         && replica.semiSync().replicaEnabled()

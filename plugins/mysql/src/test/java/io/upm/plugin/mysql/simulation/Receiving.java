@@ -12,9 +12,9 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a server replicates: a receiver that connects by itself and writes a relay log, an applier
- * that commits from there. A restart loses the relay log ({@code relay_log_recovery}), and starts
- * neither.
+ * Simulates a server's replication. The receiver reconnects automatically and writes a relay log,
+ * from which the applier commits. A restart loses the relay log ({@code relay_log_recovery}), and
+ * starts neither thread.
  */
 final class Receiving {
   /** {@code replica_net_timeout}. */
@@ -34,18 +34,22 @@ final class Receiving {
   boolean receiver;
   boolean applier;
 
-  /** Whether it acknowledges, from the receiver's next connection on; and whether it does now. */
+  /**
+   * Whether semi-sync is enabled for the receiver's next connection; and whether it is active now.
+   */
   boolean acknowledges;
 
   boolean acknowledging;
 
-  /** The source's process that it is connected to; none when negative. */
+  /**
+   * The {@code life} of the source process that it is connected to, or negative if disconnected.
+   */
   private int connectedTo = -1;
 
-  /** How much of the source's log was looked at in this connection. */
+  /** How much of the source's log this connection has read. */
   private int position;
 
-  /** A long transaction keeps the applier from the next. */
+  /** A long transaction blocks the applier until this time. */
   private Instant busyUntil = Instant.EPOCH;
 
   private Instant heard = Instant.EPOCH;
@@ -67,8 +71,8 @@ final class Receiving {
   }
 
   /**
-   * {@code CHANGE REPLICATION SOURCE}, which begins a new relay log. Before it, what was received
-   * gets a moment to be applied; a replica that loses some of it is no witness any more.
+   * Simulates {@code CHANGE REPLICATION SOURCE}, which discards the relay log. The applier first
+   * gets a moment to catch up. A replica that loses received transactions is no longer in sync.
    */
   void follow(SimulatedMysql other) {
     stopReceiver();
@@ -127,7 +131,7 @@ final class Receiving {
         : Channel.Receiver.YES;
   }
 
-  /** Whether that server's commits are acknowledged by this one, if one came now. */
+  /** Whether this replica would acknowledge a commit of that server now. */
   boolean acknowledgesTo(SimulatedMysql other) {
     return source == other
         && acknowledging
@@ -139,7 +143,7 @@ final class Receiving {
     return retrieved.set();
   }
 
-  /** What it does by itself now and then. */
+  /** Runs one round of the receiver and the applier. */
   void turn() {
     SimulatedMysql from = source;
     if (receiver && from != null) {
@@ -159,9 +163,7 @@ final class Receiving {
     }
   }
 
-  /**
-   * An end of the other process is noticed at once if the network tells; silence, after a while.
-   */
+  /** The source's exit is noticed at once if the network works, and otherwise after the timeout. */
   private boolean isOver(SimulatedMysql from) {
     boolean told = connectedTo != from.life && !isCut(from);
     return told || world.now().isAfter(heard.plus(TIMEOUT));
@@ -203,7 +205,7 @@ final class Receiving {
     int before = position;
     while (position < from.log.size() && position < most) {
       Transaction next = from.log.get(position++);
-      // What seems to be its own is thrown away, and counts as received nowhere.
+      // An event with the replica's own server_id is skipped, and doesn't count as retrieved.
       if (next.serverId() != self.serverId && !self.logged.contains(next) && retrieved.add(next)) {
         relay.add(next);
       }
@@ -213,7 +215,7 @@ final class Receiving {
     }
   }
 
-  /** It may still be on its way when the receiver has long stopped. */
+  /** Sends an acknowledgement, which may arrive long after the receiver has stopped. */
   private void acknowledge(SimulatedMysql from, int length) {
     int process = from.life;
     world.after(
@@ -225,7 +227,7 @@ final class Receiving {
         });
   }
 
-  /** A commit that waits keeps those after it from being applied. */
+  /** A commit that waits for replicas blocks the applier. */
   private void apply(int most) {
     for (int left = most; left > 0 && self.waiting() == 0; left--) {
       Transaction next = relay.poll();

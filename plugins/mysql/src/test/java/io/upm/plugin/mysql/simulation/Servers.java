@@ -50,10 +50,10 @@ final class Servers implements Engines<MysqlReplicationSpec, MysqlServerState, M
   private int demands;
   private Optional<MysqlReplicationSpec.Promotion> promotion = Optional.empty();
 
-  /** The server that took writes last; it changes when another one is opened. */
+  /** The server that was writable most recently. */
   private @Nullable SimulatedMysql latest;
 
-  /** How many rows had been acknowledged when its data were looked at last. */
+  /** The number of acknowledged rows when that server's data were last checked. */
   private int judged;
 
   Servers(World world, String mode, List<String> names, boolean careless) {
@@ -61,8 +61,8 @@ final class Servers implements Engines<MysqlReplicationSpec, MysqlServerState, M
   }
 
   /**
-   * @param careless whether nothing is looked at before a server is opened
-   * @param sameIds whether a new data directory has the {@code server_id} of the former one
+   * @param careless whether the checks before a server becomes writable are skipped
+   * @param sameIds whether a new data directory keeps the {@code server_id} of the previous one
    */
   Servers(World world, String mode, List<String> names, boolean careless, boolean sameIds) {
     this.world = world;
@@ -116,7 +116,7 @@ final class Servers implements Engines<MysqlReplicationSpec, MysqlServerState, M
         promotion);
   }
 
-  /** At most one at a time, and never the preferred source. */
+  /** Takes a server out for a while: at most one at a time, and never the preferred source. */
   private void apart(Set<String> these, String name) {
     if (!name.equals(wish) && fenced.isEmpty() && absent.isEmpty()) {
       these.add(name);
@@ -170,7 +170,7 @@ final class Servers implements Engines<MysqlReplicationSpec, MysqlServerState, M
     starts.again(server(node));
   }
 
-  /** One disk at a time: the others have everything that was acknowledged. */
+  /** A volume may be lost only if all other servers have every acknowledged row. */
   @Override
   public boolean mayLoseData(String node) {
     return servers.values().stream()
@@ -220,7 +220,7 @@ final class Servers implements Engines<MysqlReplicationSpec, MysqlServerState, M
     return !server.waits || replicas >= server.needed;
   }
 
-  /** What was acknowledged has to be on the server that takes writes. */
+  /** Reports any acknowledged rows that the writable server lacks. */
   private Optional<String> lost(SimulatedMysql writer) {
     int acknowledged = world.writes().acknowledged();
     if (writer == latest && acknowledged == judged) {
@@ -254,7 +254,7 @@ final class Servers implements Engines<MysqlReplicationSpec, MysqlServerState, M
     if (awaited.predicate().endsWith("no other server has any data")) {
       String name = awaited.predicate().replaceFirst(" .*", "");
       world.note("the user goes on without data on %s", name);
-      // At the epoch that status tells; here they are tried one after the other.
+      // A real user reads the epoch from status. The simulation tries one epoch after another.
       promotion = Optional.of(new MysqlReplicationSpec.Promotion(name, demands++, true));
       return;
     }

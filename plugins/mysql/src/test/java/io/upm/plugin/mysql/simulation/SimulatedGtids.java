@@ -5,11 +5,11 @@ import java.util.BitSet;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A set of GTIDs that grows by the thousand in each second of a test. */
+/** A fast GTID set, for tests that add thousands of GTIDs per second. */
 final class SimulatedGtids {
   private static final int MOST = 1 << 13;
 
-  /** Numbers in a row, from one origin; made again and again in all histories. */
+  /** A range of consecutive numbers from one origin. The same ranges recur in all histories. */
   private record Span(int origin, int first, int last) {}
 
   private static final Map<Span, GtidSet> SPANS = new ConcurrentHashMap<>();
@@ -54,12 +54,12 @@ final class SimulatedGtids {
     current = true;
   }
 
-  /** The least number of an origin that is not in use. */
+  /** Returns the lowest unused number of an origin. */
   int free(int origin) {
     return keys.nextClearBit(origin * MOST + 1) - origin * MOST;
   }
 
-  /** Whether it has some of an origin that the others lack. */
+  /** Whether this set has GTIDs of that origin that the other set lacks. */
   boolean hasMoreOf(int origin, SimulatedGtids others) {
     for (int key = keys.nextSetBit(origin * MOST);
         key >= 0 && key < (origin + 1) * MOST;

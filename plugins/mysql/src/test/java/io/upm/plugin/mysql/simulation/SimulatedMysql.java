@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One server: its binary log, what it has committed of it, and how its commits wait for replicas
- * (AFTER_SYNC: a commit that waits is in the binary log, is sent to replicas, and is committed by
- * crash recovery, though never acknowledged).
+ * Simulates one server: its binary log, the committed part of it, and semi-sync. As with
+ * AFTER_SYNC, a waiting commit is in the binary log and is sent to replicas. Crash recovery commits
+ * it, although it was never acknowledged.
  */
 final class SimulatedMysql {
-  /** One write in so many is an XA transaction. */
+  /** One in this many writes is an XA transaction. */
   int writesPerXa = 40;
 
   final String name;
@@ -26,10 +26,11 @@ final class SimulatedMysql {
   /** The number of its data directory; its server_uuid comes from it. */
   int origin;
 
-  /** Its {@code server_id}. */
   int serverId;
 
-  /** Grows with each start: what belonged to a former process is void. */
+  /**
+   * Increases with each start, which invalidates everything that belonged to the previous process.
+   */
   int life;
 
   /** When it was last unable to acknowledge a write. */
@@ -38,20 +39,20 @@ final class SimulatedMysql {
   /** Whether its agent keeps it from starting. */
   boolean held;
 
-  /** How much of the log there was at its last start; the rest is in a file of its own. */
+  /** The length of the log at the last start. Later transactions are in a new file. */
   int began;
 
   boolean readOnly = true;
   boolean superReadOnly = true;
 
-  /** All of the binary logs; those beyond {@link #committed} wait for replicas. */
+  /** The content of all binary logs. Transactions beyond {@link #committed} wait for replicas. */
   final List<Transaction> log = new ArrayList<>();
 
   final SimulatedGtids logged = new SimulatedGtids();
   final SimulatedGtids executed = new SimulatedGtids();
   final SimulatedGtids purged = new SimulatedGtids();
 
-  /** Its own transactions that hold no data. */
+  /** The server's own FLUSH transactions, which change no data. */
   final SimulatedGtids flushes = new SimulatedGtids();
 
   final BitSet rows = new BitSet();
@@ -62,16 +63,16 @@ final class SimulatedMysql {
 
   int needed = 1;
 
-  /** For how many they wait from the next start on. */
+  /** The number of required acks after the next start. */
   int configured = 1;
 
   /** How far each replica has acknowledged the log. */
   private final Map<String, Integer> acknowledged = new HashMap<>();
 
-  /** Rows of XA transactions that are prepared: also a closed server commits them. */
+  /** The rows of prepared XA transactions, which even a read-only server commits. */
   final BitSet prepared = new BitSet();
 
-  /** Rows whose clients wait. */
+  /** The rows whose clients are waiting for the commit. */
   private final BitSet clients = new BitSet();
 
   SimulatedMysql(String name, int origin, World world) {
@@ -90,7 +91,7 @@ final class SimulatedMysql {
     return SimulatedGtids.uuid(origin);
   }
 
-  /** Gets through also where nobody can write, and into the binary log. */
+  /** Simulates FLUSH, which is written to the binary log even on a read-only server. */
   void flush() {
     if (world.network().runs(name)) {
       var one =
@@ -100,7 +101,7 @@ final class SimulatedMysql {
     }
   }
 
-  /** Commits that wait for replicas. */
+  /** Returns the number of commits that wait for replicas. */
   int waiting() {
     return log.size() - committed;
   }
@@ -124,7 +125,7 @@ final class SimulatedMysql {
     }
   }
 
-  /** For a client, who is told. */
+  /** Commits a row for a client, which waits for the acknowledgement. */
   private void commitFor(int row) {
     clients.set(row);
     commit(new Transaction(row, origin, logged.free(origin), serverId, world.now()));
@@ -144,7 +145,7 @@ final class SimulatedMysql {
 
   void setWaits(boolean value) {
     waits = value;
-    // Those that wait are let go, and their clients are told that all is well.
+    // Disabling semi-sync releases the waiting commits, and their clients see success.
     settle();
   }
 
@@ -187,9 +188,9 @@ final class SimulatedMysql {
     receiving.crash();
   }
 
-  /** As the rendered configuration has it. */
+  /** Starts the server with its rendered configuration. */
   void start() {
-    // Crash recovery commits what the log has.
+    // Crash recovery commits everything in the binary log.
     settle();
     began = log.size();
     readOnly = true;
@@ -214,7 +215,7 @@ final class SimulatedMysql {
     return log.subList(began, log.size()).stream().anyMatch(one -> one.origin() == origin);
   }
 
-  /** Its log is cut; what the engine had committed already stays in the data. */
+  /** Truncates the binary log. Rows that InnoDB had already committed stay in the data. */
   void cut(int at, int newOrigin, int newId) {
     log.subList(at, log.size()).clear();
     committed = Math.min(committed, at);
@@ -236,7 +237,7 @@ final class SimulatedMysql {
     committed = 0;
   }
 
-  /** Has the data of another server, under an identity of its own. It was started anew for that. */
+  /** Simulates a clone: the server restarts with the donor's data, and with its own identity. */
   void copy(SimulatedMysql other, int newId) {
     if (held) {
       held = false;
@@ -251,7 +252,7 @@ final class SimulatedMysql {
     start();
   }
 
-  /** What it has, and what it has received and not applied. */
+  /** Returns the executed GTIDs together with those in the relay log. */
   GtidSet received() {
     return executed.set().plus(receiving.retrieved());
   }
@@ -261,7 +262,7 @@ final class SimulatedMysql {
     purged.addAll(executed);
   }
 
-  /** Goes on with what it does by itself, as long as this process lives. */
+  /** Schedules the server's background work, for as long as this process lives. */
   void work() {
     int own = life;
     world.after(

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 
 /**
- * How agents start servers again: a source that was killed is kept from starting until it is told
- * what it is to be, or for as long as the plugin's {@code HeldStart} does.
+ * Simulates how agents restart servers. A killed source is held back until the runtime decides on
+ * its role, or until the timeout of the plugin's {@code HeldStart}.
  *
- * @param holds whether they do so at all
- * @param names gives a data directory another {@code server_uuid}
- * @param ids gives it another {@code server_id}
+ * @param holds whether agents hold back killed sources at all
+ * @param names gives a data directory a new {@code server_uuid}
+ * @param ids gives a data directory a new {@code server_id}
  */
 record Starts(
     World world,
@@ -24,10 +24,10 @@ record Starts(
     ToIntFunction<SimulatedMysql> ids) {
   private static final Duration MOST = Duration.ofSeconds(10);
 
-  /** One log in so many has changes that the server doesn't take back. */
+  /** One in this many binary logs has changes that the server can't roll back. */
   private static final int UNSURE = 10;
 
-  /** It has ended, and its agent sees to it. */
+  /** Restarts a server that has exited, or holds it back, as its agent does. */
   void again(SimulatedMysql server) {
     if (!holds || !server.wasSource()) {
       server.start();
@@ -53,7 +53,7 @@ record Starts(
     }
   }
 
-  /** Which are kept from starting, with the life that ended, as far as the runtime hears it. */
+  /** Returns the held servers whose agent the runtime can reach, each with its run id. */
   Map<String, String> killed(Iterable<SimulatedMysql> servers) {
     var killed = new HashMap<String, String>();
     for (SimulatedMysql server : servers) {
@@ -64,7 +64,7 @@ record Starts(
     return killed;
   }
 
-  /** The action {@code cut-log}. */
+  /** Simulates the action {@code cut-log}. */
   void decide(SimulatedMysql server, Map<String, String> parameters) {
     if (!world.network().refuses(World.RUNTIME, server.name) && server.held) {
       throw PluginException.retryable("its agent does not answer", null);

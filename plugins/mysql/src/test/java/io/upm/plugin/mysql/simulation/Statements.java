@@ -17,15 +17,12 @@ import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/**
- * What each step does to a server, and what it checks before: the plugin's {@code Act} and {@code
- * Changes}, on models.
- */
+/** Simulates {@code MysqlAct} and {@code MysqlChanges}: the checks and the effect of each step. */
 final class Statements {
-  /** How old a look at all servers may be when one of them is opened. */
+  /** The maximum age of the check of all servers when one of them is made writable. */
   private static final Duration FRESH = Duration.ofSeconds(5);
 
-  /** A source that acknowledged writes for as long is well. */
+  /** A source that could acknowledge writes for this long is healthy. */
   private static final Duration WELL = Duration.ofSeconds(20);
 
   private final World world;
@@ -34,16 +31,16 @@ final class Statements {
   private final ToIntFunction<SimulatedMysql> ids;
   private final Consumer<SimulatedMysql> starting;
 
-  /** When the others were looked at for a step. */
+  /** When the other servers were checked for each step. */
   private final IdentityHashMap<Step, Instant> looked = new IdentityHashMap<>();
 
-  /** What a former source had when nothing could be committed on it any more. */
+  /** The GTIDs of the old source once it could no longer commit. */
   private final IdentityHashMap<Step, GtidSet> last = new IdentityHashMap<>();
 
   /**
-   * @param careless whether nothing is looked at before a server is opened
-   * @param ids gives the {@code server_id} for a new data directory of a server
-   * @param starting how a server that has ended is started again
+   * @param careless whether the checks before a server becomes writable are skipped
+   * @param ids gives the {@code server_id} for a server's new data directory
+   * @param starting restarts a server that has exited
    */
   Statements(
       World world,
@@ -135,7 +132,7 @@ final class Statements {
     }
   }
 
-  /** Who can do so at once receives from a source before that is opened. */
+  /** Connects the replicas that are ready to the new source, before it becomes writable. */
   private void followFirst(Step step) {
     SimulatedMysql source = server(step.node());
     if (!answers(source)
@@ -154,7 +151,7 @@ final class Statements {
     }
   }
 
-  /** What it has counts once nothing can be committed on it any more. */
+  /** The old source's GTIDs are final only once it can no longer commit anything. */
   private void checkRelieved(Step step) {
     if (step.argument("relieves").isEmpty()) {
       return;
@@ -230,7 +227,7 @@ final class Statements {
     }
   }
 
-  /** Empty transactions, of the same names. */
+  /** Commits empty transactions with the same GTIDs. */
   private void adopt(SimulatedMysql server, Step step) {
     if (server.readOnly) {
       throw changed(step, "it is read-only");
@@ -245,7 +242,7 @@ final class Statements {
     }
   }
 
-  /** Waits for commits, and gives up when they wait for replicas. */
+  /** Makes the server read-only. This fails if commits are waiting for replicas. */
   private static void close(SimulatedMysql server, Step step) {
     if (server.waiting() > 0 && !server.superReadOnly) {
       throw changed(step, "commits wait for replicas");
@@ -292,7 +289,7 @@ final class Statements {
     }
   }
 
-  /** The action {@code clone}: its engine is stopped, and starts with the donor's data. */
+  /** Simulates the action {@code clone}: the server stops, and restarts with the donor's data. */
   void fill(SimulatedMysql server, SimulatedMysql donor, GtidSet holds) {
     if (!donor.executed.set().contains(holds)) {
       throw PluginException.retryable(donor.name + " lacks what it is copied for", null);
@@ -305,7 +302,7 @@ final class Statements {
     server.copy(donor, ids.applyAsInt(server));
   }
 
-  /** Done to a replica when its source is given up: that would better not be well. */
+  /** Stops a replica's receiver in a failover, and fails the test if the source is healthy. */
   private void stopReceiving(SimulatedMysql server) {
     SimulatedMysql source = server.receiving.source;
     if (source != null && world.now().isAfter(source.unwell.plus(WELL))) {

@@ -5,17 +5,17 @@ import java.time.Instant;
 /**
  * One committed row.
  *
- * @param row what the client wrote
- * @param origin server that committed it first, by the number of its data directory
- * @param number its number there; with the origin that is its GTID, whatever row it holds
- * @param serverId {@code server_id} of that server, by which a replica knows its own
- * @param at when that was
+ * @param row the row that the client wrote
+ * @param origin the originating server, identified by the number of its data directory
+ * @param number the sequence number, which forms the GTID with the origin, whatever the row is
+ * @param serverId the originating {@code server_id}, by which a replica recognizes its own events
+ * @param at the commit time
  */
 record Transaction(int row, int origin, int number, int serverId, Instant at) {
-  /** In place of the row: none was written. */
+  /** The value of {@code row} for a transaction that wrote no row. */
   static final int NONE = -1;
 
-  /** The same, as another server writes it by itself. */
+  /** Returns the same transaction as committed directly on another server. */
   Transaction from(int otherId) {
     return new Transaction(row, origin, number, otherId, at);
   }

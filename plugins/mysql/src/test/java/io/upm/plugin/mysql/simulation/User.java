@@ -43,7 +43,7 @@ final class User {
                 || !server.rows.equals(best.rows)
                 || (isReplacedSource(server, awaited) && hasMore(best, server))
                 || awaited.unblock().contains("delete"))
-        // "a" is a word, too, so that more may seem to be named than are.
+        // "a" is also an English word, so a message may seem to name more servers than it does.
         .min(Comparator.comparing(this::isComplete).thenComparing(server -> !hasMore(server, best)))
         .ifPresent(server -> {
           if (hasOnlyFlushed(server, best) && !isReplacedSource(server, awaited)) {
@@ -62,12 +62,12 @@ final class User {
     return awaited.predicate().startsWith(server.name + " has the data that it had as the source");
   }
 
-  /** Be it only transactions without rows. */
+  /** Whether the server has GTIDs that the best one lacks, even if they changed no rows. */
   private static boolean hasMore(SimulatedMysql server, SimulatedMysql best) {
     return !best.executed.set().contains(server.received());
   }
 
-  /** That is all that sets it apart, and no reason to throw its data away. */
+  /** Whether FLUSH transactions are the only difference, which doesn't justify a re-clone. */
   private static boolean hasOnlyFlushed(SimulatedMysql server, SimulatedMysql best) {
     return hasMore(server, best)
         && server.rows.equals(best.rows)

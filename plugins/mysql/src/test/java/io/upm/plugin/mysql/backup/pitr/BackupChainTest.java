@@ -96,7 +96,7 @@ class BackupChainTest {
                 + " 2026-11-22T11:00:00Z on");
   }
 
-  /** Whatever is lost of them, and in whatever order they are found. */
+  /** This holds whichever backup is missing, and in whatever order the backups are listed. */
   @Property
   void aChainHasNoGapsAndStopsBeforeTheFirstOne(
       @ForAll @IntRange(min = 1, max = 20) int links,

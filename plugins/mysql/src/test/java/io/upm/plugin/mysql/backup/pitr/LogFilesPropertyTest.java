@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class LogFilesPropertyTest {
   private static final String SERVER = "3e11fa47-71ca-11e1-9e33-c80aa9429562";
 
-  /** Files of so many transactions each, the first of which are purged. */
+  /** {@code sizes} has the number of transactions in each file. The first files are purged. */
   @Property
   void whatIsNeededHoldsAllThatIsMissingAndNothingElse(
       @ForAll @Size(min = 1, max = 12) List<@IntRange(max = 3) Integer> sizes,
@@ -27,7 +27,7 @@ class LogFilesPropertyTest {
       all.add(new BinlogFile("binlog." + at, 1, upTo(sum)));
       sum += sizes.get(at);
     }
-    // Those of the last one come after it was begun.
+    // The last file's own transactions are not in any file's Previous_gtids.
     int reached = sum - sizes.getLast();
     int known = Math.min(archived, reached);
     List<BinlogFile> left = all.subList(Math.min(purged, all.size() - 1), all.size());
@@ -55,7 +55,10 @@ class LogFilesPropertyTest {
     assertThat(justBegun(GtidSet.EMPTY).filesAfter(upTo(3))).isEmpty();
   }
 
-  /** Its first file says that there was nothing before, as nothing was in a file. */
+  /**
+   * The first file of a clone has no Previous_gtids, because the cloned transactions were never
+   * logged.
+   */
   @Test
   void whatAServerGotWithACopyIsInNoFile() {
     assertThat(justBegun(upTo(5)).continuesFrom(upTo(3))).isFalse();

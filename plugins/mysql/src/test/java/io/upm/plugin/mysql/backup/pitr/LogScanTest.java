@@ -62,7 +62,7 @@ class LogScanTest {
         .hasMessage("it is not a binary log, or it is encrypted");
   }
 
-  /** Ends are those of a file that was cut anywhere. */
+  /** The file is truncated at an arbitrary position, and some of its bytes are corrupted. */
   @Property
   void whatIsCutOrSpoiltEndsWithAMessage(
       @ForAll @IntRange(max = 400) int end,
