@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Manifests that users begin with. */
+/** Tests the example manifests. */
 class ExampleTest {
   private static final YAMLMapper YAML = new YAMLMapper();
 

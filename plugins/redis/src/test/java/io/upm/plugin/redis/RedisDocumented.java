@@ -1,6 +1,6 @@
 package io.upm.plugin.redis;
 
-/** Manifests as users know them. */
+/** The example manifests of the documentation. */
 final class RedisDocumented {
   private RedisDocumented() {}
 

@@ -53,14 +53,14 @@ public final class RedisInstances {
     return this;
   }
 
-  /** Where it is reached. */
+  /** Sets the instance's address and port. */
   public RedisInstances at(String address, int value) {
     host = address;
     port = value;
     return this;
   }
 
-  /** A Sentinel of its own, which listens where a server would. */
+  /** Makes it a standalone Sentinel, which listens on the instance's main port. */
   public RedisInstances sentinel() {
     portName = "sentinel";
     return this;
@@ -89,7 +89,7 @@ public final class RedisInstances {
             root.resolve("run"),
             Map.of("data", data, "certificate", root.resolve("CERT_MOUNT"))),
         settings,
-        // Several may share an address.
+        // Several instances may share an address.
         Map.of(
             portName,
             port,

@@ -9,7 +9,7 @@ import io.upm.testkit.MetricsContract;
 import io.upm.testkit.StateContract;
 import java.util.Map;
 
-/** Contract by contract, as the module's one report is that of the servers' plugin. */
+/** Runs the contracts one by one, because the module's only report belongs to the Redis plugin. */
 class SentinelContractTest
     implements DescriptorContract,
         ConfigContract,

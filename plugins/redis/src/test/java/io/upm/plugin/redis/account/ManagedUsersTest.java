@@ -20,7 +20,7 @@ class ManagedUsersTest {
         user -> Optional.ofNullable(secret.get(user)).map(Password::of));
   }
 
-  /** To Redis a new user is off, and may do nothing. */
+  /** Redis creates a new user disabled and without permissions. */
   @Test
   void anAccountThatComesLaterIsLetInWithItsRights() {
     List<String> rule =
@@ -33,7 +33,7 @@ class ManagedUsersTest {
         .endsWith("-@all", "+psync", "+replconf", "+ping");
   }
 
-  /** Clients log in there as at the server. */
+  /** Clients log in to the Sentinel with the same credentials as to the server. */
   @Test
   void aSentinelKnowsWhoMayLogInAtItsServer(@TempDir Path root) throws IOException {
     Instance instance = RedisInstances.anInstance().root(root).build();

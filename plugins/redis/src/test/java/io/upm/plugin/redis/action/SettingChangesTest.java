@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the action {@code set-variable} tells the server. */
+/** Tests which settings the action {@code set-variable} sends to the server. */
 class SettingChangesTest {
   @ParameterizedTest
   @CsvSource({
@@ -45,7 +45,7 @@ class SettingChangesTest {
         .hasMessageContaining("each setting once");
   }
 
-  /** The other one of both is what the server has, not what UPM would choose. */
+  /** The check uses the server's current value of the other setting, not UPM's default. */
   @ParameterizedTest
   @CsvSource({
     "maxmemory, 400mb, variables.maxmemory",

@@ -20,17 +20,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One server among others in a container.
+ * One of several servers in a container.
  *
- * @param port where it listens; the password, too, where one is wanted
- * @param directory its files
+ * @param port its port, which is also its password if it requires one
+ * @param directory its data directory
  */
 record AskedRedis(EngineBox box, int port, Path directory) {
   static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final Duration ANSWER = Duration.ofSeconds(20);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
 
-  /** Returns when it answers, which it may do before it has read its files. */
+  /** Starts the server, and returns once it answers. It may still be loading its data. */
   void start(String... settings) {
     var command =
         new ArrayList<>(
@@ -66,12 +66,12 @@ record AskedRedis(EngineBox box, int port, Path directory) {
     }
   }
 
-  /** What isn't in a file by then is gone. */
+  /** Shuts the server down without saving, so unpersisted data are lost. */
   void stop() {
     try (RedisSession session = session(ANSWER)) {
       session.call("SHUTDOWN", "NOSAVE");
     } catch (RedisFailure e) {
-      // It ends without an answer.
+      // The server exits without a reply.
     }
     await()
         .atMost(PATIENCE)

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the plugin takes for granted of a cluster's servers. */
+/** Checks the plugin's assumptions about Redis Cluster. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.upm.plugin.redis.assumption.RedisContainerFixture#all")
 final class ClusterAssumptionsIT {
@@ -40,7 +40,7 @@ final class ClusterAssumptionsIT {
         .orElseThrow();
   }
 
-  /** cluster.c, clusterProcessPacket: whoever sends a MEET is added, and shows no password. */
+  /** cluster.c, clusterProcessPacket: the sender of a MEET is added without authentication. */
   @Test
   void whoeverIsMetIsTakenInWhateverItsPassword() throws RedisFailure {
     AskedRedis one = start();

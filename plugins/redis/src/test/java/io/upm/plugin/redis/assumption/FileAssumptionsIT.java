@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the plugin takes for granted of a server's files, and of its start. */
+/** Checks the plugin's assumptions about a server's data files and startup. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.upm.plugin.redis.assumption.RedisContainerFixture#all")
 final class FileAssumptionsIT {
@@ -47,8 +47,8 @@ final class FileAssumptionsIT {
   }
 
   /**
-   * rdb.c, rdbPopulateSaveInfo: a snapshot names a place only if the server has, or had, a source.
-   * Persistence.hasOnlyRead tells by the offset whether it does.
+   * rdb.c, rdbPopulateSaveInfo: a snapshot has a replication ID and offset only if the server has,
+   * or had, a source. RedisPersistence.hasOnlyLoadedAof detects that from the offset.
    */
   @Test
   void aReplicaOfNobodyThatReadItsAppendOnlyFileHasNoPlaceInAHistory() throws Exception {
@@ -66,7 +66,9 @@ final class FileAssumptionsIT {
         .doesNotContain("repl-id");
   }
 
-  /** server.c, processCommand: while it loads it answers what has the flag "loading", as INFO. */
+  /**
+   * server.c, processCommand: a loading server runs commands with the flag "loading", such as INFO.
+   */
   @Test
   void aServerThatReadsItsFilesTellsSomeKeysAndAnotherHistory() throws RedisFailure {
     AskedRedis server = bench.start("--rdbcompression", "no");
@@ -90,7 +92,7 @@ final class FileAssumptionsIT {
         () -> await().atMost(AskedRedis.PATIENCE).until(() -> server.info().keys() == KEYS));
   }
 
-  /** aof.c, loadSingleAppendOnlyFile: a SELECT that fails doesn't keep it from going on. */
+  /** aof.c, loadSingleAppendOnlyFile: loading continues after a failed SELECT. */
   @Test
   void keysOfADatabaseThatIsConfiguredAwayLandInAnother() throws RedisFailure {
     AskedRedis server = bench.start("--appendonly", "yes");
@@ -105,7 +107,7 @@ final class FileAssumptionsIT {
     assertThat(server.call("GET", "k")).isEqualTo("of 5");
   }
 
-  /** aof.c, loadSingleAppendOnlyFile: an option that it doesn't know is an error in the log. */
+  /** aof.c, loadSingleAppendOnlyFile: an unknown command option is only logged as an error. */
   @Test
   void aServerStartsWithoutWhatItDoesNotUnderstand() throws Exception {
     AskedRedis server = bench.start("--appendonly", "yes");
@@ -122,7 +124,9 @@ final class FileAssumptionsIT {
     assertThat(server.call("GET", "k")).isEqualTo("v");
   }
 
-  /** aof.c, TEMP_FILE_NAME_PREFIX: until the first snapshot is there writes go to another file. */
+  /**
+   * aof.c, TEMP_FILE_NAME_PREFIX: writes go to a temporary file until the first rewrite is done.
+   */
   @Test
   void theFirstAppendOnlyFileHasAnotherNameUntilItIsComplete() throws RedisFailure {
     AskedRedis server = bench.start();

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A container of one series, with servers that have no configuration but what a test names. */
+/** A container of one release series. Its servers have only the settings that a test gives them. */
 final class RedisContainerFixture implements AutoCloseable {
   private static final int FIRST_PORT = 7001;
 
@@ -18,7 +18,7 @@ final class RedisContainerFixture implements AutoCloseable {
     this.box = new EngineBox(image, "redis-server", 512, 0);
   }
 
-  /** One of each series that there is an image of. */
+  /** Returns a fixture for each release series that has an image. */
   static Stream<RedisContainerFixture> all() {
     return new LocalImages("redis").all().stream().map(RedisContainerFixture::new);
   }
@@ -27,7 +27,7 @@ final class RedisContainerFixture implements AutoCloseable {
     return box;
   }
 
-  /** The one for tests that leave it as it was. */
+  /** Returns the server that is shared by tests that leave it unchanged. */
   AskedRedis shared() {
     AskedRedis server = shared;
     if (server == null) {
@@ -37,7 +37,7 @@ final class RedisContainerFixture implements AutoCloseable {
     return server;
   }
 
-  /** Another one, with a directory of its own. */
+  /** Starts another server, with its own directory. */
   AskedRedis start(String... settings) {
     Path directory = box.root().resolve("DATA_MOUNT").resolve(String.valueOf(servers));
     var server = new AskedRedis(box, FIRST_PORT + servers, directory);

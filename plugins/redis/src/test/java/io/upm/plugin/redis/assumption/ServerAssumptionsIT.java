@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What the plugin takes for granted of a server that runs. Each test names the place where Redis
- * says so.
+ * Checks the plugin's assumptions about a running server. Each test cites the Redis manual or
+ * source code.
  */
 @ParameterizedClass(name = "{0}")
 @MethodSource("io.upm.plugin.redis.assumption.RedisContainerFixture#all")
@@ -68,7 +68,9 @@ final class ServerAssumptionsIT {
     server.call("REPLICAOF", "NO", "ONE");
   }
 
-  /** Manual, EVAL: after busy-reply-threshold others are told BUSY, and can only end the script. */
+  /**
+   * Manual, EVAL: after busy-reply-threshold, other clients get BUSY and can only kill the script.
+   */
   @Test
   void whileAScriptRunsOthersCanLogInAndEndIt() throws Exception {
     server.call("CONFIG", "SET", "busy-reply-threshold", "20");
@@ -86,7 +88,7 @@ final class ServerAssumptionsIT {
     script.join();
   }
 
-  /** Manual, CLIENT PAUSE: with WRITE only clients that write wait, until the time is over. */
+  /** Manual, CLIENT PAUSE: with WRITE, only writing clients are blocked, until the timeout. */
   @Test
   void writesCanBeHeldBackWhileReadsGoOn() throws RedisFailure {
     server.call("CLIENT", "PAUSE", "60000", "WRITE");
@@ -110,7 +112,7 @@ final class ServerAssumptionsIT {
     assertThat(server.call("CONFIG", "GET", "hz")).doesNotContain("33");
   }
 
-  /** notify.c, keyspaceEventsFlagsToString: it writes the letters in an order of its own. */
+  /** notify.c, keyspaceEventsFlagsToString: the server returns the flags in its own order. */
   @Test
   void eventsAreToldOtherwiseThanTheyWereSet() throws RedisFailure {
     server.call("CONFIG", "SET", "notify-keyspace-events", "KEA");
@@ -144,7 +146,7 @@ final class ServerAssumptionsIT {
     }
   }
 
-  /** redis-check-rdb.c, redis_check_rdb: the format is the first that it looks at. */
+  /** redis-check-rdb.c, redis_check_rdb: the format version is checked first. */
   @Test
   void theCheckProgramTellsWhetherAFormatIsKnown() throws Exception {
     server.call("SAVE");
@@ -163,7 +165,7 @@ final class ServerAssumptionsIT {
     return bench.box().run(program, new byte[0], AskedRedis.PATIENCE).output();
   }
 
-  /** Manual, BGSAVE: SCHEDULE waits for the append-only file, and for no other snapshot. */
+  /** Manual, BGSAVE: SCHEDULE waits for an AOF rewrite, but not for another snapshot. */
   @Test
   void aSnapshotIsRefusedWhileAnotherIsWritten() throws RedisFailure {
     server.call("SET", "k", "v");
@@ -174,14 +176,14 @@ final class ServerAssumptionsIT {
         .hasMessageContaining("already in progress");
 
     server.call("CONFIG", "SET", "rdb-key-save-delay", "0");
-    // It ends what is being written.
+    // FLUSHALL aborts the running snapshot.
     server.call("FLUSHALL");
     await()
         .atMost(AskedRedis.PATIENCE)
         .until(() -> server.info().is("rdb_bgsave_in_progress", "0"));
   }
 
-  /** Manual, MIGRATE: the key is deleted here once the other server has taken it. */
+  /** Manual, MIGRATE: the key is deleted here once the target server has accepted it. */
   @Test
   void aKeyIsGivenToWhoeverTakesIt() throws RedisFailure {
     AskedRedis stranger = bench.start();

@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Answers of Redis 7.0.12 and 8.8.0. */
+/** The replies come from Redis 7.0.12 and 8.8.0. */
 class RedisFailureTest {
   @ParameterizedTest
   @CsvSource(

@@ -19,25 +19,25 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Servers that talk with each other as those of Redis Cluster do, as far as decisions depend on it:
- * they believe whoever has the greater epoch, delete what they lose, and pass on whom they know.
- * One that is started elsewhere goes on saying where it was, and somebody else gets that address.
+ * Models the Redis Cluster bus, as far as decisions depend on it. Servers accept the claim with the
+ * higher epoch, delete the keys of slots that they lose, and gossip about their peers. A server
+ * that restarts at a new address keeps reporting its old one, which another server then gets.
  */
 class Bus {
   /** What a server knows of another. */
   record View(int address, Optional<String> master, long epoch, Slots slots) {}
 
-  /** A server; what it knows and has survives a restart. */
+  /** A server. Its cluster state and its keys survive a restart. */
   static final class Server {
     final String name;
     String id;
     boolean up = true;
     int address;
 
-    /** Where it believes itself to be; less than 0 when it doesn't know. */
+    /** The address that the server believes it has, or negative if it doesn't know. */
     int own = UNKNOWN;
 
-    /** Where it looks for its master's writes. */
+    /** The address from which it replicates. */
     int source = UNKNOWN;
 
     Optional<String> master = Optional.empty();
@@ -75,7 +75,7 @@ class Bus {
 
   final Set<ClusterMutant> former = EnumSet.noneOf(ClusterMutant.class);
 
-  /** What a server says that nobody told anything. */
+  /** The announce settings of a server on which none were set. */
   static final Announcement OWN =
       new Announcement(
           Announcement.NAMES.stream()
@@ -86,7 +86,7 @@ class Bus {
   final Map<String, Server> servers = new LinkedHashMap<>();
   final Set<String> written = new TreeSet<>();
 
-  /** What servers of somebody else were given. */
+  /** The steps that sent something to a foreign server. */
   final List<String> givenAway = new ArrayList<>();
 
   private int ids;
@@ -104,7 +104,7 @@ class Bus {
     return Optional.ofNullable(of.peers.get(id));
   }
 
-  /** One that has not heard its master since it was started doesn't take over from it. */
+  /** A replica that hasn't connected to its master since its restart can't be promoted. */
   void restart(Server server, boolean elsewhere) {
     server.up = true;
     server.fed = false;
@@ -114,7 +114,7 @@ class Bus {
     }
   }
 
-  /** One that is killed and has no append-only file, started by its agent before others miss it. */
+  /** Kills a server without an AOF. Its agent restarts it before the others detect the failure. */
   void restartWithoutKeys(Server server) {
     server.up = false;
     servers.values().stream()
@@ -148,7 +148,7 @@ class Bus {
         .isPresent();
   }
 
-  /** Everybody tells everybody whom they reach. */
+  /** Each server exchanges its state with every peer that it can reach. */
   void gossip() {
     for (Server from : List.copyOf(servers.values())) {
       for (String id : List.copyOf(from.peers.keySet())) {
@@ -164,8 +164,8 @@ class Bus {
   }
 
   /**
-   * Who speaks tells by that where it is; a replica whose master was elsewhere before follows it.
-   * What a third server tells of an address doesn't reach the replication.
+   * A message reveals its sender's address, and a replica follows its master to a new address. An
+   * address learned from a third server doesn't affect replication.
    */
   private void tell(Server from, Server to) {
     to.own = to.own == UNKNOWN ? to.address : to.own;
@@ -215,7 +215,7 @@ class Bus {
     server.coming.clear();
   }
 
-  /** Replicas get what their masters have. */
+  /** Copies each master's keys to its replicas. */
   void replicate() {
     for (Server server : servers.values()) {
       server
@@ -232,7 +232,7 @@ class Bus {
     }
   }
 
-  /** Where most masters agree, a replica takes over from one that is away. */
+  /** Promotes a replica of a failed master, if a majority of the masters is up. */
   boolean elect() {
     long masters = servers.values().stream().filter(one -> !one.slots.isEmpty()).count();
     long voters = servers.values().stream().filter(one -> one.up && !one.slots.isEmpty()).count();
@@ -262,14 +262,14 @@ class Bus {
     return servers.values().stream().mapToLong(one -> one.epoch).max().orElse(0);
   }
 
-  /** Who has a slot, as a client finds out. */
+  /** Returns the owner of a slot, as a client would find it. */
   Optional<Server> owner(int slot) {
     return servers.values().stream()
         .filter(one -> one.master.isEmpty() && one.slots.contains(slot))
         .max((a, b) -> Long.compare(a.epoch, b.epoch));
   }
 
-  /** A write that all replicas have. */
+  /** Writes a key, which reaches all replicas. */
   void write(int slot, String key) {
     Optional<Server> owner = owner(slot).filter(one -> one.up);
     boolean has =
@@ -292,7 +292,7 @@ class Bus {
     return address == UNKNOWN ? "" : "10.0.0." + address;
   }
 
-  /** What one says of itself, or where another one believes it to be. */
+  /** Returns a server's announced host, or else the address that {@code from} has for it. */
   private String host(Server from, String id, View view) {
     Optional<Server> of = withId(id).filter(one -> one == from || reaches(from, id));
     return of.map(one -> one.announced.settings().getOrDefault("cluster-announce-ip", ""))
@@ -352,7 +352,7 @@ class Bus {
         now);
   }
 
-  /** Keys that clients find. */
+  /** Returns the keys that clients can read. */
   Set<String> found() {
     var found = new TreeSet<String>();
     for (Server server : servers.values()) {

@@ -276,7 +276,7 @@ class ClusterDecideTest {
         .flatMap(NodeReport::route);
   }
 
-  /** What is awaited, after what could be done was done. */
+  /** Applies all possible steps, and returns the condition that the topology then waits for. */
   private String waiting() {
     for (int turn = 0; turn < 20; turn++) {
       if (model.turn(Integer.MAX_VALUE) instanceof Decision.WaitFor wait) {

@@ -17,8 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A cluster that is made, grows and shrinks while servers are killed, come back elsewhere or
- * without their volume, and the runtime is killed after any command. A seed replays exactly.
+ * A cluster is created, and scales out and in. Meanwhile servers are killed and return at a new
+ * address or without their volume, and the runtime is killed after any command. A seed replays
+ * exactly.
  */
 class ClusterHistoryTest {
   private static final int HISTORIES = 60;
@@ -36,7 +37,7 @@ class ClusterHistoryTest {
     assertThat(moves).as("steps that moved slots").isGreaterThan(HISTORIES / 2);
   }
 
-  /** What passes has earned that. */
+  /** Checks that the histories detect deliberate bugs, so that a passing run means something. */
   @ParameterizedTest
   @EnumSource
   void noticesWhatOnceLostData(ClusterMutant rule) {
@@ -123,7 +124,8 @@ class ClusterHistoryTest {
       log.add("disturb %s %d".formatted(server, what));
       switch (what) {
         case 88, 89, 90 -> {
-          // They talk ten times a second, so it has introduced those whom it was introduced to.
+          // Servers gossip ten times a second, so this one has already spread the news of its new
+          // peers.
           model.gossip();
           server.up = server.up && !calm;
         }
@@ -132,7 +134,7 @@ class ClusterHistoryTest {
                 .filter(one -> !one.up)
                 .forEach(one -> model.restart(one, random.nextBoolean()));
         case 94 -> {
-          // Everybody at once, and everybody elsewhere.
+          // All servers restart at once, each at a new address.
           all.forEach(one -> model.restart(one, true));
         }
         case 95 -> {
@@ -163,7 +165,7 @@ class ClusterHistoryTest {
       }
     }
 
-    /** Whether all that a source has is in another place, too. */
+    /** Whether the replica has all keys of the source. */
     private static boolean isCopy(Server replica, Server source) {
       return replica.fed
           && replica.master.filter(source.id::equals).isPresent()

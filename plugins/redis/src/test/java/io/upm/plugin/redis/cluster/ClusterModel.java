@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Servers of Redis Cluster with UPM beside them. Whatever takes several commands may end after any
- * of them.
+ * Models Redis Cluster together with UPM. An operation of several commands may be interrupted after
+ * any of them.
  */
 final class ClusterModel extends Bus {
   private static final int TOGETHER = 16;
@@ -37,7 +37,7 @@ final class ClusterModel extends Bus {
 
   private final Map<Integer, String> held = new TreeMap<>();
 
-  /** All keys can be moved, and that is tried again. */
+  /** Makes all keys movable, so that the migration is retried. */
   void relieve() {
     heavy.clear();
     held.clear();
@@ -47,7 +47,7 @@ final class ClusterModel extends Bus {
   RedisClusterSpec spec;
   private int wanted;
 
-  /** Where clients outside reach units; those that have no Service for it are not in it. */
+  /** The external addresses of the units. Units without an external Service are absent. */
   Map<String, Outside> outside = Map.of();
 
   private Instant now = Instant.parse("2030-01-01T00:00:00Z");
@@ -58,13 +58,13 @@ final class ClusterModel extends Bus {
     reconcile();
   }
 
-  /** Units are there before the spec names them, and go after it no longer does. */
+  /** Units are created before the spec lists them, and deleted after it no longer does. */
   void scale(int units) {
     wanted = units;
     reconcile();
   }
 
-  /** What the runtime does about a UnitSet now and then. */
+  /** Reconciles the UnitSet as the runtime does. */
   void reconcile() {
     IntStream.range(0, wanted).forEach(at -> servers.computeIfAbsent("db-" + at, this::fresh));
     spec = desiredSpec(Optional.of(spec));
@@ -95,7 +95,7 @@ final class ClusterModel extends Bus {
     return new ClusterObservation(now, readings, held);
   }
 
-  /** The spec with a wish for slots to be spread anew. */
+  /** Returns the spec with a request to rebalance the slots. */
   RedisClusterSpec rebalancing(String by, Optional<String> approved) {
     return new RedisClusterSpec(
         spec.secret(),
@@ -111,9 +111,9 @@ final class ClusterModel extends Bus {
   }
 
   /**
-   * One turn of the runtime's loop.
+   * Runs one iteration of the runtime's loop.
    *
-   * @param patience commands that are carried out before it is killed
+   * @param patience the number of commands that run before the runtime is killed
    */
   Decision turn(int patience) {
     Decision decision = manager.decide(spec, observe(), memory);
@@ -188,7 +188,7 @@ final class ClusterModel extends Bus {
       case ClusterSteps.FORGET -> {
         String id = step.argument(ClusterSteps.TO_ID);
         for (Server one : servers.values()) {
-          // Nobody forgets its own master.
+          // A replica refuses to forget its own master.
           boolean can = one.up && !one.id.equals(id) && one.master.filter(id::equals).isEmpty();
           if (can && left.getAsInt() > 0) {
             one.peers.remove(id);
@@ -205,7 +205,7 @@ final class ClusterModel extends Bus {
     }
   }
 
-  /** Whoever is at the address that a server is given is believed, and gets what is sent there. */
+  /** A server trusts whichever server is at the given address, and sends the data there. */
   private boolean isThere(Step step, Server other) {
     String host = step.argument(ClusterSteps.HOST);
     boolean there =
@@ -231,7 +231,7 @@ final class ClusterModel extends Bus {
     }
   }
 
-  /** Each command by itself, as the servers take them; false when it came to an end before. */
+  /** Migrates slots command by command, and returns false if it was interrupted. */
   private boolean move(Slots slots, Server from, Server to, IntSupplier left) {
     if (!(each(slots, left, slot -> to.coming.put(slot, from.id))
         && each(slots, left, slot -> from.leaving.put(slot, to.id))
@@ -291,7 +291,7 @@ final class ClusterModel extends Bus {
     }
   }
 
-  /** Until nothing is to be done any more. */
+  /** Runs the loop until there is nothing left to do. */
   Decision settle() {
     Decision last = new Decision.Nothing();
     for (int turn = 0; turn < 2000; turn++) {
@@ -308,7 +308,7 @@ final class ClusterModel extends Bus {
     return last;
   }
 
-  /** Groups of servers with slots that know nothing of each other. */
+  /** Counts the separate clusters: groups of servers with slots that don't know each other. */
   long clusters() {
     List<ClusterSituation.ReachableServer> known =
         new ClusterSituation(spec, observe(), memory).known();

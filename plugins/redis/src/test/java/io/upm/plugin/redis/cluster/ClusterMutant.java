@@ -2,11 +2,9 @@ package io.upm.plugin.redis.cluster;
 
 /** Deliberate bugs that lose data. The simulated histories must detect each of them. */
 enum ClusterMutant {
-  /**
-   * A server is looked for where it says that it is, which may be where it was before a restart.
-   */
+  /** Trusts the address that a server reports for itself, which may be from before its restart. */
   BELIEVES_WHERE_A_SERVER_SAYS_IT_IS,
 
-  /** A killed source without its keys is back before a replica has taken over, which follows it. */
+  /** Restarts a killed source without its keys before a failover, so its replica loses them too. */
   STARTS_A_KILLED_SOURCE_AT_ONCE
 }

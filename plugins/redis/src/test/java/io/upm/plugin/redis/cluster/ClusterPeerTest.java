@@ -7,7 +7,7 @@ import io.upm.plugin.redis.cluster.ClusterPeer.NodeAddress;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Answers of Redis 7.0.15. */
+/** The replies come from Redis 7.0.15. */
 class ClusterPeerTest {
   @Test
   void readsWhatAServerKnows() {
@@ -57,7 +57,7 @@ class ClusterPeerTest {
     assertThat(told.announcesStaleAddress()).isFalse();
   }
 
-  /** As after a restart of all Pods: nobody answers at the former addresses, nor refuses. */
+  /** After a restart of all Pods, the old addresses neither answer nor refuse connections. */
   @Test
   void whoDoesNotAnswerIsNotConnectedWhateverRedisSaysOfTheLink() {
     String nodes =

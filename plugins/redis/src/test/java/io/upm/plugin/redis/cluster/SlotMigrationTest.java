@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SlotMigrationTest {
-  /** The server holds what it sends in memory a second time. */
+  /** The server keeps a second copy in memory of the keys that it is sending. */
   @ParameterizedTest
   @CsvSource({"0, 0, 50", "1000000, 10000, 50", "4000000000, 1000, 4", "4000000000, 10, 1"})
   void fewLargeKeysAreMovedTogether(long bytes, long keys, int most) {

@@ -30,7 +30,7 @@ class RedisConfigTest {
                 + " s h z x e t d m n A, or nothing");
   }
 
-  /** As in the redis.conf that comes with the server. */
+  /** The values are written as in the redis.conf that ships with Redis. */
   @ParameterizedTest
   @CsvSource(
       quoteCharacter = '|',
@@ -55,7 +55,7 @@ class RedisConfigTest {
         .contains("\n" + line + "\n");
   }
 
-  /** Agents ask for it, to leave a running server the memory that it has. */
+  /** Agents render such values so that a running server keeps its current memory limits. */
   @Test
   void sizesThatAreNotInBytesAreReadAsByEarlierBuilds() {
     Map<String, String> written = Map.of("maxmemory", "200m", "maxmemory-clients", "100M");

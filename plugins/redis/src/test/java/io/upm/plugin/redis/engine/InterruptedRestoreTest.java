@@ -37,7 +37,7 @@ class InterruptedRestoreTest {
     volume = instance.layout().data();
   }
 
-  /** Whoever waits for lost data, or for a backup, would wait beside them. */
+  /** Otherwise the unit would wait for its lost data or a backup, although the data are there. */
   @ParameterizedTest
   @ValueSource(strings = {".restore-1/redis", "restored"})
   void findsDataThatACrashKeptFromTakingTheirPlace(String made) throws IOException {
@@ -80,7 +80,9 @@ class InterruptedRestoreTest {
     assertThat(volume.resolve("restored")).doesNotExist();
   }
 
-  /** A folder in the way stops the exchange at its note, the last step before the data move. */
+  /**
+   * A directory blocks writing the marker file, which is the last step before the data are moved.
+   */
   @Test
   void anOlderVersionFindsNewDataFromBeforeThePresentOnesAreMoved() throws IOException {
     snapshot("redis", "old");

@@ -41,7 +41,7 @@ class LatestDataFileTest {
     assertThat(LatestDataFile.latest(layout)).isEqualTo(LatestDataFile.SNAPSHOT);
   }
 
-  /** It goes on getting writes, and no snapshot has those that come after its beginning. */
+  /** The AOF keeps receiving writes, and a snapshot lacks those made after it began. */
   @Test
   void aWriteOfTheSameSecondIsTheLaterOne() throws IOException {
     snapshot(NOON);
@@ -50,12 +50,12 @@ class LatestDataFileTest {
     assertThat(LatestDataFile.latest(layout)).isEqualTo(LatestDataFile.AOF);
     LatestDataFile.markAofUnused(layout, NOON);
     assertThat(LatestDataFile.latest(layout)).isEqualTo(LatestDataFile.SNAPSHOT);
-    // Its clock was set back.
+    // The server's clock was set back.
     LatestDataFile.markAofUsed(layout, NOON.minusSeconds(60));
     assertThat(LatestDataFile.latest(layout)).isEqualTo(LatestDataFile.AOF);
   }
 
-  /** The first bytes of one that Redis 8.8.0 wrote. */
+  /** Writes the first bytes of a snapshot from Redis 8.8.0. */
   private void snapshot(Instant began) throws IOException {
     byte[] head =
         "REDIS0014\u00fa\tredis-ver\u00058.8.0\u00fa\nredis-bits\u00c0@\u00fa\u0005ctime\u00c2"

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NewerFormatFilesTest {
-  /** The first bytes of one that Redis 8.8.0 wrote. */
+  /** The first bytes of a snapshot from Redis 8.8.0. */
   private static final String HEAD =
       "REDIS0014\u00fa\tredis-ver\u00058.8.0\u00fa\nredis-bits\u00c0@";
 
@@ -40,7 +40,7 @@ class NewerFormatFilesTest {
     Files.createDirectories(layout.manifest().resolveSibling(""));
   }
 
-  /** Answers of {@code redis-check-rdb} 8.6.2 to a file that has nothing but its format. */
+  /** The answers are what {@code redis-check-rdb} 8.6.2 prints for a file with only a header. */
   private static NewerFormatFiles of(String answer) {
     return new NewerFormatFiles(
         user -> Optional.empty(), (spec, input, limit) -> new ProcessRunner.Result(1, answer));
@@ -88,7 +88,7 @@ class NewerFormatFilesTest {
     assertThat(unable().findNewerWriter(instance)).as("commands have no format").isEmpty();
   }
 
-  /** A server leaves out what it doesn't understand of the commands there, and starts. */
+  /** An older server would skip the AOF commands that it doesn't understand, and start anyway. */
   @Test
   void whatALaterSeriesAppendedToAPreviousSnapshotIsItsOwn() throws IOException {
     Path base = layout.manifest().resolveSibling("appendonly.aof.1.base.rdb");
@@ -105,7 +105,7 @@ class NewerFormatFilesTest {
     assertThat(unable().findNewerWriter(instance)).as("of its own series").isEmpty();
   }
 
-  /** As by an agent with a former version of the plugin, which went back to a former Redis, too. */
+  /** This happens when both the plugin and Redis were downgraded, so that the record is stale. */
   @Test
   void whatWasAppendedLongAfterTheLastNoteIsNotTheWorkOfWhomItNames() throws IOException {
     Files.writeString(layout.manifest(), "");
@@ -125,7 +125,7 @@ class NewerFormatFilesTest {
         instance, RedisInfo.parse("redis_version:" + version), Instant.now());
   }
 
-  /** Its format is all that counts there. */
+  /** For a snapshot, only the RDB format version matters. */
   @Test
   void aSnapshotOfALaterSeriesIsReadIfItsFormatIsKnown() throws IOException {
     write(layout.server().resolve(RedisDataLayout.SNAPSHOT));
@@ -147,7 +147,7 @@ class NewerFormatFilesTest {
     assertThat(layout.server().resolve(RedisDataLayout.SNAPSHOT)).exists();
   }
 
-  /** What a source sends to its replicas is a snapshot, too. */
+  /** A full sync also sends a snapshot, which the replica must be able to read. */
   @Test
   void onlyASourceOfNoLaterSeriesCanGiveThem() {
     assertThat(obstacle(source("8.6.9"), replica("8.8.0"))).isEmpty();

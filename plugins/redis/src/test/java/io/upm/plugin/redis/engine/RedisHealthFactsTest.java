@@ -7,7 +7,7 @@ import io.upm.spi.instance.Health;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Answers of Redis 7.0.15. */
+/** The replies come from Redis 7.0.15. */
 class RedisHealthFactsTest {
   @ParameterizedTest
   @CsvSource({

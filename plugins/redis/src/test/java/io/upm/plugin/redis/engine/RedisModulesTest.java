@@ -26,7 +26,10 @@ class RedisModulesTest {
     return instance;
   }
 
-  /** A set that was made before keeps servers without them: those can't read what others write. */
+  /**
+   * An existing set keeps running without modules, as its servers couldn't read module data from
+   * others.
+   */
   @Test
   void loadsThoseOfTheImageWhereTheyAreWanted() throws IOException {
     Files.writeString(folder.resolve("rejson.so"), "x");

@@ -63,7 +63,7 @@ class RedisPersistenceTest {
     assertThat(persistence.lines(instance)).containsExactly("appendonly yes");
   }
 
-  /** Others may have more, whatever it writes to since. */
+  /** Other servers may have newer data, even if this one has enabled its AOF since. */
   @Test
   void filesThatNothingWasAppendedToAreOldUntilTheServerHasARole() throws Exception {
     Files.writeString(layout.server().resolve(RedisDataLayout.SNAPSHOT), "REDIS0010");
@@ -83,7 +83,7 @@ class RedisPersistenceTest {
     assertThat(layout.outdatedMarker()).exists();
   }
 
-  /** It may be started more than once before it has its place, and Redis may write a new file. */
+  /** The server may restart several times before it gets a role, and Redis may write a new file. */
   @Test
   void aServerNotesUpToWhenItsFilesHadBeenWrittenBeforeItWaits() throws Exception {
     Path file = layout.manifest().resolveSibling("appendonly.aof.1.incr.aof");
@@ -101,7 +101,7 @@ class RedisPersistenceTest {
     assertThat(layout.readUntilMarker()).doesNotExist();
   }
 
-  /** A snapshot of a backup names no place in a history, and the file is as complete as before. */
+  /** The backup's snapshot has no replication offset, and the AOF is still complete. */
   @Test
   void aBackupOfAServerThatWaitsForItsPlaceDoesNotHideItsFile() throws Exception {
     Files.createDirectories(layout.manifest().resolveSibling(""));
@@ -119,7 +119,9 @@ class RedisPersistenceTest {
     assertThat(LatestDataFile.latest(layout)).isEqualTo(LatestDataFile.AOF);
   }
 
-  /** Whoever had a source names a place in its snapshot, which is worth more. */
+  /**
+   * A server that had a source saves its replication offset in the snapshot, which is more useful.
+   */
   @Test
   void onlyAServerWithoutAPlaceInAHistoryEndsWithoutASnapshot() {
     String waits = "role:slave\nmaster_link_status:down\n";
@@ -144,7 +146,7 @@ class RedisPersistenceTest {
     assertThat(RedisPersistence.desiredAppendOnly(instance)).isEqualTo("yes");
   }
 
-  /** It may be started again before anybody gives it data. */
+  /** The server may restart before it has received any data. */
   @Test
   void aVolumeStaysANewOneUntilTheServerHasARole() throws Exception {
     persistence.lines(instance);
@@ -155,7 +157,7 @@ class RedisPersistenceTest {
     assertThat(layout.newVolumeMarker()).doesNotExist();
   }
 
-  /** Redis would put the keys of the others into these. */
+  /** Redis would load the keys of the removed databases into the remaining ones. */
   @Test
   void aServerStartsWithTheDatabasesThatItsDataNeed() throws Exception {
     var databases = new DatabaseCountGuard(user -> Optional.empty());

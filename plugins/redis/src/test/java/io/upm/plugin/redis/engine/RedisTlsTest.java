@@ -30,7 +30,9 @@ class RedisTlsTest {
     return new RedisTls(user -> Optional.empty()).lines(instance);
   }
 
-  /** It has no addresses in it, so a client that checks it has to be told names. */
+  /**
+   * The certificate has no IP addresses, so clients that verify it must be redirected to hostnames.
+   */
   @Test
   void clientsOfAClusterAreSentOnToNamesThatTheCertificateHas() throws IOException {
     assertThat(lines(RedisEngine.CLUSTER_MODE, "")).contains("tls-port 6380", BY_NAME);

@@ -15,9 +15,9 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Real servers: a cluster is made, loses a server, grows and shrinks while somebody writes. */
+/** A cluster of real servers is created, loses a server, and scales out and in, under writes. */
 final class ClusterIT {
-  /** Shorter than users have it, as a server is killed. */
+  /** The timeout is shorter than in production, because the test kills a server. */
   private static final Map<String, String> PARAMETERS = Map.of("cluster-node-timeout", "2000");
 
   private static final String LIBRARY =
@@ -63,7 +63,7 @@ final class ClusterIT {
     return unit;
   }
 
-  /** As the agent does it: its replica takes over before. */
+  /** Stops a source as the agent does: its replica takes over first. */
   private static void stop(ClusterLoop loop, RedisUnit unit, ClusterWriter writer) {
     writer.gap();
     unit.lifecycle().stop(unit.instance(), Duration.ofSeconds(30));
@@ -102,7 +102,7 @@ final class ClusterIT {
     loop.settle(8);
     assertThat(loop.report().message()).startsWith("4 shards");
     assertThat(loop.report().nodes()).filteredOn(node -> node.role().equals("Source")).hasSize(4);
-    // Functions aren't keys: they don't come with slots (redis.io, "Functions in cluster").
+    // Functions aren't keys, so they don't migrate with slots (redis.io, "Functions in cluster").
     assertThat(units.get(6).call("FUNCTION", "LIST")).contains("answers");
 
     loop.settle(6);

@@ -16,21 +16,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The loop for a cluster. */
+/** The decision loop for Redis Cluster. */
 final class ClusterLoop extends DecisionLoop<RedisClusterSpec> {
   private static final RedisCluster MANAGER = new RedisCluster();
 
   private final List<RedisUnit> units;
 
   /**
-   * @param units may get more while it is used
+   * @param units the units; the caller may add more later
    */
   ClusterLoop(List<RedisUnit> units) {
     super(MANAGER, RedisLoop.set("cluster", units));
     this.units = units;
   }
 
-  /** Turns until so many units are a cluster, and the others have left it. */
+  /** Runs the loop until this many units form the cluster, and the others have left it. */
   void settle(int wanted) {
     follow(RedisLoop.set("cluster", units.stream().limit(wanted).toList()));
     until(last ->
@@ -52,7 +52,7 @@ final class ClusterLoop extends DecisionLoop<RedisClusterSpec> {
     return detail(unit, "id");
   }
 
-  /** Some of a unit's slots, of which the first range has to have enough. */
+  /** Returns a unit's first {@code count} slots. Its first slot range must be large enough. */
   String firstSlots(String unit, int count) {
     int first = Integer.parseInt(detail(unit, "slots").split("[-,]", 2)[0]);
     return "%d-%d".formatted(first, first + count - 1);
@@ -66,7 +66,7 @@ final class ClusterLoop extends DecisionLoop<RedisClusterSpec> {
         .orElseThrow();
   }
 
-  /** One step of the manager, without a reason. */
+  /** Migrates slots with one step of the manager, without a decision that calls for it. */
   void move(String from, String to, String slots) {
     RedisClusterSpec present = spec();
     Endpoint target =

@@ -57,9 +57,9 @@ final class ClusterRestartIT {
   }
 
   /**
-   * A server keeps in its nodes.conf where it was itself, until it gets a MEET (cluster.c: "We use
-   * incoming MEET messages in order to set the address for 'myself'"). So it is as if all had been
-   * where nobody is now.
+   * A server keeps its own old address in nodes.conf until it gets a MEET (cluster.c: "We use
+   * incoming MEET messages in order to set the address for 'myself'"). The test rewrites the file
+   * as if all servers had been at an address that is now unused.
    */
   private static void restartAllElsewhere(List<RedisUnit> units) {
     units.forEach(ClusterRestartIT::stop);
@@ -72,11 +72,11 @@ final class ClusterRestartIT {
         throw new UncheckedIOException(e);
       }
     }
-    // Replicas aren't ready before somebody tells them where their masters are.
+    // Replicas aren't ready until they learn the new addresses of their masters.
     units.forEach(unit -> unit.box().start(unit.lifecycle().start(unit.instance())));
   }
 
-  /** A replica that has just got its data doesn't end before it has written them. */
+  /** A replica that has just synced refuses to shut down until it has persisted its data. */
   private static void stop(RedisUnit unit) {
     await()
         .atMost(RedisUnit.PATIENCE)
@@ -96,8 +96,8 @@ final class ClusterRestartIT {
   }
 
   /**
-   * It comes back without keys before the others miss it, and its replica would delete what it has
-   * (redis.io, "Safety of replication when master has persistence turned off").
+   * The server comes back empty before the others detect the failure, and its replica would delete
+   * its own keys (redis.io, "Safety of replication when master has persistence turned off").
    */
   private static void killWithoutLog(RedisUnit unit) {
     unit.configure(Map.of("appendonly", "no"));

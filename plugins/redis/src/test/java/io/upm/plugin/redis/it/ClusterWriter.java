@@ -15,12 +15,12 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** An application that knows Redis Cluster, and writes one key after another. */
+/** A cluster-aware client that writes one key after another. */
 final class ClusterWriter implements AutoCloseable {
   private static final int ANSWER_MILLIS = 1000;
   private static final int CONFIRMATION_MILLIS = 500;
 
-  /** Some hundred writes a second are enough; as many as there can be would take the processors. */
+  /** A few hundred writes per second are enough. Writing at full speed would use up the CPUs. */
   private static final Duration PAUSE = Duration.ofMillis(2);
 
   private final RedisClusterClient client;
@@ -36,7 +36,7 @@ final class ClusterWriter implements AutoCloseable {
     this.thread = Thread.ofVirtual().start(this::write);
   }
 
-  /** As an application has one. */
+  /** Creates a client as an application would. */
   static RedisClusterClient client(List<RedisUnit> units) {
     return RedisClusterClient.builder()
         .nodes(
@@ -68,7 +68,9 @@ final class ClusterWriter implements AutoCloseable {
     }
   }
 
-  /** One that waits while its server becomes a replica is told so, and knows nothing. */
+  /**
+   * WAIT fails if the server becomes a replica meanwhile, and the write then counts as unconfirmed.
+   */
   private long replicas(String key) {
     try {
       return client.waitReplicas(key, 1, CONFIRMATION_MILLIS);
@@ -94,7 +96,7 @@ final class ClusterWriter implements AutoCloseable {
     await().atMost(RedisUnit.PATIENCE).until(() -> done > before + 100);
   }
 
-  /** What clients were told since the last call, other than where to go. */
+  /** Returns the errors since the last call, except redirections. */
   synchronized List<String> errors() {
     List<String> all = List.copyOf(errors);
     errors.clear();
@@ -108,7 +110,7 @@ final class ClusterWriter implements AutoCloseable {
     return longest;
   }
 
-  /** Keys that a replica had, and that nobody finds any more. */
+  /** Returns the keys that a replica confirmed, but that no longer exist. */
   synchronized List<Integer> lost() {
     return confirmed.stream().filter(key -> !client.exists("key:" + key)).toList();
   }
@@ -117,7 +119,7 @@ final class ClusterWriter implements AutoCloseable {
     return confirmed.size();
   }
 
-  /** Ends writing; what was written can still be looked for. */
+  /** Stops writing. The written keys can still be checked. */
   void end() throws InterruptedException {
     ended = true;
     thread.join();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Declared users in a real server that takes no writes. */
+/** Tests declared users on a real, read-only server. */
 final class DeclaredUserIT {
   private static final String RULES = "~orders:* &news +@all -@dangerous (%R~stock:* +get)";
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.RedisClusterClient;
 
-/** A unit is upgraded to the latest series, and goes back to the first. */
+/** A unit is upgraded to the newest release series, and then downgraded to the oldest. */
 final class DowngradeIT {
   private static final int KEYS = 100;
   private static String former = "";
@@ -34,7 +34,7 @@ final class DowngradeIT {
     assumeTrue(images.size() > 1, "there is one series only");
   }
 
-  /** Its append-only file begins with what the former version wrote. */
+  /** The unit's AOF begins with data that the older version wrote. */
   @Test
   void aSingleUnitKeepsItsFilesAndSaysWhichVersionReadsThem() {
     try {
@@ -111,7 +111,9 @@ final class DowngradeIT {
     }
   }
 
-  /** All of the former series, and the last of the later one. */
+  /**
+   * Starts the units with the older release series, except for the last, which runs the newer one.
+   */
   private void start(String mode, int count) {
     for (int at = 0; at < count; at++) {
       RedisUnit unit = RedisUnit.make(at == count - 1 ? later : former, mode, at);
@@ -122,7 +124,7 @@ final class DowngradeIT {
     }
   }
 
-  /** Its Pod is replaced by one of the former series; the one of before is kept for the end. */
+  /** Replaces the last unit's Pod with one of the older series. The old one is kept for cleanup. */
   private RedisUnit revertLast(String mode, RedisUnit source) {
     int last = units.size() - 1;
     RedisUnit upgraded = units.get(last);

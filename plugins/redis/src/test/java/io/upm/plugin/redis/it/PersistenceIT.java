@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What servers have after a start, with snapshots and with an append-only file. */
+/** Tests which data servers have after a restart, with snapshots and with an AOF. */
 final class PersistenceIT {
   private static final Map<String, String> SNAPSHOTS = Map.of("appendonly", "no", "save", "3600 1");
 
@@ -73,7 +73,7 @@ final class PersistenceIT {
     }
   }
 
-  /** The file of before is still there, and complete as of then. */
+  /** The old AOF still exists, and is complete up to the moment when it was disabled. */
   @ParameterizedTest
   @MethodSource("images")
   void whatCameWhileTheFileWasSwitchedOffOutlivesAStop(String image) {
@@ -94,8 +94,8 @@ final class PersistenceIT {
   }
 
   /**
-   * A snapshot names its place in the source's history; the source's own is the oldest here. From
-   * then on all are to have an append-only file, which would count for more.
+   * Each snapshot has a replication offset, and the source's is the oldest here. The restart also
+   * enables the AOF on all servers, and an AOF would take precedence.
    */
   @ParameterizedTest
   @MethodSource("images")
@@ -128,7 +128,7 @@ final class PersistenceIT {
     }
   }
 
-  /** Only the source's was switched off, and it is killed before it has written a snapshot. */
+  /** Only the source's AOF is disabled, and the source is killed before it writes a snapshot. */
   @ParameterizedTest
   @MethodSource("images")
   void whatCameWhileTheSourcesFileWasSwitchedOffIsGivenBackByAReplica(String image)
@@ -161,7 +161,7 @@ final class PersistenceIT {
     }
   }
 
-  /** As if it had been switched off yesterday. */
+  /** Backdates the files, as if the AOF had been disabled yesterday. */
   private static void age(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       for (Path file : files.toList()) {
@@ -170,7 +170,10 @@ final class PersistenceIT {
     }
   }
 
-  /** Redis writes a snapshot when it ends, if it has save points, and that knows no place here. */
+  /**
+   * With save points, Redis writes a snapshot at shutdown. Here it would have no replication
+   * offset.
+   */
   @ParameterizedTest
   @MethodSource("images")
   void aSourceThatIsRestartedWhileItWaitsStillHasTheLatestData(String image) {
@@ -196,7 +199,7 @@ final class PersistenceIT {
     }
   }
 
-  /** What it has read tells whether others may have more. */
+  /** The kind of file that the server loaded shows whether other servers may have newer data. */
   @ParameterizedTest
   @MethodSource("images")
   void aServerStaysWithItsKindOfFileUntilItHasItsPlace(String image) {

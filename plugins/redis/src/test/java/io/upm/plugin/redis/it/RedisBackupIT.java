@@ -32,7 +32,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is done beside a server: snapshots, backups, and back, with either kind of file. */
+/** Tests snapshots, backups and restores of a server, both with and without an AOF. */
 final class RedisBackupIT {
   static List<String> images() {
     return new LocalImages("redis").all();
@@ -98,20 +98,20 @@ final class RedisBackupIT {
     }
   }
 
-  /** The clock is read last before the renames: a cancel from then on is too late. */
+  /** Reading the clock is the last step before the renames. From then on, a cancel is too late. */
   private static Instant cancelled() {
     Thread.currentThread().interrupt();
     return Instant.now();
   }
 
-  /** An object of a backup that was begun long ago, and has no manifest. */
+  /** Returns the object key of a backup that began long ago and has no manifest. */
   private static String interrupted(RedisUnit unit) {
     Instance.Identity who = unit.instance().identity();
     Place set = Place.of("destination", "s3://bucket/here").of(who);
     return set.at(Instant.now().minus(Duration.ofDays(2)), who).prefix() + "dump.rdb";
   }
 
-  /** Then a server that lives on snapshots takes no writes (redis.conf). */
+  /** After a failed snapshot, a server with save points rejects writes (redis.conf). */
   @ParameterizedTest
   @MethodSource("images")
   void saysWhatFollowsFromASnapshotThatCanNotBeWritten(String image) throws IOException {
@@ -132,7 +132,7 @@ final class RedisBackupIT {
     }
   }
 
-  /** As for a save point, or a replica. */
+  /** A save point or a replica's full sync may have started such a snapshot. */
   @ParameterizedTest
   @MethodSource("images")
   void waitsForASnapshotThatIsBeingWritten(String image) {

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The loop for a source, its replicas and their Sentinels. */
+/** The decision loop for a source, its replicas and their Sentinels. */
 final class RedisLoop extends DecisionLoop<RedisReplicationSpec> {
   private static final RedisReplication MANAGER = new RedisReplication();
 
@@ -47,12 +47,12 @@ final class RedisLoop extends DecisionLoop<RedisReplicationSpec> {
         "ClusterIP");
   }
 
-  /** The spec wishes another source, as before that one is restarted. */
+  /** Makes the spec prefer another source, as before a restart of this unit. */
   void relieve(String unit) {
     use(MANAGER.specFor(view.withRestarting(unit), Optional.of(spec())).orElseThrow());
   }
 
-  /** From now on {@code spec.sentinel} names these; those that it named are still there. */
+  /** Sets {@code spec.sentinel} to these Sentinels. Those that it listed before still exist. */
   void attend(List<RedisUnit> others, Map<String, String> parameters) {
     others.forEach(unit -> sentinels.put(unit.endpoint().name(), unit.attendant(parameters)));
     RedisReplicationSpec spec = spec();
@@ -67,7 +67,7 @@ final class RedisLoop extends DecisionLoop<RedisReplicationSpec> {
             spec.monitor()));
   }
 
-  /** The unit that is remembered as the source. */
+  /** Returns the unit that is recorded as the source. */
   RedisUnit source() {
     String name = memory().source().orElseThrow();
     return units.stream()
@@ -76,7 +76,7 @@ final class RedisLoop extends DecisionLoop<RedisReplicationSpec> {
         .orElseThrow();
   }
 
-  /** Turns until nothing more can be done while one is away. */
+  /** Runs the loop until it only waits for one unreachable server. */
   void settleWithoutOne() {
     until(last ->
         last instanceof Decision.WaitFor wait

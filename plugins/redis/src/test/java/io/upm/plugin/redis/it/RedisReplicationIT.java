@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Three real servers: set up, handed over, killed and frozen, while somebody writes. */
+/** Three real servers go through setup, a switchover, a kill and a freeze, under writes. */
 final class RedisReplicationIT {
   static List<String> images() {
     return new LocalImages("redis").newestUnlessLong();
@@ -55,7 +55,7 @@ final class RedisReplicationIT {
     return units.get(Integer.parseInt(name.substring(3)));
   }
 
-  /** Nobody is told an error other than to connect anew, and nothing written is lost. */
+  /** In a switchover, clients only have to reconnect, and no write is lost. */
   private static void handOver(RedisLoop loop, List<RedisUnit> units, RedisWriter writer)
       throws Exception {
     writer.measure("handed over");
@@ -79,7 +79,7 @@ final class RedisReplicationIT {
     assertThat(loop.memory().source()).isNotEqualTo(java.util.Optional.of("db-1"));
   }
 
-  /** It wakes up believing to be the source, with clients that still write to it. */
+  /** The frozen server still acts as the source when it thaws, and clients still write to it. */
   private static void freeze(RedisLoop loop, List<RedisUnit> units, RedisWriter writer)
       throws RedisFailure {
     RedisUnit old = source(loop, units);
@@ -95,8 +95,8 @@ final class RedisReplicationIT {
           () ->
               assertThatThrownBy(
                       () -> {
-                        // The first may be taken before it looks at its replicas; nobody confirms
-                        // it.
+                        // The server may accept the first write before it counts its replicas, but
+                        // no replica confirms it.
                         String confirmed = taken(stale);
                         assertThat(confirmed).isIn("0", "");
                         long began = System.nanoTime();

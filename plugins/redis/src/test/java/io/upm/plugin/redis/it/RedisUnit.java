@@ -46,8 +46,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One instance as an agent would run it: the plugin's own life cycle here, its processes in a
- * container.
+ * One instance, run as an agent runs it. The plugin's lifecycle runs in this JVM, and its processes
+ * run in a container.
  */
 final class RedisUnit implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -75,7 +75,7 @@ final class RedisUnit implements AutoCloseable {
     this.lifecycle = plugin.lifecycle(new Context());
   }
 
-  /** A container without a server in it yet. */
+  /** Creates the container, without starting a server. */
   static RedisUnit make(String image, String mode, int ordinal) {
     return make(
         image,
@@ -83,7 +83,7 @@ final class RedisUnit implements AutoCloseable {
         new RedisPlugin());
   }
 
-  /** A Sentinel of its own for the RedisReplication {@code db}; it runs, and knows nothing. */
+  /** Starts a standalone Sentinel for the RedisReplication {@code db}. It monitors nothing yet. */
   static RedisUnit sentinel(String image, int ordinal) {
     RedisUnit unit =
         make(
@@ -98,7 +98,7 @@ final class RedisUnit implements AutoCloseable {
     return unit;
   }
 
-  /** As in a new Pod, whose volume was an emptyDir. */
+  /** Starts the Sentinel without its state, as in a new Pod with an emptyDir volume. */
   void startEmpty() {
     try {
       Directories.delete(RedisDataLayout.of(instance).sentinel());
@@ -109,13 +109,13 @@ final class RedisUnit implements AutoCloseable {
     startAsItIs();
   }
 
-  /** Until it answers, ready or not. */
+  /** Starts the process, and waits until it answers, whether or not it is ready. */
   void startAsItIs() {
     box.start(lifecycle.start(instance));
     await().atMost(PATIENCE).until(() -> probe().alive());
   }
 
-  /** A Sentinel of its own, as the runtime shows it to the RedisReplication. */
+  /** Returns this standalone Sentinel as the runtime presents it to the RedisReplication. */
   Node attendant(Map<String, String> parameters) {
     return new Node(
         new Endpoint(endpoint().name(), box.address(), RedisEngine.sentinelPort(instance)),
@@ -136,7 +136,7 @@ final class RedisUnit implements AutoCloseable {
     return new RedisUnit(box, instance, plugin);
   }
 
-  /** Configured, initialised and running. */
+  /** Configures, initializes and starts a unit. */
   static RedisUnit running(String image, String mode, int ordinal) {
     RedisUnit unit = make(image, mode, ordinal);
     unit.configure(Map.of());
@@ -150,8 +150,8 @@ final class RedisUnit implements AutoCloseable {
   }
 
   /**
-   * As its agent sees it before a start, with another one of its set. All of a set have the same
-   * port, and here each has its own, so it is that one's.
+   * Returns this instance with {@code other} as a peer, as its agent sees it before a start. It
+   * uses the peer's ports, because the units of a real set share one port.
    */
   Instance beside(RedisUnit other) {
     return new Instance(
@@ -165,7 +165,7 @@ final class RedisUnit implements AutoCloseable {
         List.of(instance.peers().getFirst(), other.instance.peers().getFirst()));
   }
 
-  /** Its volume is this one's from now on, as that of a Pod which was replaced. */
+  /** Copies the volume of another unit, as if this Pod had replaced that one. */
   void takeVolume(RedisUnit former) {
     Path from = former.instance.layout().data();
     Path to = instance.layout().data();
@@ -194,7 +194,7 @@ final class RedisUnit implements AutoCloseable {
     return passwords;
   }
 
-  /** Where its certificate lies, if it has one. */
+  /** Returns the directory for the unit's certificate. */
   Path certificates() {
     return instance.layout().volumes().getOrDefault("certificate", box.root());
   }
@@ -227,7 +227,7 @@ final class RedisUnit implements AutoCloseable {
     lifecycle.companion(instance).ifPresent(box::start);
   }
 
-  /** The server alone. */
+  /** Restarts only the server process. */
   void restart() {
     box.start(lifecycle.start(instance));
     await()
@@ -252,7 +252,7 @@ final class RedisUnit implements AutoCloseable {
     awaitGone();
   }
 
-  /** The server alone ends; what runs beside it goes on. */
+  /** Kills only the server process. The Pod's other processes keep running. */
   void crash() {
     String pid = call("INFO", "server").replaceFirst("(?s).*process_id:(\\d+).*", "$1");
     box.exec("0:0", List.of("sh", "-c", "kill -9 " + pid));
@@ -285,12 +285,12 @@ final class RedisUnit implements AutoCloseable {
         limit);
   }
 
-  /** With what its agent would say last. */
+  /** Returns the node with the health that its agent would report. */
   Node node() {
     return new Node(endpoint(), true, agent ? Optional.of(probe()) : Optional.empty());
   }
 
-  /** Everything in it stands still, its agent too, as on a node that hangs. */
+  /** Freezes all processes and the agent, as on a hung node. */
   void freeze() {
     agent = false;
     box.signal("STOP");
@@ -301,7 +301,7 @@ final class RedisUnit implements AutoCloseable {
     agent = true;
   }
 
-  /** One command of the administrator to the Sentinel beside it. */
+  /** Sends one command as the administrator to the unit's Sentinel. */
   String sentinel(String... words) {
     RedisLogin login =
         new RedisLogin(
@@ -317,7 +317,7 @@ final class RedisUnit implements AutoCloseable {
     }
   }
 
-  /** One command of the administrator. */
+  /** Sends one command as the administrator. */
   String call(String... words) {
     try (RedisSession session = session("admin")) {
       return session.call(words);
@@ -361,7 +361,7 @@ final class RedisUnit implements AutoCloseable {
   /**
    * Changes the parameters of the running server as its agent does.
    *
-   * @return the changes, with their impact as it is known afterwards
+   * @return the changes, with their impact as determined after applying them
    */
   List<ParameterChange> reconfigure(Map<String, String> values) {
     Path active = instance.layout().config();

@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 
-/** A client that writes all the time, to whichever server takes it, and waits for one replica. */
+/** A client that writes continuously to whichever server is writable, and waits for one replica. */
 final class RedisWriter implements AutoCloseable {
   private static final Duration ANSWER = Duration.ofSeconds(1);
   private static final String WAIT_MILLIS = "500";
 
-  /** Some hundred writes a second are enough; as many as there can be would take the processors. */
+  /** A few hundred writes per second are enough. Writing at full speed would use up the CPUs. */
   private static final Duration PAUSE = Duration.ofMillis(2);
 
   private final List<RedisUnit> units;
@@ -54,7 +54,7 @@ final class RedisWriter implements AutoCloseable {
             LockSupport.parkNanos(PAUSE.toNanos());
           }
         } catch (RedisFailure e) {
-          // It isn't the source, or is none any more: the next one may be.
+          // This server isn't the source, or no longer is. Try the next one.
         }
       }
     }
@@ -71,7 +71,7 @@ final class RedisWriter implements AutoCloseable {
     return one.compareTo(other) > 0 ? one : other;
   }
 
-  /** From now on, gaps between writes are those of that. */
+  /** Attributes the following gaps between writes to this phase. */
   void measure(String value) {
     phase = value;
   }

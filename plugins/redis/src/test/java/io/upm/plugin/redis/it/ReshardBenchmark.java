@@ -16,15 +16,15 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.RedisClusterClient;
 
 /**
- * Slots are moved there by UPM and back by {@code redis-cli}, in turns, while a client writes. For
- * {@code bench/reshard/run}: it is no test of each build.
+ * UPM migrates slots and {@code redis-cli} migrates them back, in turns, while a client writes.
+ * {@code bench/reshard/run} runs this benchmark; the regular build doesn't.
  */
 final class ReshardBenchmark {
   private static final int ROUNDS = Integer.getInteger("upm.reshard.rounds", 5);
   private static final int KEYS = Integer.getInteger("upm.reshard.keys", 200_000);
   private static final int SLOTS = 1000;
 
-  /** What redis-cli's speed is multiplied by at least. */
+  /** UPM must reach at least this fraction of redis-cli's speed. */
   private static final double MIN_RELATIVE_SPEED = 0.8;
 
   private static final Path SECRET = Path.of("run", "secret");

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Three real servers and their Sentinels, who decide, while somebody writes. */
+/** Tests three real servers whose Sentinels decide on failovers, under writes. */
 final class SentinelIT {
   static List<String> images() {
     return new LocalImages("redis").newestUnlessLong();
@@ -103,7 +103,7 @@ final class SentinelIT {
                         .containsEntry("replicas", "2")));
   }
 
-  /** One that has lost its volume is the same one to the others. */
+  /** A Sentinel keeps its ID after it has lost its volume. */
   private static void replace(RedisLoop loop, List<RedisUnit> sentinels) {
     RedisUnit first = sentinels.getFirst();
     String id = first.sentinel("SENTINEL", "MYID");
@@ -114,7 +114,9 @@ final class SentinelIT {
     assertThat(first.sentinel("SENTINEL", "MYID")).isEqualTo(id);
   }
 
-  /** Sentinels that find it before UPM does must not take it for another server. */
+  /**
+   * Sentinels that see the restarted replica before UPM does must not mistake it for a new server.
+   */
   private static void keepsAnnouncement(RedisLoop loop, RedisUnit replica) {
     replica.call("CONFIG", "SET", "replica-announce-ip", "127.0.0.7");
     replica.call("CONFIG", "REWRITE");
@@ -125,7 +127,7 @@ final class SentinelIT {
     loop.settle();
   }
 
-  /** They would promote a second source beside the one that UPM has chosen meanwhile. */
+  /** Sentinels that missed UPM's failover must not promote a second source. */
   private static void missFailover(RedisLoop loop, List<RedisUnit> sentinels, RedisWriter writer) {
     RedisUnit old = loop.source();
     writer.measure("without Sentinels");
@@ -142,7 +144,9 @@ final class SentinelIT {
     awaitAcquainted(sentinels);
   }
 
-  /** With a password that the source doesn't take yet, a Sentinel would take it for lost. */
+  /**
+   * A Sentinel with a password that the source doesn't accept yet would consider the source down.
+   */
   private static void changePassword(List<RedisUnit> servers, List<RedisUnit> sentinels) {
     Accounts wanted =
         user ->
@@ -172,7 +176,7 @@ final class SentinelIT {
     assertAgreed(loop, units);
   }
 
-  /** Only the server's process ends, and is started again at once, as an agent does. */
+  /** Kills only the server process, and restarts it at once, as an agent does. */
   private static void crash(RedisLoop loop, List<RedisUnit> units, RedisWriter writer) {
     RedisUnit old = loop.source();
     writer.measure("crashed");
@@ -184,7 +188,7 @@ final class SentinelIT {
     assertAgreed(loop, units);
   }
 
-  /** UPM has no part in what the Sentinels do then. */
+  /** The Sentinels handle this failover without UPM. */
   private static void freeze(RedisLoop loop, List<RedisUnit> units, RedisWriter writer) {
     RedisUnit old = loop.source();
     writer.measure("frozen");
@@ -207,7 +211,7 @@ final class SentinelIT {
     assertAgreed(loop, units);
   }
 
-  /** They tell each other every other second, and see to it that all follow. */
+  /** Sentinels exchange their state every two seconds, and point all replicas at the source. */
   private static void assertAgreed(RedisLoop loop, List<RedisUnit> units) {
     Endpoint source = loop.source().endpoint();
     DataSafety.verify(

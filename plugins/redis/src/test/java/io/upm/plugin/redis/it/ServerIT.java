@@ -30,11 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** One server of each version: its catalogue, users, passwords, live settings, and its life. */
+/** Tests one server of each version: the catalog, users, passwords, live settings and restarts. */
 @ParameterizedClass(name = "{0}")
 @MethodSource("units")
 final class ServerIT {
-  /** Debian's server has the system's allocator, which can't. */
+  /** Debian's build uses the system allocator, which doesn't support active defragmentation. */
   private static final Set<String> OFFICIAL_IMAGE_ONLY = Set.of("activedefrag");
 
   private final RedisUnit unit;
@@ -56,7 +56,7 @@ final class ServerIT {
     var wrong = new ArrayList<String>();
     for (Parameter parameter : parameters) {
       String value = running.get(parameter.name());
-      // Where it may open few files, a server takes fewer clients.
+      // The server lowers maxclients if its limit of open files is low.
       boolean sized =
           parameter.defaultValue().startsWith("(") || parameter.name().equals("maxclients");
       if (value == null
@@ -88,7 +88,7 @@ final class ServerIT {
     assertThat(wrong).isEmpty();
   }
 
-  /** Bounds, and every value of those that have a few. */
+  /** Tries the bounds of each range, and every value of each enumeration. */
   @Test
   void theServerTakesWhatTheCatalogueAllows() throws RedisFailure {
     Map<String, String> running = running();
@@ -114,7 +114,8 @@ final class ServerIT {
     var values = new ArrayList<>(parameter.range().values());
     BigDecimal least = parameter.range().minimum();
     BigDecimal most = parameter.range().maximum();
-    // With more connections than it may open files a server refuses, whatever its own limit is.
+    // The server refuses a maxclients above its limit of open files, even within the setting's
+    // range.
     if (least != null && most != null && !parameter.name().equals("maxclients")) {
       values.addAll(List.of(least.toPlainString(), most.toPlainString()));
     }
@@ -207,14 +208,14 @@ final class ServerIT {
     for (int repeated = 0; repeated < 2; repeated++) {
       assertThat(live.settle(unit.instance(), before)).isEmpty();
     }
-    // The file has what the server was told.
+    // The ACL file must match the running server's users.
     unit.box().own();
     unit.call("ACL", "LOAD");
     unit.session("admin", "next").close();
     assertThatThrownBy(() -> unit.session("admin", old)).hasMessageContaining("WRONGPASS");
   }
 
-  /** It is well, and tells everybody the same. */
+  /** A server that runs a long script is healthy, but answers BUSY to every client. */
   @Test
   void saysWhatKeepsItBusy() throws Exception {
     unit.call("CONFIG", "SET", "busy-reply-threshold", "20");
@@ -237,7 +238,7 @@ final class ServerIT {
     await().atMost(RedisUnit.PATIENCE).until(() -> unit.probe().reason().isEmpty());
   }
 
-  /** A user that {@code ACL SETUSER} makes is off, and may do nothing. */
+  /** {@code ACL SETUSER} creates a user disabled and without permissions. */
   @Test
   void anAccountThatComesLaterMayDoWhatItIsFor() throws RedisFailure {
     LiveAccounts live = unit.lifecycle().liveAccounts().orElseThrow();
@@ -258,7 +259,7 @@ final class ServerIT {
     unit.call("SET", "kept", "1");
     unit.call("ACL", "SETUSER", "guest", "on", ">guest", "~public:*", "+get");
     unit.call("ACL", "SAVE");
-    // By default the file reaches the disk within a second; a killed process loses nothing.
+    // By default the AOF is synced every second, but killing only the process loses nothing.
     unit.kill();
     assertThat(unit.probe().facts()).containsEntry("listening", "no");
 

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Three real servers get a certificate one by one, as in a rolling restart, while somebody writes.
- */
+/** Three real servers get a certificate one by one, as in a rolling restart, under writes. */
 final class TlsIT {
   @TempDir private Path folder;
 
@@ -70,8 +68,8 @@ final class TlsIT {
   }
 
   /**
-   * A certificate has names, and no addresses. Redis 7.0 knows one port of another server, which is
-   * the one without TLS.
+   * The certificate has hostnames, but no IP addresses. Redis 7.0 knows only one port of each peer,
+   * the plaintext one.
    */
   @ParameterizedTest
   @MethodSource("images")

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Right are answers of real servers to CONFIG GET. */
+/** The right-hand values are replies of real servers to CONFIG GET. */
 class SettingEquivalenceTest {
   private static final String LIMITS = "client-output-buffer-limit";
   private static final String OWN =

@@ -38,7 +38,7 @@ class AclRulesTest {
     assertThatThrownBy(() -> AclRules.parse("~* " + text)).hasMessageContaining("reserved for UPM");
   }
 
-  /** As people are used to write them. */
+  /** Users are used to putting the password into the ACL rules. */
   @Test
   void aPasswordIsNotRepeated() {
     var options = new ApplyAclUser.Options("on >secret ~* +@all");

@@ -11,9 +11,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * The worst that can happen to the rule of time in a failover: the source takes writes, its
- * replicas speak to it until they are taken from it, and it isn't told that they leave. Whatever
- * part of a second all this happens in.
+ * Tests the worst case for the fencing delay of a failover. The source accepts writes, its replicas
+ * keep acknowledging until they are detached, and it doesn't notice their disconnect. The test
+ * tries this at every fraction of a second.
  */
 class LostSourceTest {
   private static final Duration TURN = Duration.ofMillis(50);
@@ -21,9 +21,9 @@ class LostSourceTest {
   private static final int PARTS = 10;
 
   /**
-   * Moments at which two took writes.
+   * Returns the timings at which two servers accepted writes.
    *
-   * @param early by how much another server takes them too soon
+   * @param early how much too early the new source becomes writable
    */
   private static List<String> rivalries(Duration early) {
     var found = new ArrayList<String>();
@@ -33,7 +33,7 @@ class LostSourceTest {
         model.count = PART.multipliedBy(count);
         model.settle();
         model.pass(PART.multipliedBy(begin));
-        // By then it is noted when the replicas had left.
+        // Advance the observed time only after the detach time has been recorded.
         model.eyes =
             seen ->
                 model
@@ -97,7 +97,9 @@ class LostSourceTest {
     return model.memory.intent().map(intent -> intent.notes().get(Intent.SUCCESSOR));
   }
 
-  /** What passes has earned that. */
+  /**
+   * Checks that the test detects a delay that is too short, so that a passing run means something.
+   */
   @Test
   void wouldNotIfAnotherOneTookThemASecondSooner() {
     assertThat(rivalries(Duration.ofSeconds(1))).isNotEmpty();

@@ -75,7 +75,7 @@ class RedisDecideTest {
     assertThat(model.journal).contains("follow-nobody a", "follow a");
   }
 
-  /** Of a set that an earlier version of the plugin has set up: it is changed while it runs. */
+  /** An earlier plugin version set a higher min-replicas-max-lag. UPM lowers it at runtime. */
   @Test
   void aSourceThatMissesItsReplicasLateIsWaitedForAsLongAndThenMissesThemSooner() {
     running();
@@ -255,7 +255,7 @@ class RedisDecideTest {
     assertThat(other.data).containsExactly(77);
   }
 
-  /** An old replica is there first, and seems to be the only one with keys. */
+  /** A stale replica finishes loading first, and seems to be the only server with keys. */
   @Test
   void aServerThatStillReadsItsFilesIsNotTakenForAnEmptyOne() {
     running();
@@ -292,7 +292,9 @@ class RedisDecideTest {
     assertThat(model.server("a").data).containsExactly(1, 2, 3);
   }
 
-  /** The source was made one after its last snapshot, which so is one of another history. */
+  /**
+   * The source was promoted after its last snapshot, so that snapshot has another replication ID.
+   */
   @Test
   void aSnapshotFromBeforeTheSourceWasOneIsTheOlder() {
     running();
@@ -307,7 +309,7 @@ class RedisDecideTest {
     assertThat(model.server("a").data).containsExactly(1);
   }
 
-  /** The file is still there, and is read when there is no later snapshot. */
+  /** A disabled AOF stays on disk, and is loaded if there is no newer snapshot. */
   @Test
   void anAppendOnlyFileThatWasSwitchedOffIsNotTheLatest() {
     running();
@@ -331,7 +333,7 @@ class RedisDecideTest {
     assertThat(old.data).containsExactly(1, 2, 3);
   }
 
-  /** Without a place in a history, only the time tells. */
+  /** Without a replication offset, only the files' modification times can be compared. */
   @Test
   void aReplicaWhoseFileWasWrittenLongAfterTheSourcesHasMore() {
     for (int seconds : List.of(10, 3600)) {
@@ -417,7 +419,7 @@ class RedisDecideTest {
             "c Replica " + Route.READONLY);
   }
 
-  /** No series reads what a later one sends; in a trial upgrade of one unit that is one replica. */
+  /** A server can't sync from a newer release series. In a canary upgrade, one replica is newer. */
   @Test
   void theReplicaThatAllOthersCanReadTakesOver() {
     running();

@@ -25,25 +25,25 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** Servers as far as decisions see them, with clients that write and wait for replicas. */
+/** Models servers as far as decisions depend on them, with clients that write and call WAIT. */
 public final class RedisModel {
-  /** Of a server that has read its append-only file. */
+  /** The files of a server that has loaded its AOF. */
   public static final Files READ = new Files(false, true, Volume.CURRENT);
 
   final Map<String, Server> servers = new LinkedHashMap<>();
   final List<String> journal = new ArrayList<>();
 
-  /** Writes whose author was told that a replica has them. */
+  /** The writes that WAIT confirmed to be on a replica. */
   final Set<Integer> confirmed = new TreeSet<>();
 
   RedisReplicationSpec spec;
   Memory memory = Memory.EMPTY;
   Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
-  /** When in a second servers count their replicas. */
+  /** The offset within each second at which servers count their replicas. */
   Duration count = Duration.ZERO;
 
-  /** What a decision is made from, instead of what is so. */
+  /** Falsifies the observation before the decision sees it. */
   UnaryOperator<RedisObservation> eyes = UnaryOperator.identity();
 
   private int writes;
@@ -79,7 +79,7 @@ public final class RedisModel {
         Optional.empty());
   }
 
-  /** The same wishes, with one replica taken out. */
+  /** Returns the same spec with one replica isolated. */
   RedisReplicationSpec isolating(String name) {
     return new RedisReplicationSpec(
         spec.secret(),
@@ -102,25 +102,25 @@ public final class RedisModel {
         spec.monitor());
   }
 
-  /** One server. All begin closed, as UPM starts them. */
+  /** One server. Each begins read-only, as UPM starts it. */
   final class Server {
     final String name;
     String run;
     boolean up = true;
 
-    /** Neither UPM nor another server reaches it; its clients do. */
+    /** Only clients can reach the server. UPM and the other servers can't. */
     boolean cut;
 
-    /** Only UPM doesn't reach it. */
+    /** UPM can't reach the server, but everything else can. */
     boolean unseen;
 
     /**
-     * Nobody hears it any more, and its replicas go on telling it that they are there until they
-     * leave; that they do isn't told.
+     * Nothing that the server sends arrives. It still gets its replicas' acknowledgements until
+     * they are detached, and doesn't notice their disconnect.
      */
     boolean mute;
 
-    /** What it says to everybody instead of an answer; empty when it answers. */
+    /** The error that the server returns to every command, or empty if it answers normally. */
     String busy = "";
 
     Optional<Address> upstream = Optional.of(Address.NO_SOURCE);
@@ -129,7 +129,7 @@ public final class RedisModel {
     String former = "";
     int needed;
 
-    /** As its file has it. */
+    /** The initial value is that of the configuration file. */
     int lag = FencingDelay.LONGEST_SUPPORTED_LAG;
 
     int priority = 100;
@@ -143,7 +143,7 @@ public final class RedisModel {
       this.history = fresh("history");
     }
 
-    /** It still reads its files, and has read none of its keys. */
+    /** Restarts the server, which is then loading and has no keys yet. */
     void beginsToRead() {
       restart();
       files = new Files(true, files.hasAof(), Volume.CURRENT);
@@ -153,7 +153,7 @@ public final class RedisModel {
       files = READ;
     }
 
-    /** It has what it had when it wrote its last snapshot, and knows where that was. */
+    /** Restarts the server with the keys and the replication offset of its last snapshot. */
     void restartWithSnapshot(int keys) {
       String place = history;
       restart();
@@ -162,7 +162,7 @@ public final class RedisModel {
       files = new Files(false, false, Volume.CURRENT);
     }
 
-    /** It keeps its data, but not its place in a history, as with an append-only file. */
+    /** Restarts the server as from an AOF: it keeps its data, but loses its replication ID. */
     void restart() {
       up = true;
       run = fresh("run");
@@ -189,7 +189,9 @@ public final class RedisModel {
           && upstream.filter(new Address(source.name, 6379)::equals).isPresent();
     }
 
-    /** It counts once a second who spoke in which second. */
+    /**
+     * Like Redis, it counts its replicas once per second, and measures their lag in whole seconds.
+     */
     boolean takesWrites() {
       long counted = now.minus(count).getEpochSecond();
       Instant at = Instant.ofEpochSecond(counted).plus(count);
@@ -232,7 +234,7 @@ public final class RedisModel {
     now = now.plus(time);
   }
 
-  /** Replicas get what their source has. */
+  /** Copies each source's data to its replicas. */
   void replicate() {
     servers.values().forEach(this::replicate);
   }
@@ -254,7 +256,7 @@ public final class RedisModel {
     return 0;
   }
 
-  /** A client writes, and waits until one replica of those has it. */
+  /** Writes a key, and waits for one replica. Only those in {@code inTime} can confirm it. */
   void write(Server server, List<Server> inTime) {
     if (!server.takesWrites()) {
       return;
@@ -296,7 +298,7 @@ public final class RedisModel {
     return decision;
   }
 
-  /** Turns until nothing more is done, with the time passing that is waited for. */
+  /** Runs the loop until there is nothing left to do, and advances the clock while it waits. */
   Decision settle() {
     Decision last = new Decision.Nothing();
     for (int turn = 0; turn < 100; turn++) {

@@ -16,9 +16,9 @@ import java.util.HashSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Mistakes that one could make in the decision, made around the real one. */
+/** Deliberate bugs in the decision logic. Each wraps the real logic. */
 enum RedisMutant {
-  /** Whoever does not answer is taken to have ended. */
+  /** Assumes that a server that doesn't answer has exited. */
   TAKES_UNKNOWN_FOR_ENDED {
     @Override
     RedisObservation see(RedisObservation observed, Memory memory) {
@@ -34,7 +34,7 @@ enum RedisMutant {
     }
   },
 
-  /** Whoever is asked first is taken to have everything. */
+  /** Assumes that the first server has all data, whatever its offset is. */
   IGNORES_OFFSETS {
     @Override
     RedisObservation see(RedisObservation observed, Memory memory) {
@@ -46,7 +46,7 @@ enum RedisMutant {
     }
   },
 
-  /** Another source at the same epoch. */
+  /** Changes the source without incrementing the epoch. */
   FORGETS_THE_EPOCH {
     @Override
     Decision say(Decision decision) {
@@ -62,7 +62,7 @@ enum RedisMutant {
     }
   },
 
-  /** A former source is left as it is. */
+  /** Leaves the old source writable. */
   LEAVES_RIVALS_OPEN {
     @Override
     Decision say(Decision decision) {
@@ -72,7 +72,7 @@ enum RedisMutant {
     }
   },
 
-  /** Offsets of all histories are compared. */
+  /** Compares offsets across different replication IDs. */
   IGNORES_HISTORIES {
     @Override
     RedisObservation see(RedisObservation observed, Memory memory) {
@@ -82,7 +82,7 @@ enum RedisMutant {
     }
   },
 
-  /** What a server has read so far is taken for all that it has. */
+  /** Treats the keys that a server has loaded so far as all of its data. */
   TAKES_LOADING_FOR_LOADED {
     @Override
     RedisObservation see(RedisObservation observed, Memory memory) {
@@ -95,7 +95,7 @@ enum RedisMutant {
     }
   },
 
-  /** The source's own files are taken for complete, be they an old snapshot. */
+  /** Treats the source's files as complete, even if they are an old snapshot. */
   TRUSTS_EVERY_SOURCE {
     @Override
     RedisObservation see(RedisObservation observed, Memory memory) {
@@ -103,7 +103,7 @@ enum RedisMutant {
     }
   },
 
-  /** An append-only file is taken for complete, be it one that was switched off. */
+  /** Treats an AOF as complete, even if it had been disabled. */
   TRUSTS_OUTDATED_FILES {
     @Override
     RedisObservation see(RedisObservation observed, Memory memory) {
@@ -111,7 +111,7 @@ enum RedisMutant {
     }
   },
 
-  /** A source that never misses its replicas is taken for one that does. */
+  /** Assumes that a source with min-replicas-max-lag 0 stops writing without replicas. */
   IGNORES_THE_LAG {
     @Override
     RedisObservation see(RedisObservation observed, Memory memory) {

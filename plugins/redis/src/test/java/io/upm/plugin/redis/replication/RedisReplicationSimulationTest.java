@@ -13,9 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Replication under faults: never two servers that confirm writes, never two that take some for
- * long, nothing confirmed is lost, and all is well again once the faults have ended. {@code
- * -Dupm.simulation.histories=100000} tries more of them, {@code -Dupm.simulation.seed} others.
+ * Simulates replication under faults. Two servers never confirm writes at the same time, and never
+ * both accept writes for long. No confirmed write is lost, and the set recovers once the faults
+ * end. {@code -Dupm.simulation.histories=100000} runs more histories, and {@code
+ * -Dupm.simulation.seed} runs different ones.
  */
 class RedisReplicationSimulationTest {
   private static final Duration TROUBLED = Duration.ofSeconds(30);
@@ -56,7 +57,7 @@ class RedisReplicationSimulationTest {
     assertThat(of("a", "b", "c", "d", "e").run(FIRST, HISTORIES / 3).failure()).isEmpty();
   }
 
-  /** What passes has earned that. */
+  /** Checks that the simulation detects deliberate bugs, so that a passing run means something. */
   @Tag("mutants")
   @ParameterizedTest
   @EnumSource
@@ -70,7 +71,7 @@ class RedisReplicationSimulationTest {
     assertThat(simulation.run(1, MOST_FOR_A_MUTANT).failure()).isPresent();
   }
 
-  /** Beside the servers, where no decision could make up for it. */
+  /** These bugs are in the agent, where no decision can compensate for them. */
   @Tag("mutants")
   @ParameterizedTest
   @EnumSource

@@ -102,7 +102,10 @@ class RedisSpecForTest {
         .toList();
   }
 
-  /** With {@code cache-1} as the source, and the wish that was known when it became that. */
+  /**
+   * Returns the preferred source after {@code cache-1} was promoted while {@code wish} was
+   * preferred.
+   */
   private String preferred(RedisReplicationSpec spec, String wish) {
     var memory = new Memory(3, Optional.of("cache-1"), Optional.empty(), Map.of("wish", wish));
     return manager.specFor(set, Optional.of(spec), memory).orElseThrow().source().name();

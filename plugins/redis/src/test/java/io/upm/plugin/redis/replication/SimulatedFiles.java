@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a server has on its volume, and how it reads that when it starts: it answers meanwhile, with
- * as many keys as it has read, and with a history that nobody else knows.
+ * Simulates a server's data files and their loading. While it loads, the server reports the keys
+ * loaded so far, and a replication ID that no other server knows.
  */
 final class SimulatedFiles {
   private static final Duration LONGEST = Duration.ofSeconds(8);
@@ -20,28 +20,28 @@ final class SimulatedFiles {
   private final World world;
   private final Set<AgentMutant> ways;
 
-  /** Whether it is to have an append-only file; otherwise it writes snapshots. */
+  /** Whether an AOF is configured. Otherwise the server writes snapshots. */
   private boolean wanted;
 
-  /** Whether it says that it has one, which it does from the moment on that it begins to. */
+  /** Whether the server reports an AOF, which it does as soon as the first rewrite begins. */
   private boolean enabled;
 
-  /** Whether it is complete, and gets each write. */
+  /** Whether the AOF is complete and receives every write. */
   private boolean appends;
 
-  /** What it had when it was switched off; empty without such a file. */
+  /** The content of the AOF when it was disabled, or empty if there is no such file. */
   private List<Integer> outdated = List.of();
 
-  /** Whether what is on the volume may lack what came later, as its agent has noted there. */
+  /** Whether the agent has marked the volume as possibly outdated. */
   private boolean old;
 
-  /** Whether it follows somebody, or takes writes, since it was started. */
+  /** Whether the server has become a replica or a source since it started. */
   private boolean placed;
 
-  /** Whether its snapshot knows no place in a history. */
+  /** Whether the snapshot lacks a replication offset. */
   private boolean lost;
 
-  /** In the order in which they were written. */
+  /** The rows, in the order in which they were written. */
   private List<Integer> data = new ArrayList<>();
 
   private BitSet rows = new BitSet();
@@ -58,7 +58,7 @@ final class SimulatedFiles {
     this.appends = appends;
   }
 
-  /** Whether a server that ends now may lack something at its next start. */
+  /** Whether the server may lose writes if it is killed now. */
   boolean mayForget() {
     return !appends;
   }
@@ -87,7 +87,7 @@ final class SimulatedFiles {
     data.forEach(rows::set);
   }
 
-  /** It has a place among the others, and its rows are those that it is to have. */
+  /** Records that the server has a role, and that its data are current. */
   void belong() {
     blank = false;
     placed = true;
@@ -98,7 +98,7 @@ final class SimulatedFiles {
     old &= !appends;
   }
 
-  /** Somebody changes {@code appendonly}, be it while the server runs or not. */
+  /** Changes {@code appendonly}, whether or not the server is running. */
   void want(boolean log, boolean runs) {
     wanted = log;
     boolean may = placed || ways.contains(AgentMutant.SWITCHES_BEFORE_IT_IS_COMPARED);
@@ -107,7 +107,7 @@ final class SimulatedFiles {
     }
   }
 
-  /** The file is complete a while after it was begun, and stays when it is switched off. */
+  /** An AOF is complete some time after it is enabled, and stays on disk when it is disabled. */
   private void change() {
     enabled = wanted;
     int own = ++switches;
@@ -128,7 +128,7 @@ final class SimulatedFiles {
     }
   }
 
-  /** Has an empty volume. */
+  /** Empties the volume. */
   void lose() {
     empty();
     blank = true;
@@ -136,7 +136,7 @@ final class SimulatedFiles {
     appends = false;
   }
 
-  /** What was under way ends with the process. */
+  /** Ends the process, which aborts a running AOF rewrite. */
   void end() {
     switches++;
     if (ways.contains(AgentMutant.SAVES_BEFORE_IT_IS_COMPARED) && appends && !placed && !blank) {
@@ -145,14 +145,14 @@ final class SimulatedFiles {
     }
   }
 
-  /** Has an older snapshot, or none. */
+  /** Drops the latest rows, as if the snapshot were older or missing. */
   void forget(int latest) {
     hold(data.subList(0, data.size() - latest));
     blank = data.isEmpty() && outdated.isEmpty();
   }
 
   /**
-   * @param latest how many rows of the source are new
+   * @param latest the number of the source's rows that are new to this server
    */
   void take(SimulatedFiles source, int latest) {
     int first = data.isEmpty() ? 0 : source.size() - latest;
@@ -166,9 +166,9 @@ final class SimulatedFiles {
   }
 
   /**
-   * Begins with the file that was written last.
+   * Starts loading the most recently written file.
    *
-   * @return whether that knows its place in a history, as a snapshot does
+   * @return whether that file has a replication offset, as a snapshot does
    */
   boolean start() {
     began = world.now();
@@ -205,7 +205,7 @@ final class SimulatedFiles {
     return world.now().isBefore(ends);
   }
 
-  /** How many of its keys it has read. */
+  /** Returns the number of keys loaded so far. */
   int keys() {
     long all = Math.max(1, Duration.between(began, ends).toMillis());
     return loading()

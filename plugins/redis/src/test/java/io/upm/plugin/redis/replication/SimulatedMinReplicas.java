@@ -6,9 +6,9 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
 
-/** How many replicas a server needs to take a write, and how many it counted last. */
+/** Simulates min-replicas-to-write: the replicas that a write needs, and their latest count. */
 final class SimulatedMinReplicas {
-  /** What somebody has set who set up replication himself. */
+  /** The value of a user who set up replication manually. */
   static final int BY_HAND = 1;
 
   private static final Duration CRON = Duration.ofSeconds(1);
@@ -22,7 +22,7 @@ final class SimulatedMinReplicas {
     return lag == 0 || good >= replicas;
   }
 
-  /** As its file has it. */
+  /** Restores the values of the configuration file. */
   void reset() {
     replicas = 0;
     lag = FencingDelay.LONGEST_SUPPORTED_LAG;
@@ -34,7 +34,7 @@ final class SimulatedMinReplicas {
   }
 
   /**
-   * @param ownLag 0 for replicas that are never missed
+   * @param ownLag the value of min-replicas-max-lag; 0 disables the check
    */
   void setByHand(int ownLag) {
     replicas = BY_HAND;
@@ -47,9 +47,9 @@ final class SimulatedMinReplicas {
   }
 
   /**
-   * Once a second, and by whole ones.
+   * Counts the replicas once per second, measuring their lag in whole seconds.
    *
-   * @param heard when each replica spoke last
+   * @param heard the time of each replica's last acknowledgement
    */
   void count(Instant now, Collection<Instant> heard) {
     if (!now.isBefore(counted.plus(CRON))) {

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server: its rows, its place in a history, whom it follows, and who follows it. An offset
- * counts rows.
+ * Simulates one server: its rows, its replication ID and offset, its source and its replicas.
+ * Offsets count rows.
  */
 final class SimulatedServer {
   static final int PORT = 6379;
@@ -32,7 +32,7 @@ final class SimulatedServer {
   private final World world;
   private final Map<String, SimulatedServer> servers;
 
-  /** Grows with each start. */
+  /** Increases with each start. */
   int life;
 
   /** Empty for a master. */
@@ -45,16 +45,16 @@ final class SimulatedServer {
   private String id;
   private String former = "";
 
-  /** Up to where the former history is this one's. */
+  /** The offset up to which the previous replication ID is valid. */
   private long shared;
 
   private long offset;
   private int histories;
 
-  /** Grows whenever its replicas are sent away, as with each change of whom it follows. */
+  /** Increases whenever the server disconnects its replicas, as on each change of its source. */
   private int links;
 
-  /** The number of the source's links that its own is one of; none when negative. */
+  /** The source's {@link #links} value when this replica connected, or negative if disconnected. */
   private int connectedTo = -1;
 
   private Instant heard = Instant.EPOCH;
@@ -67,7 +67,7 @@ final class SimulatedServer {
   private final TreeMap<Long, Integer> clients = new TreeMap<>();
 
   /**
-   * @param servers all there are, by name
+   * @param servers all servers, by name
    */
   SimulatedServer(
       String name,
@@ -149,7 +149,7 @@ final class SimulatedServer {
       return;
     }
     upstream = Optional.of(source);
-    // Those who wait for replicas are told that it is no source any more.
+    // Clients that are blocked in WAIT get an error, as the server is no longer a source.
     clients.clear();
     disconnectReplicas();
     disconnect();
@@ -160,7 +160,7 @@ final class SimulatedServer {
     followers.clear();
   }
 
-  /** {@code REPLICAOF NO ONE}: what it writes from now on is a history of its own. */
+  /** Simulates {@code REPLICAOF NO ONE}, which starts a new replication ID. */
   void lead() {
     need.none();
     pausedUntil = Instant.EPOCH;
@@ -176,7 +176,9 @@ final class SimulatedServer {
     disconnectReplicas();
   }
 
-  /** {@code CLIENT PAUSE} until the successor has everything, then follows nobody. */
+  /**
+   * Pauses clients ({@code CLIENT PAUSE}) until the successor has caught up, then turns read-only.
+   */
   boolean handOver(SimulatedServer successor) {
     if (!successor.isConnectedTo(this) || !world.network().carries(successor.name, name)) {
       return false;
@@ -191,8 +193,8 @@ final class SimulatedServer {
   }
 
   /**
-   * @param forgets whether the others have all that was confirmed, so that it may lose what it took
-   *     since its last snapshot; replicas are stopped in order, and write one
+   * @param forgets whether the server may lose the writes since its last snapshot, because the
+   *     others have all confirmed writes; replicas shut down cleanly, and write a snapshot
    */
   void crash(boolean forgets) {
     if (forgets && isMaster() && files.mayForget()) {
@@ -208,13 +210,13 @@ final class SimulatedServer {
   private void forget(int latest) {
     files.forget(latest);
     offset -= latest;
-    // That snapshot is from before it was the source.
+    // That snapshot predates the server's promotion.
     if (offset < shared) {
       id = former;
     }
   }
 
-  /** An append-only file has each write, and knows no place in a history, as a snapshot does. */
+  /** An AOF has every write, but unlike a snapshot it has no replication offset. */
   void start() {
     upstream = Optional.of(Address.NO_SOURCE);
     need.reset();
@@ -232,13 +234,13 @@ final class SimulatedServer {
     files.lose();
   }
 
-  /** {@code FLUSHALL}, by somebody who knows that its rows don't count. */
+  /** Simulates {@code FLUSHALL} by a user who knows that this server's rows can be discarded. */
   void flush() {
     files.empty();
     offset++;
   }
 
-  /** Takes writes before UPM knows of it, with settings of somebody else. */
+  /** Makes the server a source with manual settings, before UPM manages it. */
   void serve(int ownLag) {
     files.hasRead();
     lead();
@@ -250,7 +252,7 @@ final class SimulatedServer {
     syncedAt = null;
   }
 
-  /** Goes on with what it does by itself, as long as this process lives. */
+  /** Schedules the server's background work, for as long as this process lives. */
   private void work() {
     int own = life;
     world.after(
@@ -291,7 +293,7 @@ final class SimulatedServer {
     return servers.values().stream().filter(one -> one.address().equals(address)).findFirst();
   }
 
-  /** One that follows nobody sends those away that come for data. */
+  /** A replica that is not connected to a source refuses sync requests. */
   private void connect(SimulatedServer source) {
     boolean serves = source.isMaster() || source.connectedTo >= 0 && source.syncedAt == null;
     if (!world.network().connects(name, source.name) || !serves || !source.users.letIn(users)) {
@@ -340,7 +342,7 @@ final class SimulatedServer {
     return upstream.filter(Address.NO_SOURCE::equals).isPresent();
   }
 
-  /** Gets what is new, and says so. */
+  /** Receives the new rows, and acknowledges them. */
   private void receive(SimulatedServer source) {
     files.take(source.files, (int) (source.offset - offset));
     if (!id.equals(source.id)) {
@@ -369,12 +371,12 @@ final class SimulatedServer {
         >= confirmations();
   }
 
-  /** How many replicas a client has confirm its writes. */
+  /** Returns the number of replicas that a client waits for. */
   private int confirmations() {
     return (servers.size() - 1) / 2;
   }
 
-  /** Whether a write would be confirmed, if one came now. */
+  /** Whether a write would be confirmed now. */
   boolean confirms() {
     return takesWrites()
         && servers.values().stream()

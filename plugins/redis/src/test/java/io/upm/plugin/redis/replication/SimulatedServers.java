@@ -37,22 +37,25 @@ final class SimulatedServers
   private static final String SWITCH = "and all others have appendonly switched";
   private static final String USER = "and all others get a user for replicas";
 
-  /** How old a look at all servers may be when one of them is opened. */
+  /** The maximum age of the check of all servers when one of them is made writable. */
   private static final Duration FRESH = Duration.ofSeconds(5);
 
   private static final Duration MOST_FENCED = Duration.ofSeconds(20);
 
-  /** How long two may take writes after a server thawed, or the clock was set that waits go by. */
+  /**
+   * How long two servers may both accept writes after a thaw, or after a jump of the runtime's
+   * clock.
+   */
   private static final Duration EXCUSED = Duration.ofSeconds(10);
 
-  /** What somebody may have set who set up replication himself; Redis' own is 10 seconds. */
+  /** Values of min-replicas-max-lag in a manual setup. The default of Redis is 10 seconds. */
   private static final List<Integer> LAGS = List.of(0, 1, 3, 10);
 
   private final World world;
   private final Map<String, SimulatedServer> servers = new LinkedHashMap<>();
   private final Set<String> isolated = new TreeSet<>();
 
-  /** When all others were looked at for a step. */
+  /** When the other servers were checked for each step. */
   private final IdentityHashMap<Step, Instant> looked = new IdentityHashMap<>();
 
   private String wish;
@@ -61,7 +64,7 @@ final class SimulatedServers
   private Instant excused = Instant.EPOCH;
 
   /**
-   * @param ways mistakes that are made beside the servers
+   * @param ways the bugs to inject into the agents
    */
   SimulatedServers(World world, List<String> names, Set<AgentMutant> ways) {
     this.world = world;
@@ -244,7 +247,7 @@ final class SimulatedServers
     server(node).start();
   }
 
-  /** One disk at a time: the others have everything that was confirmed. */
+  /** A volume may be lost only if all other servers have every confirmed row. */
   @Override
   public boolean mayLoseData(String node) {
     return servers.values().stream()
@@ -286,7 +289,7 @@ final class SimulatedServers
         });
   }
 
-  /** A server that thaws looks at its replicas a moment later. */
+  /** A server that thaws counts its replicas only a moment later. */
   private void excuse() {
     Duration now = Duration.between(world.now(), world.clock(World.RUNTIME));
     boolean frozen =
@@ -311,7 +314,7 @@ final class SimulatedServers
             "%s does not hold what %s holds\n%s".formatted(server.name, source.name, this));
   }
 
-  /** Knows whose data count: those of whoever has everything that was confirmed. */
+  /** Acts as a user who knows which server has all confirmed writes, and keeps its data. */
   @Override
   public void help(Decision.WaitFor awaited) {
     SimulatedServer best =

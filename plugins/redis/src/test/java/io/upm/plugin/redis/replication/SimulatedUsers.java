@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * Whom one server lets in, and what it logs in with at its source, when a user for replicas is
- * added to the Secret of all. Each agent learns of it at a moment of its own.
+ * Simulates adding a replication user to the shared Secret: whether one server accepts that user,
+ * and whether it logs in to its source with it. Each agent sees the change at a different time.
  */
 final class SimulatedUsers {
   private static final Duration LATEST = Duration.ofSeconds(3);
@@ -22,7 +22,7 @@ final class SimulatedUsers {
     this.late = ways.contains(AgentMutant.LETS_NEW_USERS_IN_LATER);
   }
 
-  /** The Secret gets one. */
+  /** Adds the replication user to the Secret. */
   void add() {
     wanted = true;
     world.after(
@@ -33,7 +33,7 @@ final class SimulatedUsers {
         });
   }
 
-  /** It is started with the users of the Secret. */
+  /** A server starts with the users of the Secret. */
   void start() {
     used = wanted;
     letIn = wanted;

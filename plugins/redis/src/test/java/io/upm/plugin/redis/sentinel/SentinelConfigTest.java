@@ -24,7 +24,9 @@ class SentinelConfigTest {
         .isEmpty();
   }
 
-  /** Else they would never be what the Sentinel says, and be set again and again. */
+  /**
+   * Otherwise they would never match what the Sentinel reports, and would be set again and again.
+   */
   @Test
   void optionsAreWrittenAsASentinelTellsThem() {
     assertThat(

@@ -111,7 +111,7 @@ class ManagedSentinelsTest {
     return value == null ? Reading.unknown(now, "no answer in time") : Reading.of(value, now);
   }
 
-  /** Until there is something to do or to wait for. */
+  /** Returns the first decision that is not a memory update. */
   private Decision settle() {
     Decision decision = decide();
     while (decision instanceof Decision.Remember remember) {
@@ -153,7 +153,7 @@ class ManagedSentinelsTest {
     assertThat(memory.source()).contains("db-2");
   }
 
-  /** It had not been seen with all data, so only the Sentinels' word counts for it. */
+  /** UPM never saw {@code db-2} in sync, so only the Sentinels' report can make it the source. */
   @Test
   void whatTheSentinelsSayCountsOnceItIsNewer() {
     servers.put("db-2", server("new", Optional.empty()));
@@ -232,7 +232,7 @@ class ManagedSentinelsTest {
         state.tls());
   }
 
-  /** As after five units became three. */
+  /** This happens after scaling in from five units to three. */
   @Test
   void sentinelsForgetThoseThatAreGoneOneByOne() {
     all(new SentinelState(Optional.of(at("db-0")), 0, 2, true, 4, 4, false, Set.of(), List.of()));
