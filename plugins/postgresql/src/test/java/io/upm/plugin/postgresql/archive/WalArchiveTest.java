@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Archives of more WAL than a test can write: their manifests are all that is looked at. */
+/** Tests archives with more WAL than a test could write. Only their manifests are read. */
 class WalArchiveTest {
   private final Map<String, Object> manifests = new TreeMap<>();
   private final WalArchive shelf =

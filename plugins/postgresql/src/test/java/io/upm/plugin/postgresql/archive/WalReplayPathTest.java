@@ -18,7 +18,7 @@ class WalReplayPathTest {
     return new BasePoint("life", 1, BasePoint.lsn(lsn), Instant.EPOCH, segmentBytes);
   }
 
-  /** Of timeline, high and low number, such as "1 0 3". */
+  /** Builds WAL file names from a timeline, a log number and a segment number, such as "1 0 3". */
   private static List<String> names(String... files) {
     return Stream.of(files)
         .map(file ->

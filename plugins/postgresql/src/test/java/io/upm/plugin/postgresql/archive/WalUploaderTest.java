@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** pg_rewind empties each WAL file at once, and fills it later; its mark is there meanwhile. */
+/** pg_rewind truncates each WAL file first and fills it later, while its .ready file exists. */
 class WalUploaderTest implements AgentContext {
   private static final String NAME = "000000010000000000000003";
 

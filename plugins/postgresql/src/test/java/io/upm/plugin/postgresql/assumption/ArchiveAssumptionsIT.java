@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What archiving takes for granted. It needs a server with {@code archive_mode}. */
+/** Checks the assumptions about archiving, which need a server with {@code archive_mode}. */
 class ArchiveAssumptionsIT {
   static List<String> images() {
     return PostgresUnit.IMAGES.all();
@@ -36,7 +36,7 @@ class ArchiveAssumptionsIT {
       assertThat(ArchiveGeneration.of(unit.layout().data()))
           .isEqualTo(unit.value("SELECT system_identifier FROM pg_control_system()"));
       unit.sql(later);
-      // Nothing holds up its end.
+      // Unarchived WAL doesn't delay the shutdown.
       unit.stop();
       assertThat(ReadyWal.of(unit.instance()).names()).contains(name);
       assertThat(wal.resolve(name)).exists();

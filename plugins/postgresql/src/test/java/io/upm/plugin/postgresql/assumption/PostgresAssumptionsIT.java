@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the plugin takes for granted, on a server of each series. */
+/** Checks the plugin's assumptions on a server of each major version. */
 class PostgresAssumptionsIT {
   private static final Map<Integer, PostgresUnit> SERVERS = new TreeMap<>();
 
@@ -33,7 +33,7 @@ class PostgresAssumptionsIT {
     for (String image : PostgresUnit.IMAGES.all()) {
       var unit = new PostgresUnit(image);
       SERVERS.put(PostgresEngine.majorVersion(unit.instance()), unit);
-      // Their settings are in pg_settings only when they are loaded.
+      // A library's settings appear in pg_settings only when it is loaded.
       unit.parameters().put("shared_preload_libraries", "pg_stat_statements,auto_explain");
     }
     SERVERS.values().parallelStream().forEach(PostgresUnit::start);
@@ -64,7 +64,7 @@ class PostgresAssumptionsIT {
     return List.copyOf(SERVERS.keySet());
   }
 
-  /** {@code Quoted}, for everybody; the manual's "Lexical Structure". */
+  /** All users of {@code Quoted} rely on this. Manual, "Lexical Structure". */
   @ParameterizedTest
   @MethodSource("series")
   void readsQuotedTextBackAsItIs(int major) throws SQLException {
@@ -79,7 +79,7 @@ class PostgresAssumptionsIT {
     }
   }
 
-  /** {@code PostgresLiveSettings}; the manual's "pg_file_settings". */
+  /** {@code PostgresLiveSettings} relies on this. Manual, "pg_file_settings". */
   @ParameterizedTest
   @MethodSource("series")
   void tellsOfAWrongValueInAFileBeforeAReload(int major) {
@@ -93,7 +93,7 @@ class PostgresAssumptionsIT {
     assertThat(wrong).isEqualTo("TimeZone");
   }
 
-  /** {@code RolePasswords}; the manual's "PostgreSQL Error Codes". */
+  /** {@code RolePasswords} relies on this. Manual, "PostgreSQL Error Codes". */
   @ParameterizedTest
   @MethodSource("series")
   void answersAnUnknownRoleAsAWrongPassword(int major) {
@@ -104,7 +104,7 @@ class PostgresAssumptionsIT {
             SQLException.class, e -> assertThat(PostgresFailure.isWrongPassword(e)).isTrue());
   }
 
-  /** {@code HostRules}; the manual's "pg_hba_file_rules". */
+  /** {@code HostRules} relies on this. Manual, "pg_hba_file_rules". */
   @ParameterizedTest
   @MethodSource("series")
   void takesAllHostRules(int major) {
@@ -116,7 +116,7 @@ class PostgresAssumptionsIT {
         .isEqualTo("scram-sha-256");
   }
 
-  /** {@code MetricQuery}; the manual's "The Cumulative Statistics System". */
+  /** {@code MetricQuery} relies on this. Manual, "The Cumulative Statistics System". */
   @ParameterizedTest
   @MethodSource("series")
   void hasTheFiguresThatAreAskedFor(int major) {
@@ -135,7 +135,7 @@ class PostgresAssumptionsIT {
             "postgresql_checksum_failures_total");
   }
 
-  /** DeclaredNames refuses longer ones. Manual, 4.1.1. */
+  /** DeclaredNames refuses longer names. Manual, 4.1.1. */
   @Test
   void aNameIsCutAfter63BytesWithoutAnError() {
     for (PostgresUnit server : SERVERS.values()) {
@@ -157,7 +157,9 @@ class PostgresAssumptionsIT {
     }
   }
 
-  /** CollationVersions and prepare-upgrade name these by their numbers. Source, pg_*.dat. */
+  /**
+   * CollationVersions and prepare-upgrade refer to these by OID. See pg_*.dat in the source code.
+   */
   @Test
   void defaultCollationFirstSuperuserAndCatalogHaveFixedNumbers() {
     String names = "SELECT concat_ws(' ', 100::regcollation, 10::regrole, 11::regnamespace)";

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What replication takes for granted, on a server of each series. It is restarted, so not shared.
+ * Checks the assumptions about replication on a server of each major version. The tests restart the
+ * server, so it is not shared.
  */
 class StandbyAssumptionsIT {
   private static final String WAITING = " FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
@@ -54,7 +55,10 @@ class StandbyAssumptionsIT {
     return commit;
   }
 
-  /** The docs' first exception to the promise; SyncRepWaitForLSN in syncrep.c. */
+  /**
+   * This is the first documented exception to the durability guarantee. See SyncRepWaitForLSN in
+   * syncrep.c.
+   */
   private static void aCancelledCommitSucceedsWithoutAStandby(PostgresUnit unit) {
     var commit = waitingCommit(unit);
     assertThat(unit.value("SELECT count(*) FROM t"))
@@ -64,7 +68,7 @@ class StandbyAssumptionsIT {
     assertThat(commit).succeedsWithin(PostgresUnit.PATIENCE);
   }
 
-  /** Switchover and the stop of a primary that is cut off; the same function. */
+  /** Switchovers and the shutdown of a partitioned primary rely on this. See SyncRepWaitForLSN. */
   private static void aShutdownAcknowledgesNoCommitThatWaits(PostgresUnit unit) {
     var commit = waitingCommit(unit);
     unit.stop();
@@ -75,7 +79,10 @@ class StandbyAssumptionsIT {
         .isEqualTo("2");
   }
 
-  /** PostgresReader and Takeover; WaitForWALToBecomeAvailable and findNewestTimeLine. */
+  /**
+   * PostgresReader and PostgresFailover rely on this. See WaitForWALToBecomeAvailable and
+   * findNewestTimeLine.
+   */
   private static void aPromotionLeavesOutTimelinesThatHaveAHistoryFile(PostgresUnit unit) {
     await()
         .atMost(PostgresUnit.PATIENCE)

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Servers of one image, and a real store that the real mover carries their data to. */
+/** Servers of one image, with a real object store and the real data mover. */
 final class ObjectStoreFixture implements AutoCloseable {
   static final String DESTINATION = "s3://backups/postgresql/";
   static final String KEY = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
@@ -45,7 +45,7 @@ final class ObjectStoreFixture implements AutoCloseable {
     secret.put("encryptionKey", KEY);
   }
 
-  /** With an empty volume. */
+  /** Creates a standalone unit with an empty volume. */
   PostgresUnit unit() {
     return unit(PostgresEngine.STANDALONE, units.size());
   }
@@ -161,7 +161,7 @@ final class ObjectStoreFixture implements AutoCloseable {
     return unit.value("SELECT string_agg(n::text, ',' ORDER BY n) FROM t");
   }
 
-  /** The store's files below a place. */
+  /** Returns the store's files under a location that match the pattern. */
   List<Path> files(String place, String pattern) throws IOException {
     if (!Files.exists(server.file(place, ""))) {
       return List.of();

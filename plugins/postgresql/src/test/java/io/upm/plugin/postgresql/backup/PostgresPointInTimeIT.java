@@ -35,9 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Backups, the archive and restores, with real servers, the real mover and a real store. */
+/** Tests backups, WAL archiving and restores with real servers, data mover and object store. */
 class PostgresPointInTimeIT {
-  /** Each restore takes seconds, so a usual run makes one of each outcome. */
+  /** Each restore takes seconds, so a regular run does only one for each outcome. */
   private static final boolean LONG = Boolean.getBoolean("upm.long");
 
   @TempDir private Path directory;
@@ -165,7 +165,7 @@ class PostgresPointInTimeIT {
           "the replica has every committed row",
           () -> await().atMost(PostgresUnit.PATIENCE).until(() -> rows(replica).equals("0,1,2")));
       primary.kill();
-      // As the topology does: the archive then has timeline 4, and neither 2 nor 3.
+      // Skip two timelines as the topology does. The archive then has timeline 4, but not 2 or 3.
       for (String skipped : List.of("00000002.history", "00000003.history")) {
         Files.writeString(
             replica.layout().data().resolve("pg_wal").resolve(skipped),
@@ -176,7 +176,7 @@ class PostgresPointInTimeIT {
           .startsWith("00000004");
       rewindKeepsWhatIsOwed(bench, primary, replica, owed);
 
-      // In place: its last row is in a file that only its shutdown ends.
+      // Restore in place. The last row is in a WAL file that is completed only at shutdown.
       ActionResult restored = bench.restore(replica, full, "latest");
       assertRestoredRows(replica.start(), "the end of the archive", "0,1,2,3");
       assertThat(restored.values()).containsKey("replaced");

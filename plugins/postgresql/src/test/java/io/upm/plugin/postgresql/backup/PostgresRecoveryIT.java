@@ -106,7 +106,8 @@ class PostgresRecoveryIT {
       PostgresUnit unit = bench.archiving(bench.unit()).start();
       Map<String, String> full = bench.backUp(unit, "full");
       awaitArchived(unit);
-      // What an archive_command does, while the agent is kept from being faster.
+      // Mark a file as archived, as another archive_command would. The revoked key keeps the agent
+      // from uploading it first.
       bench.mount(unit, "secretKey", "revoked");
       unit.sql("CREATE TABLE t (n int)");
       String lost = switchWal(unit);
@@ -204,7 +205,7 @@ class PostgresRecoveryIT {
     assertThat(unit.probe().facts()).doesNotContainKey(SummarizerWatch.FACT);
   }
 
-  /** It probes meanwhile, as the agent does. */
+  /** Waits until the query returns true, and keeps probing as the agent does. */
   private static void awaitTrue(PostgresUnit unit, String query) {
     await()
         .atMost(PostgresUnit.PATIENCE)
@@ -212,7 +213,7 @@ class PostgresRecoveryIT {
         .until(() -> unit.probe().ready() && unit.value(query).equals("t"));
   }
 
-  /** Returns the advice, once the metric has a value. */
+  /** Waits until the metric has this value, and returns the advice. */
   private static String awaitAudit(WalArchiver archiver, PostgresUnit unit, String restorable) {
     archiver.update(unit.instance());
     await()

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Archive and restore together with the topology. */
+/** Tests archiving and restores together with the replication topology. */
 @EnabledIfSystemProperty(named = "upm.long", matches = "true", disabledReason = "only with --long")
 class RestoredSetIT {
   @Test

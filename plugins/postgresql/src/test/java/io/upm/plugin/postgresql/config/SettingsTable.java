@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Makes {@code parameters.table} of what servers say in {@code pg_settings}. */
+/** Generates {@code parameters.table} from the {@code pg_settings} of real servers. */
 public final class SettingsTable {
   private static final String QUERY =
       """
@@ -48,11 +48,11 @@ public final class SettingsTable {
           "max_wal_size", "(a tenth of the volume, 64MB to 16GB)",
           "max_slot_wal_keep_size", "(a quarter of the volume)");
 
-  /** By name, then by what its line says: the series that say so. */
+  /** Maps a setting's name to its table lines, and each line to the major versions that have it. */
   private final Map<String, Map<String, List<Integer>>> lines =
       new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-  /** Adds a server's settings; the oldest series first. */
+  /** Adds a server's settings. Call it for the oldest major version first. */
   public void add(int major, PostgresSession session) throws SQLException {
     for (Map<String, String> row : session.rows(QUERY)) {
       String name = cell(row, "name");
@@ -78,19 +78,20 @@ public final class SettingsTable {
           case "bool" -> "BOOLEAN";
           case "integer" -> cell(row, "unit").isEmpty() ? "INTEGER" : "STRING";
           case "real" -> cell(row, "unit").isEmpty() ? "DECIMAL" : "STRING";
-          // The table can't hold words with blanks; the server checks those.
+          // The table can't hold values with spaces, so the server validates those.
           case "enum" -> cell(row, "words").contains(" ") ? "STRING" : "ENUMERATION";
           default -> "STRING";
         };
     if (type.equals("ENUMERATION")) {
-      // In capitals the catalogue knows true and false for them, which YAML makes of on and off.
+      // With ON and OFF in capitals, the catalog also accepts true and false, into which YAML turns
+      // them.
       range =
           cell(row, "words")
               .replace(',', ' ')
               .replaceAll("\\bon\\b", "ON")
               .replaceAll("\\boff\\b", "OFF");
     }
-    // The official images have all methods; the stand-ins of some series don't.
+    // The official images support all compression methods, but some stand-in images don't.
     range =
         Map.of("wal_compression", "pglz lz4 zstd ON OFF", "default_toast_compression", "pglz lz4")
             .getOrDefault(name, range);
@@ -99,13 +100,13 @@ public final class SettingsTable {
     String usual =
         FOUND.getOrDefault(
             name, PostgresConfig.DEFAULTS.getOrDefault(name, name.startsWith("krb_") ? "" : boot));
-    // Sessions that are open keep those of the context backend.
+    // For settings with the context "backend", open sessions keep their old value.
     String impact = cell(row, "context").equals("postmaster") ? "RESTART" : "DYNAMIC";
     return String.join(
         " | ", name, type, cell(row, "unit"), range, usual.replace("%", "%%"), impact);
   }
 
-  /** The largest double has 309 digits. */
+  /** Caps the number, because the largest double has 309 digits. */
   private static String plain(String number) {
     return new BigDecimal(number).min(new BigDecimal("1e18")).stripTrailingZeros().toPlainString();
   }

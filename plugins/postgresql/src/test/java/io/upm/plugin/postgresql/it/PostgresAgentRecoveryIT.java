@@ -24,7 +24,7 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the agents of a set of three have to get right, in stories that each leave it well. */
+/** Tests the agents of a set of three. Each scenario leaves the set healthy. */
 class PostgresAgentRecoveryIT {
   private static final String FEED = " FROM pg_replication_slots WHERE slot_name = 'feed'";
 
@@ -108,7 +108,10 @@ class PostgresAgentRecoveryIT {
     awaitCopiesOfTheSlot();
   }
 
-  /** A copy lasts once the reader has passed what the standby had when it began to make it. */
+  /**
+   * A synced slot becomes persistent once its consumer has passed the standby's position at the
+   * start of the sync.
+   */
   private void awaitCopiesOfTheSlot() {
     patiently()
         .untilAsserted(() -> {
@@ -217,7 +220,8 @@ class PostgresAgentRecoveryIT {
   }
 
   /**
-   * The kernel ends pg_rewind within the first large file that it writes; the action ends with it.
+   * A file size limit kills pg_rewind in the first large file that it writes, and so ends the
+   * action.
    */
   private static ProcessRunner dyingInRewind(PostgresUnit unit) {
     return (spec, input, limit) -> {
@@ -245,7 +249,7 @@ class PostgresAgentRecoveryIT {
     assertThat(changePasswords(loop.primary())).isEmpty();
     away.start();
     for (PostgresUnit standby : List.of(near, away)) {
-      // Long enough for it to try what it was given.
+      // The interval gives the standby time to try the new password.
       patiently()
           .pollInterval(Duration.ofSeconds(1))
           .until(() -> changePasswords(standby).isEmpty());
@@ -254,7 +258,7 @@ class PostgresAgentRecoveryIT {
     isWell("passwords");
   }
 
-  /** As the agent does: the new ones are the unit's once nothing is awaited. */
+  /** Like the agent, adopts the new passwords once the change has nothing left to wait for. */
   private static Optional<String> changePasswords(PostgresUnit unit) {
     Optional<String> awaited =
         unit.lifecycle()

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Settings of extensions, login rules and the script for the first start, at a real server. */
+/** Tests extension settings, pg_hba rules and the initialization script on a real server. */
 class PostgresDeclaredSettingsIT {
   private final String image = PostgresUnit.IMAGES.all().getLast();
 

@@ -15,7 +15,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Three servers without agents, which restart as what they were, and a user who does as told. */
+/**
+ * Tests three servers without agents, which restart in their previous role, and a user who follows
+ * the advice in status.
+ */
 class PostgresExternalServersIT {
   private List<PostgresUnit> hosts;
   private PostgresLoop loop;
@@ -54,7 +57,7 @@ class PostgresExternalServersIT {
         .build();
   }
 
-  /** pg_basebackup, and standby.signal. */
+  /** Creates a standby with pg_basebackup and standby.signal. */
   private static void fill(PostgresUnit host, PostgresUnit donor) {
     var at = donor.endpoint();
     host.configure();

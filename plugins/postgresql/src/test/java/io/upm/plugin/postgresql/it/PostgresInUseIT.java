@@ -34,7 +34,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;
 
-/** One set of three in mode rpl_sync, and what its users do. Each test leaves it healthy. */
+/** Tests everyday use of a set of three in mode rpl_sync. Each test leaves the set healthy. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PostgresInUseIT {
   private static final String WAITING_COMMITS =
@@ -222,7 +222,7 @@ class PostgresInUseIT {
     old.sql("SELECT pg_drop_replication_slot('feed')");
   }
 
-  /** Without a timeout it stands for a client that answers keepalives. */
+  /** With wal_sender_timeout off, the connection stands in for a client that answers keepalives. */
   private static Connection replicationConnection(PostgresUnit unit) throws SQLException {
     var properties = new Properties();
     properties.putAll(
@@ -362,7 +362,7 @@ class PostgresInUseIT {
     }
   }
 
-  /** As the agent does: the new ones are the unit's once nothing is awaited. */
+  /** Like the agent, adopts the new passwords once the change has nothing left to wait for. */
   private static Optional<String> changePasswords(PostgresUnit unit) {
     Optional<String> awaited =
         unit.lifecycle()

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Changes that would end all logins or the next start. Each test leaves the server running. */
+/** Tests changes that would block all logins or the next start. Each leaves the server running. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PostgresLockoutIT {
   private static final String SESSION_LIBRARIES = "session_preload_libraries";
@@ -162,7 +162,7 @@ class PostgresLockoutIT {
   @Test
   void staysReadyWhileSuperusersHoldAllConnections() {
     var sessions = new ArrayList<PostgresSession>();
-    // A new life cycle has no session yet, as after a probe that timed out.
+    // A new lifecycle has no session yet, as after a probe that timed out.
     try (var lifecycle = new PostgresPlugin().lifecycle(unit.agent())) {
       assertThatThrownBy(
               () -> {
@@ -226,7 +226,7 @@ class PostgresLockoutIT {
     unit.stop();
     unit.become(
         plain.version(), Map.of(ArchiveSettings.DESTINATION, "s3://bucket/wal/"), List.of());
-    // Without the life cycle, which would start archiving.
+    // Bypass the lifecycle, which would start archiving.
     unit.box().start(ServerStart.prepare(unit.instance(), unit.agent().accounts()));
     unit.become(plain.version(), plain.settings(), plain.peers());
 
@@ -267,7 +267,7 @@ class PostgresLockoutIT {
     }
   }
 
-  /** As the agent does: the Secret's passwords are the unit's once nothing is awaited. */
+  /** Like the agent, adopts the Secret's passwords once the change has nothing left to wait for. */
   private static boolean applies(PostgresUnit unit, Accounts secret) {
     try {
       var live = unit.lifecycle().liveAccounts().orElseThrow();

@@ -24,13 +24,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Units of one set, with what the runtime and their agents do for its topology. */
+/** The decision loop for the units of one set. It stands in for the runtime and the agents. */
 public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
     implements AutoCloseable {
   private final List<PostgresUnit> units;
   private final List<ActionResult> results = new ArrayList<>();
 
-  /** The units are not started by this. */
+  /** Creates the loop without starting the units. */
   public PostgresLoop(List<PostgresUnit> units) {
     super(new PostgresReplication(), set(units));
     this.units = units;
@@ -59,7 +59,7 @@ public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
     return units.stream().filter(one -> !one.equals(primary())).toList();
   }
 
-  /** Of the actions that were called. */
+  /** Returns the results of the actions that were called. */
   public List<ActionResult> results() {
     return results;
   }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The life of one set of three in mode rpl_sync, in stories that each leave it well. */
+/** Tests the lifecycle of a set of three in mode rpl_sync. Each scenario leaves the set healthy. */
 class PostgresReplicationIT {
   private PostgresLoop loop;
   private List<PostgresUnit> units;
@@ -114,7 +114,7 @@ class PostgresReplicationIT {
   private void rewindsAPrimaryThatWasKilledWithACommitOfItsOwn() {
     PostgresUnit old = loop.primary();
     List<PostgresUnit> others = loop.standbys();
-    // The pg_rewind of 15 takes a server's timeline from its last checkpoint.
+    // In PostgreSQL 15, pg_rewind reads a server's timeline from its last checkpoint.
     old.sql("CHECKPOINT");
     others.parallelStream().forEach(PostgresUnit::stop);
     var commit = CompletableFuture.runAsync(() -> old.sql("INSERT INTO t VALUES (-1)"));
@@ -172,7 +172,7 @@ class PostgresReplicationIT {
     isWell("frozen");
   }
 
-  /** As a standby that was lost by its primary right after it had been sent this file. */
+  /** Simulates a standby that lost its primary right after it had received this history file. */
   private static void hasFetched(PostgresUnit standby, String file, String hex) {
     Path path = standby.layout().data().resolve(file);
     standby.sql(

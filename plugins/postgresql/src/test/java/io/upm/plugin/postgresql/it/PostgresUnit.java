@@ -45,15 +45,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A server in a container, and what its agent does for it. */
+/** A server in a container. This class stands in for its agent. */
 public final class PostgresUnit implements AutoCloseable {
   /** One image of each series. */
   public static final LocalImages IMAGES = new LocalImages("postgres");
 
-  /** For a busy machine. */
+  /** The timeout is long enough for a busy machine. */
   public static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  /** With all that SQL, a connection string or a file of passwords may take amiss. */
+  /**
+   * This password has characters that need escaping in SQL, connection strings and password files.
+   */
   public static final String ADMIN_PASSWORD = "a'b\"c\\d: $$?ü";
 
   private final Map<String, String> passwords =
@@ -80,15 +82,15 @@ public final class PostgresUnit implements AutoCloseable {
     }
   }
 
-  /** A standalone one; nothing is initialised or started yet. */
+  /** Creates a standalone unit, without initializing or starting it. */
   public PostgresUnit(String image) {
     this(image, PostgresEngine.STANDALONE, 0, 0);
   }
 
   /**
-   * Unit {@code pg-ORDINAL}, whose host is its container's address.
+   * Creates the unit {@code pg-ORDINAL}, whose host is its container's address.
    *
-   * @param volumeMiB size of a data volume of its own; 0 for none
+   * @param volumeMiB the size of a separate data volume, or 0 for none
    */
   public PostgresUnit(String image, String mode, int ordinal, int volumeMiB) {
     box = new EngineBox(image, "postgres", 1024, volumeMiB);
@@ -111,7 +113,7 @@ public final class PostgresUnit implements AutoCloseable {
     lifecycle = plugin.lifecycle(agent);
   }
 
-  /** As after a change of the UnitSet. */
+  /** Changes the instance, as a change of the UnitSet does. */
   public PostgresUnit become(
       EngineVersion version, Map<String, String> settings, List<Peer> peers) {
     instance =
@@ -206,7 +208,7 @@ public final class PostgresUnit implements AutoCloseable {
     return lifecycle.probe(instance);
   }
 
-  /** As the agent does: the signal that the plugin wishes, to the postmaster alone. */
+  /** Stops the server as the agent does: sends the plugin's signal to the postmaster only. */
   public void stop() {
     if (box.isRunning()) {
       signalPostmaster(lifecycle.stop(instance, PATIENCE).signal().name());
@@ -219,7 +221,7 @@ public final class PostgresUnit implements AutoCloseable {
     box.exec("0:0", List.of("sh", "-c", "kill -%s $(head -n 1 %s)".formatted(signal, lock)));
   }
 
-  /** All processes of the server. */
+  /** Kills all processes of the server. */
   public void kill() {
     await()
         .atMost(PATIENCE)
@@ -238,7 +240,7 @@ public final class PostgresUnit implements AutoCloseable {
     return run(name, parameters, context());
   }
 
-  /** Runs an action, with the server stopped if it needs that; it isn't started again. */
+  /** Runs an action. If the action needs it, the server is stopped first, and is not restarted. */
   public <P extends Record> ActionResult run(String name, P parameters, ActionContext context) {
     @SuppressWarnings("unchecked")
     var action =
@@ -256,7 +258,7 @@ public final class PostgresUnit implements AutoCloseable {
     return action.run(parameters, context);
   }
 
-  /** The superuser's. */
+  /** Opens a session as the superuser. */
   public PostgresSession session(String database) throws SQLException {
     return PostgresSession.open(
         PostgresLogin.administrator(instance, agent.accounts()).withDatabase(database), PATIENCE);
@@ -313,17 +315,17 @@ public final class PostgresUnit implements AutoCloseable {
     return agent;
   }
 
-  /** A new one for an action. */
+  /** Returns a new action context. */
   public BenchContext context() {
     return new BenchContext(instance, passwords, box);
   }
 
-  /** The Secret, to be changed. */
+  /** Returns the Secret's passwords, which tests may modify. */
   public Map<String, String> passwords() {
     return passwords;
   }
 
-  /** {@code spec.parameters}, to be changed. */
+  /** Returns {@code spec.parameters}, which tests may modify. */
   public Map<String, String> parameters() {
     return parameters;
   }

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ssl.NonValidatingFactory;
 
-/** One server through what happens to it. Each test leaves it running. */
+/** Tests the lifecycle of one server. Each test leaves it running. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PostgresUnitIT {
   private PostgresUnit unit;
@@ -222,7 +222,8 @@ class PostgresUnitIT {
       assertThat(metrics.addWarnings(unit.instance(), ready).facts())
           .doesNotContainKey("advice.slot");
       obstacle.run("ROLLBACK");
-      // Before the next round: it is the look that was held up.
+      // The timeout ends before the next round, so the result comes from the check that was
+      // blocked.
       await()
           .atMost(Duration.ofSeconds(25))
           .untilAsserted(() -> {
@@ -238,7 +239,7 @@ class PostgresUnitIT {
   }
 
   /**
-   * The bench writes files as root, so the server could not read them when the probe told it to.
+   * The test writes files as root, so the server couldn't read them when the probe made it reload.
    */
   private void reload() {
     unit.box().own();

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Declared databases and users at a real server; each test has names of its own. */
+/** Tests declared databases and users on a real server. Each test uses its own names. */
 @Tag("side-by-side")
 @ParameterizedClass(allowZeroInvocations = true)
 @MethodSource("images")
@@ -201,7 +201,8 @@ class PostgresProvisionIT {
       for (String name : List.of("cashier-b", "cashier-c", "cashier-b", "cashier")) {
         List<String> former = requireNonNull(secret.get());
         List<String> next = List.of(name, "after " + former);
-        // Also a call that was to end an earlier overlap begins one, if it finds a new Secret.
+        // Even a call that should end an earlier overlap starts a new one if the Secret has
+        // changed.
         assertThat(rotate(next, true).values()).containsKey(ProvisionDescriptor.FORMER_KEPT);
         assertThat(rotate(next, false).values()).containsKey(ProvisionDescriptor.FORMER_KEPT);
         goesOn.run();

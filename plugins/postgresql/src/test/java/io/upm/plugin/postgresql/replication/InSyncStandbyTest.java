@@ -24,7 +24,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Moments that the simulation's chance seldom meets: the primary a is lost, and only b has its last
+ * Tests cases that the simulation rarely reaches: the primary a is lost, and only b has its last
  * commit.
  */
 class InSyncStandbyTest {
@@ -40,7 +40,7 @@ class InSyncStandbyTest {
           PostgresReplicationSpec.Failover.DEFAULT,
           Optional.empty());
 
-  /** Timeline 2 was given out, and no standby has heard of it. */
+  /** Timeline 2 was assigned, but no standby knows of it. */
   private static final Memory ELECTING =
       new Memory(
           4,

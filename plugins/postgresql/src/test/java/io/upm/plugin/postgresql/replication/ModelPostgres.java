@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 final class ModelPostgres {
   final String name;
 
-  // On its disk.
+  // This state is on disk.
   List<Integer> log = new ArrayList<>();
   Map<Integer, Long> forks = Map.of();
   final Set<String> slots = new TreeSet<>();
@@ -34,7 +34,7 @@ final class ModelPostgres {
   long oldest;
   int mostSlots = 10;
 
-  // Gone with its process.
+  // This state is lost when the process exits.
   int life;
   String startTime = "";
   int replayed;
@@ -46,7 +46,7 @@ final class ModelPostgres {
   /** Positions of the commits whose clients wait. */
   final List<Integer> waiting = new ArrayList<>();
 
-  /** What each standby has told it to have. */
+  /** The flush position that each standby has reported. */
   final Map<String, Integer> flushed = new TreeMap<>();
 
   ModelPostgres(String name) {
@@ -97,7 +97,7 @@ final class ModelPostgres {
     primary = true;
   }
 
-  /** As the real one, it goes by timelines and positions, and never compares records. */
+  /** Like a real standby, it compares only timelines and positions, never WAL records. */
   boolean canReceiveFrom(ModelPostgres other) {
     return other.primary
         && system.equals(other.system)

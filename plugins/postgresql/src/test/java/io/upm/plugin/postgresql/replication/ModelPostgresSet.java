@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The servers of one history, their agents and their user. */
+/** Models the servers, the agents and the user of one simulated history. */
 final class ModelPostgresSet
     implements Engines<PostgresReplicationSpec, PostgresState, PostgresObservation> {
   private static final String SWITCH = "is wished";
@@ -45,7 +45,7 @@ final class ModelPostgresSet
   private Optional<String> wrong = Optional.empty();
   private Memory memory = Memory.EMPTY;
 
-  /** Whether commits have begun to wait for standbys: from then on each one counts. */
+  /** Whether commits have begun to wait for standbys. From then on, none may be lost. */
   private boolean promised;
 
   private BitSet inherited = new BitSet();
@@ -137,7 +137,7 @@ final class ModelPostgresSet
         promotion);
   }
 
-  /** What its user reads in status. */
+  /** Sets the status that the user reads. */
   void sees(Memory status) {
     memory = status;
   }
@@ -266,7 +266,7 @@ final class ModelPostgresSet
   @Override
   public void start(String node) {}
 
-  /** One at a time, and only what another one has too. */
+  /** Only one volume is lost at a time, and only if another server has all acknowledged rows. */
   @Override
   public boolean mayLoseData(String node) {
     return promised
@@ -283,7 +283,7 @@ final class ModelPostgresSet
     requireNonNull(servers.get(node)).initialize();
   }
 
-  /** Clients reach whoever takes writes. */
+  /** Clients write to any running primary. */
   @Override
   public void write(String node, int row) {
     List<ModelPostgres> open =
@@ -319,7 +319,10 @@ final class ModelPostgresSet
         : Optional.of("not all are standbys of %s with its rows".formatted(source.name));
   }
 
-  /** Where two volumes were lost or unproven, he happens to choose well. */
+  /**
+   * If two volumes were lost or not known to be in sync, the user happens to promote the right
+   * server.
+   */
   @Override
   public void help(Decision.WaitFor awaited) {
     if (awaited.predicate().contains("is back with its data")) {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the simulation's user never does. */
+/** Tests user actions that the simulation doesn't cover. */
 class PostgresDecideTest {
   private final ModelPostgres primary = new ModelPostgres("a");
   private final ModelPostgres other = new ModelPostgres("b");
@@ -58,7 +58,7 @@ class PostgresDecideTest {
     return (WaitFor) decidedAtLast();
   }
 
-  /** What follows when all is remembered. */
+  /** Returns the first decision that is not a memory update. */
   private Decision decidedAtLast() {
     Decision next = decide();
     while (next instanceof Remember remember) {

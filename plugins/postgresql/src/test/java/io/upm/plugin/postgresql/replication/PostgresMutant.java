@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Mistakes that the simulation has to notice. */
+/** Deliberate bugs that the simulation must detect. */
 enum PostgresMutant {
   ONE_WITNESS_TOO_FEW,
   FORGETS_WHO_IS_AWAY,

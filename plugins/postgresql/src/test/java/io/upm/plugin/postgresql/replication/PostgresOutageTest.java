@@ -85,7 +85,7 @@ class PostgresOutageTest {
         Optional.empty());
   }
 
-  /** The first decision after all that is to be remembered. */
+  /** Returns the first decision that is not a memory update. */
   private Decision decide() {
     var readings = new HashMap<String, Reading<PostgresState>>();
     for (ModelPostgres one : servers) {

@@ -14,8 +14,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Replication under faults: nothing acknowledged is lost, no former primary acknowledges, and all
- * is well once the faults have ended. {@code -Dupm.simulation.histories=100000} tries more of them.
+ * Simulates replication under faults. No acknowledged write is lost, no old primary acknowledges
+ * writes, and the set recovers once the faults end. {@code -Dupm.simulation.histories=100000} runs
+ * more histories.
  */
 class PostgresSimulationTest {
   private static final long FIRST = Long.getLong("upm.simulation.seed", 1);
@@ -28,7 +29,7 @@ class PostgresSimulationTest {
       Decider<PostgresReplicationSpec, PostgresObservation> decider,
       long first,
       long count) {
-    // A history stays on its thread.
+    // Each history runs on a single thread.
     var model = new ThreadLocal<ModelPostgresSet>();
     return new Simulation<PostgresReplicationSpec, PostgresState, PostgresObservation>(
             world -> {
@@ -65,7 +66,7 @@ class PostgresSimulationTest {
         .isEmpty();
   }
 
-  /** In each a clone fails as often as the runtime tries it. */
+  /** In each of these histories, a clone fails on every attempt that the runtime makes. */
   @ParameterizedTest
   @CsvSource({"3,1975", "3,3052", "5,318", "2,1054"})
   void getsOverACloneThatFailed(int units, long seed) {
@@ -83,7 +84,7 @@ class PostgresSimulationTest {
         .isEmpty();
   }
 
-  /** Those left out take three faults in one moment: {@link InSyncStandbyTest} has them. */
+  /** The excluded mutants need three simultaneous faults. {@link InSyncStandbyTest} covers them. */
   @Tag("mutants")
   @ParameterizedTest
   @EnumSource(

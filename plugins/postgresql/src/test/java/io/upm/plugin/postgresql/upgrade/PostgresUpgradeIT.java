@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A volume goes from one image to another, each of which has the programs of one series only. */
+/** Moves a volume between images, each of which has the binaries of only one major version. */
 @Tag("side-by-side")
 class PostgresUpgradeIT {
   private static final String ODD = "-größe 'x'";
@@ -43,7 +43,7 @@ class PostgresUpgradeIT {
 
   private final List<PostgresUnit> units = new ArrayList<>();
 
-  /** The longest way; in a long run also each step of it. */
+  /** Upgrades from the oldest to the newest version. A long run also tests each single step. */
   static Stream<Arguments> ways() {
     List<String> all = PostgresUnit.IMAGES.all();
     var ways = new ArrayList<Arguments>();
@@ -84,7 +84,7 @@ class PostgresUpgradeIT {
     assertThat(former.probe().facts())
         .containsEntry(Health.PREPARED_FOR, later.instance().version().toString());
 
-    // What only pg_upgrade finds, in data of a server that was killed.
+    // Only pg_upgrade detects this column type. The server is also killed, not shut down.
     former.sql("CREATE TABLE hooks (run regproc)");
     former.kill();
     move(former, later);
@@ -95,7 +95,7 @@ class PostgresUpgradeIT {
     former.start().sql("DROP TABLE hooks", "INSERT INTO words VALUES ('last')");
     former.stop();
 
-    // Upgraded, but no server has started.
+    // The data are upgraded, but no server has started on them.
     move(former, later);
     later.lifecycle().start(later.instance());
     Path upgraded = later.box().root().resolve("upgraded");
@@ -113,8 +113,9 @@ class PostgresUpgradeIT {
   }
 
   /**
-   * The stand-in's programs look for their files only where they were installed: conda-forge's
-   * compiler has fixed the length of its own prefix in make_relative_path. Debian's find them.
+   * The stand-in image's programs find their files only where they were installed, because
+   * conda-forge's compiler fixed the length of its own prefix in make_relative_path. Debian's
+   * programs are relocatable.
    */
   private static void leadToCopy(PostgresUnit former, PostgresUnit later) {
     Path home = requireNonNull(PostgresPrograms.of(former.instance()).folder().getParent());
@@ -176,7 +177,7 @@ class PostgresUpgradeIT {
     Files.createFile(later.layout().data().resolve("standby.signal"));
     Runnable fit = () -> later.lifecycle().start(beside(later, primary));
     assertThatThrownBy(fit::run).hasMessageContaining("It is re-cloned once the primary runs");
-    // A unit that is added meanwhile has the later series, and none of the data.
+    // A unit that is added meanwhile runs the newer major version, and has none of the data.
     primary.configure();
     primary.lifecycle().initialize(primary.instance());
     StandbyStart.createStandbySignal(primary.layout().data());
@@ -253,7 +254,10 @@ class PostgresUpgradeIT {
                 .until(() -> standby.value("SELECT sum(n) FROM titles").equals("3")));
   }
 
-  /** It has data of its own making: without any, its agent would wait for spec.restoreFrom. */
+  /**
+   * The unit must have initialized new data. Without any, its agent would wait for
+   * spec.restoreFrom.
+   */
   private static void hasGivenWay(PostgresUnit unit) {
     assertThat(unit.lifecycle().isInitialized(unit.instance())).isTrue();
     assertThat(unit.layout().dataMajor()).contains(PostgresEngine.majorVersion(unit.instance()));
@@ -322,7 +326,10 @@ class PostgresUpgradeIT {
     return units.getLast();
   }
 
-  /** The unit as a peer of another one; the units of a set have one port. */
+  /**
+   * Returns the instance with {@code other} as its peer, and with that peer's port, as in a real
+   * set.
+   */
   private static Instance beside(PostgresUnit unit, PostgresUnit other) {
     Instance own = unit.instance();
     return new Instance(
@@ -336,7 +343,7 @@ class PostgresUpgradeIT {
         List.of(new Peer("pg-9", 9, other.box().address())));
   }
 
-  /** Leaves an index in an order that its collation doesn't have, as another C library does. */
+  /** Leaves an index whose order doesn't match its collation, as a change of the C library does. */
   private static void missort(PostgresUnit unit) throws IOException {
     unit.sql(
         "CREATE COLLATION shifting (locale = 'C.UTF-8')",
