@@ -5,7 +5,7 @@ import io.upm.testkit.PackageContract;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
-/** That part of the contract which takes the plugin's zip. */
+/** Runs the contract tests that need the plugin's zip. */
 @Tag("quick")
 class KafkaPackageIT implements PackageContract {
   @Override

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class UninterruptedTest {
-  /** A file's channel that an interrupted thread uses is closed at once. */
+  /** A FileChannel is closed as soon as an interrupted thread uses it. */
   @Test
   void whatHasBegunIsDoneAndTheInterruptIsKept(@TempDir Path folder) throws IOException {
     Thread.currentThread().interrupt();

@@ -48,7 +48,7 @@ public record KafkaClients(
     return new KafkaConsumer<>(settings(), new StringDeserializer(), new StringDeserializer());
   }
 
-  /** All that a topic has now. */
+  /** Returns all records that the topic has now. */
   public List<String> read(String topic) {
     try (KafkaConsumer<String, String> consumer = consumer()) {
       List<TopicPartition> partitions =

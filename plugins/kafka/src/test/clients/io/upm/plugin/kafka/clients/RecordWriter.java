@@ -71,7 +71,7 @@ public final class RecordWriter implements AutoCloseable {
     acknowledged.add(value);
   }
 
-  /** Until each partition has acknowledged once more. */
+  /** Waits until each partition has acknowledged another write. */
   public void awaitWrites() {
     long since = System.nanoTime();
     await()
@@ -83,7 +83,7 @@ public final class RecordWriter implements AutoCloseable {
                 .allMatch(last -> last - since > 0));
   }
 
-  /** Each partition's longest time without an acknowledgement, since this was asked last. */
+  /** Returns each partition's longest time without an acknowledgement since the last call. */
   public List<Duration> takeGaps() {
     awaitWrites();
     return IntStream.range(0, partitions)
@@ -92,7 +92,9 @@ public final class RecordWriter implements AutoCloseable {
         .toList();
   }
 
-  /** Writes go on, none has failed, and all that were acknowledged are there once. */
+  /**
+   * Asserts that writes continue, that none failed, and that each acknowledged one is stored once.
+   */
   public int assertNothingLost() {
     awaitWrites();
     var expected = new HashSet<>(acknowledged);

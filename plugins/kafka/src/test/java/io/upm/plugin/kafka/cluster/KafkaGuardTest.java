@@ -23,7 +23,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Who can be spared, and who keeps a vote, in looks that real servers show only for moments. */
+/**
+ * Tests which nodes may be stopped and which stay voters, in states that are transient on real
+ * servers.
+ */
 class KafkaGuardTest {
   private static final Memory KNOWN =
       new Memory(
@@ -88,7 +91,7 @@ class KafkaGuardTest {
             wait -> assertThat(wait.predicate()).contains("orders-0 has a leader"));
   }
 
-  /** UPM has lowered the minimum of a topic with one replica, and has yet to restore it. */
+  /** UPM has lowered min.insync.replicas of a topic with one replica, and has yet to restore it. */
   private Decision decideWhileLowering(int leader) {
     List<Integer> inSync = leader < 0 ? List.of() : List.of(leader);
     var brokers =

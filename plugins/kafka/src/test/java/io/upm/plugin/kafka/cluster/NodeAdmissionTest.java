@@ -57,7 +57,7 @@ class NodeAdmissionTest {
     return ((Decision.WaitFor) decide(memory, notes)).predicate();
   }
 
-  /** Of three units; those without a note are silent. */
+  /** Decides for three units. The agents of those without a volume state don't answer. */
   private static Decision decide(Memory memory, KafkaVolumeState... notes) {
     List<Endpoint> units =
         IntStream.range(0, 3).mapToObj(at -> new Endpoint("kf-" + at, "host" + at, 9092)).toList();

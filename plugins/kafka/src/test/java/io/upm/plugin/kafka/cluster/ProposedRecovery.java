@@ -4,12 +4,12 @@ import io.upm.spi.topology.Decision;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Does to a spec what the command does that status prints for a recovery. */
+/** Changes a spec as the recovery command that status prints would. */
 public record ProposedRecovery(String name) {
   private static final Pattern PATCH =
       Pattern.compile("-p '\\{\"spec\":\\{\"acceptDataLoss\":\"([a-z0-9-]+)\"}}'$");
 
-  /** Empty if the decision asks for no consent. */
+  /** Returns the proposed recovery, or empty if the decision asks for no approval. */
   public static Optional<ProposedRecovery> of(Decision decision) {
     return decision instanceof Decision.WaitFor wait
         ? PATCH

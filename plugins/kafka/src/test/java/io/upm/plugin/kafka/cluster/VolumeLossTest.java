@@ -21,7 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What is decided for units with empty or foreign volumes. A unit that isn't named is silent. */
+/**
+ * Tests decisions for units with empty or foreign volumes. Units that a test omits don't answer.
+ */
 class VolumeLossTest {
   private final KafkaCluster manager = new KafkaCluster();
   private final Map<String, Health> agents = new HashMap<>();

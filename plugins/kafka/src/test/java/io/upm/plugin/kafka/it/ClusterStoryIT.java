@@ -30,7 +30,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The life of a combined cluster, while a producer writes to all partitions. */
+/** Tests the lifecycle of a cluster in combined mode, while a producer writes to all partitions. */
 @ParameterizedClass
 @MethodSource("images")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -45,7 +45,7 @@ class ClusterStoryIT {
   private Admin admin;
   private RecordWriter writer;
 
-  /** The newest runs on nodes. */
+  /** The newest version is covered by the tests on Kubernetes nodes. */
   static List<String> images() {
     return new LocalImages("kafka").oldestUnlessLong();
   }
@@ -100,7 +100,7 @@ class ClusterStoryIT {
     assertThat(bench.needed(bench.unit(2))).isEmpty();
   }
 
-  /** Kafka counts the copy that is being filled among those that a write needs. */
+  /** Kafka counts a replica that is still catching up among those that a write needs. */
   @Test
   @Order(3)
   void aTopicThatGetsMoreCopiesTakesWritesMeanwhileAndIsThrottled() throws Exception {
@@ -157,7 +157,7 @@ class ClusterStoryIT {
 
     bench.edit(new Rebalancing(true, Optional.of(proposal), 50, 1), List.of(), 3600);
     bench.settle();
-    // It shares its zone with the first, and each partition has a copy in each zone.
+    // The new broker shares its zone with the first, and each partition has a replica in each zone.
     assertThat(copies("orders"))
         .allMatch(ids -> ids.containsAll(List.of(1, 2)))
         .filteredOn(ids -> ids.contains(3))

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a reading of Kafka's source has found, on real servers. Each case takes a minute. */
+/** Tests edge cases found in Kafka's source code, on real servers. Each takes a minute. */
 @EnabledIfSystemProperty(named = "upm.long", matches = "true", disabledReason = "only with --long")
 class HardCasesIT {
   private static final Rebalancing USUAL = new Rebalancing(false, Optional.empty(), 50, 1);
@@ -97,7 +97,7 @@ class HardCasesIT {
     }
   }
 
-  /** Also for a new KafkaCluster, as the controllers know that there were brokers. */
+  /** This holds even for a new KafkaCluster, because the controllers remember the brokers. */
   private static void assertEmptiedBrokersWait(KafkaFixture brokers) {
     brokers.units.forEach(KafkaUnit::loseVolume);
     brokers.forget();

@@ -31,11 +31,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A UnitSet of real servers, with the runtime's loop. A unit runs while the spec names it. */
+/** A UnitSet of real servers, with the runtime's loop. A unit runs while the spec lists it. */
 final class KafkaFixture extends DecisionLoop<KafkaClusterSpec> implements AutoCloseable {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(300);
 
-  /** Units whose Pods are gone, and don't come back while they are in it. */
+  /** The units whose Pods are gone. A Pod stays down while its unit is in this set. */
   final Set<String> away = new HashSet<>();
 
   final List<KafkaUnit> units = new CopyOnWriteArrayList<>();
@@ -47,7 +47,7 @@ final class KafkaFixture extends DecisionLoop<KafkaClusterSpec> implements AutoC
   private final Consumer<KafkaUnit> prepare;
   private final List<Peer> others = new ArrayList<>();
 
-  /** With three containers, as nodes ask the first three for the leader. */
+  /** Creates three containers at once, because nodes ask the first three units for the leader. */
   KafkaFixture(String image, String name, String mode, Consumer<KafkaUnit> prepare) {
     super(new KafkaCluster(), SetView.of(name, mode, List.of()).build());
     this.image = image;
@@ -61,7 +61,7 @@ final class KafkaFixture extends DecisionLoop<KafkaClusterSpec> implements AutoC
     this(image, "kf", KafkaEngine.COMBINED, _ -> {});
   }
 
-  /** There is no DNS here, by which brokers would find them. */
+  /** Adds the controllers as peers, because there is no DNS here for brokers to find them. */
   void useControllers(KafkaFixture controllers) {
     controllers.units.forEach(unit -> others.add(unit.peer()));
     units.forEach(unit -> unit.settings.put(KafkaEngine.CONTROLLERS_SET, controllers.name));
@@ -94,7 +94,7 @@ final class KafkaFixture extends DecisionLoop<KafkaClusterSpec> implements AutoC
             .name());
   }
 
-  /** Units are in three zones, by turns. */
+  /** Returns a set whose units are assigned to three zones, round-robin. */
   SetView set(int count) {
     List<KafkaUnit> wanted = IntStream.range(0, count).mapToObj(this::unit).toList();
     return SetView.of(name, mode, wanted.stream().map(KafkaUnit::endpoint).toList())
@@ -112,7 +112,7 @@ final class KafkaFixture extends DecisionLoop<KafkaClusterSpec> implements AutoC
         last instanceof Decision.Nothing && lastReport().ready() && spec().leaving().isEmpty());
   }
 
-  /** As a user's edit of the KafkaCluster; the UnitSet has to be followed again after it. */
+  /** Edits the KafkaCluster as a user does. Call {@code follow} again afterwards. */
   void edit(KafkaClusterSpec.Rebalancing rebalance, List<String> unguarded, int holdSeconds) {
     KafkaClusterSpec was = spec();
     use(
@@ -140,7 +140,7 @@ final class KafkaFixture extends DecisionLoop<KafkaClusterSpec> implements AutoC
     return String.valueOf(report(unit.name()).details().get(NodeReport.NEEDED));
   }
 
-  /** As the runtime's roll-out does it. */
+  /** Restarts a unit as the runtime's rolling restart does. */
   void restart(KafkaUnit unit, Runnable meanwhile) {
     until(_ -> lastReport().ready() && needed(unit).isEmpty());
     unit.end("TERM");
@@ -172,7 +172,7 @@ final class KafkaFixture extends DecisionLoop<KafkaClusterSpec> implements AutoC
         nodes.add(new Node(at, true, Optional.empty()));
       }
     }
-    // The loop turns faster than the runtime's, and each look costs the servers logins.
+    // This loop runs faster than the runtime's, and each observation costs the servers logins.
     LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
     return new LiveNodes(
         nodes,

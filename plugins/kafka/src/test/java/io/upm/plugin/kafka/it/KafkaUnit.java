@@ -44,20 +44,20 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** A server in a container, and what its agent does for it. */
+/** A server in a container. This class stands in for its agent. */
 final class KafkaUnit implements AutoCloseable {
-  /** With all that a JAAS line, or SCRAM, may take amiss. */
+  /** This password has characters that need escaping in a JAAS line or in SCRAM. */
   static final String ADMIN_PASSWORD = "a\"b\\c ${java.home} ,=;ü";
 
   static final String NODE_PASSWORD = "node's $ecret\n";
 
-  /** A start costs half with these. */
+  /** These JVM options halve the cost of a start. */
   private static final List<String> CHEAP = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
   final Map<String, String> passwords =
       new ConcurrentHashMap<>(Map.of("admin", ADMIN_PASSWORD, "replication", NODE_PASSWORD));
 
-  /** The machine is busy with other tests. */
+  /** These values allow for a machine that is busy with other tests. */
   final Map<String, String> parameters =
       new HashMap<>(
           Map.of(
@@ -142,8 +142,8 @@ final class KafkaUnit implements AutoCloseable {
   }
 
   /**
-   * Starts the server unless it was, or waits for something. One that has ended by itself fails the
-   * test.
+   * Starts the server, unless it was already started or has to wait for something. The test fails
+   * if the server has exited by itself.
    */
   Health tend() {
     Instance instance = instance();
@@ -166,7 +166,7 @@ final class KafkaUnit implements AutoCloseable {
 
   private Health start(Instance instance) {
     ProcessSpec spec = lifecycle.start(instance);
-    // So that partitions are always read in several pages.
+    // This setting forces partitions to be read in several pages.
     FileWork.run(
         "append",
         () ->
@@ -179,7 +179,7 @@ final class KafkaUnit implements AutoCloseable {
     command.addAll(1, CHEAP);
     command.addAll(
         0, List.of("sh", "-c", "\"$@\" >>%s/log 2>&1 &".formatted(spec.directory()), "sh"));
-    // As this process' user, whose files it has to read as soon as they are written.
+    // Run as the test's user, because the server must read the test's files as soon as they exist.
     box.exec("0:0", command);
     await().untilAsserted(() -> assertThat(box.isRunning()).as(this::log).isTrue());
     started = true;
@@ -238,7 +238,7 @@ final class KafkaUnit implements AutoCloseable {
     FileWork.run("empty", () -> Directories.deleteAll(instance().layout().data(), ""));
   }
 
-  /** From its next start on it runs the jars of that one. */
+  /** Makes this unit run the other unit's Kafka jars from its next start on. */
   void takeProgramOf(KafkaUnit other) {
     Path home = box.root().resolve("kafka-" + LocalImages.version(other.image));
     if (Files.notExists(home)) {
@@ -256,8 +256,8 @@ final class KafkaUnit implements AutoCloseable {
   }
 
   /**
-   * Runs an action, with the server stopped if it needs that. The action's Secret has one key for
-   * each text.
+   * Runs an action, and stops the server first if the action needs that. In the action's Secret,
+   * every key exists and is its own value.
    */
   <P extends Record> ActionResult run(AgentAction<P> action, P parameters) {
     if (action.descriptor().engine() == ActionDescriptor.Engine.STOPPED) {
@@ -273,7 +273,7 @@ final class KafkaUnit implements AutoCloseable {
         });
   }
 
-  /** The end of it. */
+  /** Returns the end of the server's log. */
   String log() {
     List<String> lines =
         box.log()

@@ -73,7 +73,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the agent does beside one server of each series, seen with Kafka's own clients. */
+/** Tests the agent's work on one server of each release series, using Kafka's own clients. */
 @ParameterizedClass
 @MethodSource("images")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -91,7 +91,7 @@ class SingleNodeIT {
 
   @BeforeParameterizedClassInvocation(injectArguments = false)
   void start() throws Exception {
-    // All three names lead to itself, so that no other is looked up.
+    // All three peers have this unit's address, so that no other host is looked up.
     unit =
         new KafkaUnit(
             image,

@@ -30,11 +30,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * One seeded life of a set: users resize and restart it, servers die, volumes are lost. Then it has
- * to come to rest.
+ * One seeded history of a set: users scale and restart it, servers die, and volumes are lost.
+ * Afterwards the set must converge.
  */
 final class KafkaHistory {
-  /** A rule of the topology's that is left out, to show that the histories need it. */
+  /** A rule of the topology that is disabled, to show that the histories detect its absence. */
   enum Omission {
     NONE,
     WAIT_FOR_A_LEADER,
@@ -108,7 +108,7 @@ final class KafkaHistory {
     }
   }
 
-  /** Only one that Kafka can outlive. */
+  /** Loses a volume only if Kafka can survive that. */
   private void loseVolume(Server server) {
     boolean copied =
         kafka.logs.stream()
@@ -123,7 +123,7 @@ final class KafkaHistory {
     }
   }
 
-  /** As the runtime does it: when the report says that it can be spared. */
+  /** Restarts a server as the runtime does: only when the report says that it isn't needed. */
   private void restart(Server server) {
     KafkaClusterSpec present = spec.orElseThrow();
     boolean spared =

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class KafkaSimulationTest {
-  /** One takes a hundred times as long as another engine's. */
+  /** One history takes a hundred times as long as one of another engine. */
   private static final int HISTORIES = Integer.getInteger("upm.simulation.histories", 4000) / 100;
 
   @Test

@@ -32,7 +32,10 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Kafka 3.9 as far as the topology counts on it. It fails when an acknowledged record is lost. */
+/**
+ * Models Kafka 3.9 as far as the topology relies on it. Losing an acknowledged record fails the
+ * test.
+ */
 final class SimulatedKafka {
   final List<Server> servers = IntStream.range(0, 6).mapToObj(Server::new).toList();
   final List<Log> logs = new ArrayList<>();
@@ -40,7 +43,7 @@ final class SimulatedKafka {
   final Set<Integer> live = new TreeSet<>();
   final Set<Integer> registered = new TreeSet<>();
 
-  /** By topic and name, with a blank between. */
+  /** The topic settings. A key is the topic and the setting's name, separated by a space. */
   final Map<String, String> settings = new TreeMap<>();
 
   private int names;
@@ -73,7 +76,7 @@ final class SimulatedKafka {
     }
   }
 
-  /** A partition, and the brokers that have all that was acknowledged. */
+  /** A partition, and the brokers that have all of its acknowledged records. */
   static final class Log {
     final String topic;
     final int index;
@@ -125,7 +128,7 @@ final class SimulatedKafka {
     return log.leader >= 0 && log.inSync.size() >= Math.min(minimum(log), log.all().size());
   }
 
-  /** Some of what happens by itself. */
+  /** Runs a random part of Kafka's background work. */
   void tick(Random random) {
     if (hasQuorum()) {
       if (!servers.get(leader).runs || !servers.get(leader).votes()) {

@@ -24,8 +24,8 @@ import java.util.TreeSet;
 import java.util.function.LongConsumer;
 
 /**
- * A store that keeps keys and manifests, and the action that it is given to. That bytes come back
- * is tried with real programs, in the plugins.
+ * An in-memory object store of keys and manifests, which is also the action's context. The plugins
+ * test the data transfer itself with real programs.
  */
 final class MemoryBucket implements ObjectStore, ActionContext {
   final SortedSet<String> keys = new TreeSet<>();
@@ -34,7 +34,7 @@ final class MemoryBucket implements ObjectStore, ActionContext {
   final List<String> read = new ArrayList<>();
   boolean losesAnswers;
 
-  /** How many more objects it removes before it is out of reach. */
+  /** The number of objects that can still be deleted before the store becomes unreachable. */
   int removable = Integer.MAX_VALUE;
 
   private final Map<String, BackupManifest> manifests = new HashMap<>();

@@ -77,7 +77,7 @@ class PlaceTest {
         .location("https://{bucket}.s3.example.com", null, new Secret(secret));
   }
 
-  /** A context of which only the Secret counts. */
+  /** An action context that provides only the Secret. */
   private record Secret(Map<String, String> values) implements ActionContext {
     @Override
     public Optional<Password> secret(String key) {

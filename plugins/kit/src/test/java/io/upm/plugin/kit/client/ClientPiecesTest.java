@@ -26,7 +26,7 @@ class ClientPiecesTest {
 
   private final List<String> seen = new ArrayList<>();
 
-  /** Has no password of "none", and lets in everybody but "out". */
+  /** The user "none" has no password, and every user but "out" can log in. */
   private final class Kept extends KeptConnection<AutoCloseable, IOException> {
     Kept(String... users) {
       super(
@@ -63,7 +63,7 @@ class ClientPiecesTest {
       return new IOException(sentence);
     }
 
-    /** Fails with each of these, and then answers. */
+    /** Throws each of these failures in turn, and then answers. */
     String ask(Exception... failures) throws Exception {
       var left = new ArrayList<>(List.of(failures));
       return use(

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A leads. Capitals vote; "?" is away, "!" has lost its data. */
+/**
+ * In the notation, A is the leader and capitals are voters. "?" marks an unavailable member, and
+ * "!" one without data.
+ */
 class RosterTest {
   @Test
   void changesNothingForMemberThatIsOnlyUnavailable() {

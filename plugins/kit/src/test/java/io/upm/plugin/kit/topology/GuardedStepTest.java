@@ -27,7 +27,7 @@ class GuardedStepTest {
   private static final ServerIdentity<String> ID =
       new ServerIdentity<>("id", state -> state, "%s is another server");
 
-  /** Servers that answer, with their ids. */
+  /** The reachable servers, with their ids. */
   private final Map<String, String> ids = new HashMap<>(Map.of("a", "1", "b", "2", "c", "3"));
 
   private final List<String> done = new ArrayList<>();

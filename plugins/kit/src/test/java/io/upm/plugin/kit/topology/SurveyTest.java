@@ -23,7 +23,7 @@ class SurveyTest {
 
   private record Known(Listed member, String state) implements Respondent<Listed, String> {}
 
-  /** Of c, b, a, and "out", which doesn't belong. */
+  /** A survey of c, b, a, and of "out", which is not a member. */
   private static final class Ring extends Survey<Listed, String, Known> {
     Ring(Map<String, Reading<String>> readings) {
       super(

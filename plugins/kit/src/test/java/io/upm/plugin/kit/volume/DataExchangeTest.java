@@ -87,7 +87,7 @@ class DataExchangeTest {
     assertThat(root.toFile().list()).containsExactlyInAnyOrder("data", "log");
   }
 
-  /** Many companions make the time between the first rename and the last one long. */
+  /** Many companion files widen the window between the first rename and the last. */
   @Test
   void aCancelBetweenTwoRenamesIsTooLate() throws Exception {
     List<Path> companions = IntStream.range(0, 300).mapToObj(n -> root.resolve("c" + n)).toList();
@@ -111,7 +111,7 @@ class DataExchangeTest {
     assertThat(root.resolve(ASIDE + "/data/file")).hasContent("old");
   }
 
-  /** The clock is read last before the note is written. */
+  /** Reading the clock is the last step before the marker file is written. */
   @Test
   void whoIsInterruptedAtTheLastMomentFindsItDone() {
     replace(() -> {
@@ -123,7 +123,10 @@ class DataExchangeTest {
     assertReplaced();
   }
 
-  /** Each a state that a crash may leave, also of builds that had their own code for this. */
+  /**
+   * Each case is a state that a crash may leave, also in older versions with their own code for
+   * this.
+   */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
   void whatACrashInterruptedIsFinished(int moves) throws IOException {

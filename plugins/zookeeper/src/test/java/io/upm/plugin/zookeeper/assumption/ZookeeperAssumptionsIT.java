@@ -40,9 +40,7 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * What the plugin relies on, tried on two members of each series that speak TLS with each other.
- */
+/** Checks the plugin's assumptions on two members of each release series, with TLS between them. */
 @ParameterizedClass
 @MethodSource("images")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -81,7 +79,10 @@ class ZookeeperAssumptionsIT {
     bench.close();
   }
 
-  /** EnsembleDecide: every step is for one version. PrepRequestProcessor, case reconfig. */
+  /**
+   * EnsembleDecide ties each step to one configuration version. See PrepRequestProcessor, case
+   * reconfig.
+   */
   @Test
   void refusesAChangeOfMembersThatAreNoLongerThese() throws IOException {
     try (AdminSession session =
@@ -91,7 +92,9 @@ class ZookeeperAssumptionsIT {
     }
   }
 
-  /** EnsembleDecide.promote. Leader.isQuorumSynced counts followers only. */
+  /**
+   * EnsembleDecide.promote relies on this. ZooKeeper's Leader.isQuorumSynced counts only followers.
+   */
   @Test
   void givesNoVoteToAnObserverThatTheMajorityWouldNeed() throws IOException {
     Endpoint second = bench.unit(1).endpoint();
@@ -111,7 +114,7 @@ class ZookeeperAssumptionsIT {
     bench.settle();
   }
 
-  /** SaslLogins, AdminSession. ZooKeeperServer.processSasl. */
+  /** SaslLogins and AdminSession rely on this. See ZooKeeperServer.processSasl. */
   @Test
   void letsOnlyTheSecretsUsersInAndOnlyItsAdministratorChangeMembers() throws IOException {
     FourLetterWords server = bench.leader().letters();
@@ -130,7 +133,7 @@ class ZookeeperAssumptionsIT {
     }
   }
 
-  /** metrics.table. MonitorCommand. */
+  /** metrics.table relies on this. See ZooKeeper's MonitorCommand. */
   @Test
   void aLeaderHasEveryMetric() {
     ZookeeperUnit leader = bench.leader();
@@ -141,7 +144,7 @@ class ZookeeperAssumptionsIT {
         .containsAll(metrics.families());
   }
 
-  /** AdminCommand. NettyServerCnxn.checkFourLetterWord. */
+  /** AdminCommand relies on this. See NettyServerCnxn.checkFourLetterWord. */
   @Test
   void answersOnlyCommandsThatAreAllowed() {
     ZookeeperUnit unit = bench.unit(0);
@@ -154,7 +157,7 @@ class ZookeeperAssumptionsIT {
     }
   }
 
-  /** TlsSettings. The manual, "client.certReload". */
+  /** TlsSettings relies on this. Manual, "client.certReload". */
   @Test
   void showsARenewedCertificateWithoutARestart() throws Exception {
     ZookeeperUnit unit = bench.unit(0);
@@ -170,8 +173,9 @@ class ZookeeperAssumptionsIT {
   }
 
   /**
-   * SaslLogins. SaslQuorumServerCallbackHandler of 3.8 keeps the name of the login before, so it
-   * matters that the second has logged in at the first rightfully. It leaves the second stopped.
+   * SaslLogins relies on this. In 3.8, SaslQuorumServerCallbackHandler keeps the name of the
+   * previous login, so it matters that the second server has already authenticated to the first.
+   * The test leaves the second server stopped.
    */
   @Test
   @Order(LAST)
@@ -204,8 +208,8 @@ class ZookeeperAssumptionsIT {
   }
 
   /**
-   * ZookeeperLifecycle, db.autocreate; FastLeaderElection ignores a zxid of -1. It leaves no
-   * majority.
+   * ZookeeperLifecycle relies on this for db.autocreate: FastLeaderElection ignores a zxid of -1.
+   * The test leaves the ensemble without a quorum.
    */
   @Test
   @Order(LAST + 1)

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Which history counts, among three units. */
+/** Tests whose data an ensemble of three units is bootstrapped from. */
 class EnsembleBootstrapTest {
   private final ZookeeperEnsemble manager = new ZookeeperEnsemble();
   private final Map<String, ZookeeperVolumeState> volumes = new HashMap<>();

@@ -33,7 +33,7 @@ class ZookeeperConfigTest {
         parameters);
   }
 
-  /** Checks in the host's order. */
+  /** Runs the checks in the same order as the plugin host. */
   private static List<Problem> problems(ConfigInput input) {
     List<Problem> found =
         ZookeeperConfig.PARAMETERS.check(input.parameters(), ZookeeperConfig::insteadOf);

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
-/** A UnitSet of real servers, with the runtime's loop. A unit runs while the spec names it. */
+/** A UnitSet of real servers, with the runtime's loop. A unit runs while the spec lists it. */
 public final class EnsembleFixture extends DecisionLoop<EnsembleSpec> implements AutoCloseable {
   public static final Credential ADMIN =
       new Credential("admin", Password.of(ZookeeperUnit.ADMIN_PASSWORD));
@@ -71,7 +71,7 @@ public final class EnsembleFixture extends DecisionLoop<EnsembleSpec> implements
     settle();
   }
 
-  /** Units whose Pods are gone, and don't come back while they are in it. */
+  /** Returns the units whose Pods are gone. A Pod stays down while its unit is in this set. */
   public Set<String> unavailable() {
     return unavailable;
   }

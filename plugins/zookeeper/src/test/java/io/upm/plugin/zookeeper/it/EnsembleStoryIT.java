@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * One ensemble of real servers through its life, under writes. Each test finds three members, and
- * leaves three.
+ * Tests the lifecycle of one ensemble of real servers, under writes. Each test starts and ends with
+ * three members.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EnsembleStoryIT {
@@ -113,7 +113,7 @@ class EnsembleStoryIT {
     assertAllHave(3, writer.acknowledged(5));
   }
 
-  /** The writes are on two servers; one of these loses them while the other is away. */
+  /** The writes are on two servers. One of them loses its volume while the other is unavailable. */
   @Test
   void electsNobodyWithAMemberThatLostItsVolume() throws Exception {
     bench.unavailable().add("zk-2");
@@ -199,7 +199,7 @@ class EnsembleStoryIT {
               .max(Comparator.naturalOrder())
               .orElseThrow();
       byte[] bytes = Files.readAllBytes(log);
-      // Within the first transaction.
+      // This byte is in the first transaction.
       bytes[30]++;
       Files.write(log, bytes);
     }
@@ -211,7 +211,7 @@ class EnsembleStoryIT {
     unit.context().withStore(new FolderStore(unit.box()));
     var early = new ZnodeClient(unit);
     assertThat(early.lock("in-the-snapshot")).isTrue();
-    // More than one snapshot lies between.
+    // These writes span more than one snapshot.
     Set<String> before = writer.acknowledged(250);
     assertAllHave(3, before);
     var late = new ZnodeClient(unit);

@@ -55,7 +55,7 @@ class RequireTlsIT {
 
       for (ZookeeperUnit unit : List.of(ensemble.unit(0), ensemble.unit(1))) {
         assertThatThrownBy(() -> openPlaintext(unit)).isInstanceOf(ConnectException.class);
-        // This client has no report of an agent.
+        // This client has no agent report that tells it to use TLS.
         assertThat(unit.letters().read().orElseThrow().members().voters()).containsExactly(1, 2);
         assertThat(unit.letters().send("conf")).contains("clientPortListenBacklog=77");
       }

@@ -68,7 +68,7 @@ class SingleMemberIT {
               CreateMode.PERSISTENT_WITH_TTL,
               null,
               Duration.ofDays(10).toMillis());
-      // A snapshot follows.
+      // These writes trigger a snapshot.
       overwrite(client, "/ttl", 10, 250);
     }
     unit.parameters().put("extended_types_enabled", "false");
@@ -136,7 +136,7 @@ class SingleMemberIT {
     assertThat(client.create("before")).isTrue();
     unit.loseVolume();
     bench.settleWaiting("a leader");
-    // As the topology does for a new set, which it has no memory of.
+    // Bootstrap the member as the topology does for a new set, of which it has no record.
     String token = MemberDirectory.of(unit.instance()).state().orElseThrow().token();
     String alone = Membership.of(1, unit.endpoint().host(), unit.endpoint().port()).text(",");
     unit.run("join", new JoinEnsemble.Parameters(token, token, alone, "0"));
@@ -147,7 +147,7 @@ class SingleMemberIT {
     assertThat(unit.box().log()).doesNotContain("Refusing session");
   }
 
-  /** The command of the manual. */
+  /** Runs the command from the manual. */
   @Test
   @Order(LAST + 1)
   void letsNobodyDeleteWithoutALoginOnceTheRootIsClosed() throws Exception {

@@ -16,7 +16,7 @@ public final class ZnodeClient implements AutoCloseable {
         new ZooKeeper(unit.endpoint().host() + ":" + unit.endpoint().port(), 60_000, event -> {});
   }
 
-  /** Whether it was acknowledged. */
+  /** Creates a znode, and returns whether the write was acknowledged. */
   public boolean create(String name) {
     return create(name, 100);
   }
@@ -25,7 +25,7 @@ public final class ZnodeClient implements AutoCloseable {
     return create(name, bytes, CreateMode.PERSISTENT);
   }
 
-  /** A znode that goes with the session. */
+  /** Creates an ephemeral znode. */
   boolean lock(String name) {
     return create(name, 0, CreateMode.EPHEMERAL);
   }
@@ -49,7 +49,7 @@ public final class ZnodeClient implements AutoCloseable {
     return session.getState().isAlive();
   }
 
-  /** All that one server has at the top, once it has what its leader has. */
+  /** Returns the top-level znodes of one server, after it has synced with the leader. */
   public static List<String> names(ZookeeperUnit unit) throws Exception {
     try (var client = new ZnodeClient(unit)) {
       client.session.sync("/", (code, path, context) -> {}, null);

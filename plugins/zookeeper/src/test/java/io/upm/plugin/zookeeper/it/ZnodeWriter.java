@@ -10,7 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Makes one znode after the other, and knows which were acknowledged. */
+/** Creates one znode after another, and records which were acknowledged. */
 final class ZnodeWriter implements AutoCloseable {
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean ended = new AtomicBoolean();
@@ -40,7 +40,7 @@ final class ZnodeWriter implements AutoCloseable {
             });
   }
 
-  /** All so far, after some more have been. */
+  /** Waits for this many more acknowledged writes, and returns all so far. */
   Set<String> acknowledged(int more) {
     int before = acknowledged.size();
     await().atMost(Duration.ofMinutes(2)).until(() -> acknowledged.size() >= before + more);

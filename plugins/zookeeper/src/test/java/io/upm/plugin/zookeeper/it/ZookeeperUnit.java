@@ -38,12 +38,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A server in a container, and what its agent does for it. */
+/** A server in a container. This class stands in for its agent. */
 public final class ZookeeperUnit implements AutoCloseable {
-  /** With all that a JAAS file, or SASL, may take amiss. */
+  /** This password has characters that need escaping in a JAAS file or in SASL. */
   public static final String ADMIN_PASSWORD = "a\"b\\c ${java.home} //;ü\n";
 
-  /** A start costs half with these. */
+  /** These JVM options halve the cost of a start. */
   private static final List<String> CHEAP = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
   private final Map<String, String> passwords =
@@ -64,7 +64,7 @@ public final class ZookeeperUnit implements AutoCloseable {
   private record Agent(ProcessRunner processes, Accounts accounts, Clock clock)
       implements AgentContext {}
 
-  /** The volume's size is 0 for one that never fills. */
+  /** A {@code volumeMiB} of 0 gives a volume without a size limit. */
   ZookeeperUnit(String image, int ordinal, int memoryMiB, int volumeMiB) {
     box = new EngineBox(image, "java", memoryMiB, volumeMiB);
     Path data = box.root().resolve("DATA_MOUNT");
@@ -88,8 +88,8 @@ public final class ZookeeperUnit implements AutoCloseable {
   }
 
   /**
-   * Starts the server unless it was, or waits for something. One that has ended by itself fails the
-   * test.
+   * Starts the server, unless it was already started or has to wait for something. The test fails
+   * if the server has exited by itself.
    */
   public Health tend() {
     if (crashed) {
@@ -204,7 +204,7 @@ public final class ZookeeperUnit implements AutoCloseable {
     return context;
   }
 
-  /** The Secret. */
+  /** Returns the Secret's passwords. */
   public Map<String, String> passwords() {
     return passwords;
   }
@@ -213,7 +213,7 @@ public final class ZookeeperUnit implements AutoCloseable {
     return parameters;
   }
 
-  /** The end of it. */
+  /** Returns the end of the server's log. */
   public String log() {
     List<String> lines = box.log().lines().filter(line -> !line.startsWith("\t")).toList();
     return endpoint()

@@ -15,11 +15,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Mistakes that the simulation has to find. */
+/** Deliberate bugs that the simulation must detect. */
 enum EnsembleMutant {
   /**
-   * Who has lost its volume is started under its old id, with its vote, as a fixed list of servers
-   * has it.
+   * Starts a member that lost its volume as a voter with its old id, as a static server list does.
    */
   KEEPS_THE_VOTE_OF_AN_EMPTY_MEMBER {
     @Override
@@ -51,7 +50,7 @@ enum EnsembleMutant {
     }
   },
 
-  /** Units that are all empty are taken for a new set. */
+  /** Treats the set as new whenever all units are empty. */
   FOUNDS_WHENEVER_ALL_ARE_EMPTY {
     @Override
     Decision decide(EnsembleSpec spec, EnsembleObservation look, Memory memory) {
@@ -64,7 +63,7 @@ enum EnsembleMutant {
     }
   },
 
-  /** A restored unit starts while the others still have their history. */
+  /** Starts a restored unit while the others still have their old data. */
   FOUNDS_BESIDE_THE_OTHERS {
     @Override
     Decision decide(EnsembleSpec spec, EnsembleObservation look, Memory memory) {
@@ -77,7 +76,7 @@ enum EnsembleMutant {
     }
   },
 
-  /** The Pod of a unit that isn't wished any more goes while it has a vote. */
+  /** Deletes the Pod of a removed unit while it is still a voter. */
   LETS_A_VOTER_GO {
     @Override
     Decision decide(EnsembleSpec spec, EnsembleObservation look, Memory memory) {

@@ -16,11 +16,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Histories of an ensemble. {@code -Dupm.simulation.histories=100000} tries more of them, {@code
- * -Dupm.simulation.seed} others.
+ * Simulates an ensemble under faults. {@code -Dupm.simulation.histories=100000} runs more
+ * histories, and {@code -Dupm.simulation.seed} runs different ones.
  */
 class EnsembleSimulationTest {
-  /** Long enough for an ensemble to be there when most faults begin. */
+  /** This is long enough for the ensemble to form before most faults begin. */
   private static final Duration TROUBLED = Duration.ofMinutes(2);
 
   private static final long FIRST = Long.getLong("upm.simulation.seed", 1);

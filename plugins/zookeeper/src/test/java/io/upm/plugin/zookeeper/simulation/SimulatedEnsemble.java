@@ -33,7 +33,7 @@ final class SimulatedEnsemble
   private static final Duration TICK = Duration.ofMillis(400);
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-  /** The model comes along, as the UnitSet's reconciler reads what is remembered. */
+  /** An observation that includes the model, because the UnitSet's reconciler reads the memory. */
   record Seen(EnsembleObservation look, SimulatedEnsemble model) {}
 
   private final World world;
@@ -136,7 +136,7 @@ final class SimulatedEnsemble
     }
   }
 
-  /** A call that fails for a unit that is away waits for it, in truth. */
+  /** A real call to an unavailable unit waits for it, so the simulation retries. */
   @Override
   public void call(Decision.Call call) {
     Box box = box(call.node());

@@ -17,12 +17,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ZooKeeper's elections and commits, as far as changes of members bear on them. A commit reaches
- * all who follow at once, or nobody. Unlike the real one, a voter without data votes: the topology
- * alone has to keep that from happening.
+ * Models ZooKeeper's elections and commits, as far as membership changes affect them. A commit
+ * reaches all followers at once, or none. Unlike in ZooKeeper, a voter without data votes, so the
+ * topology alone must prevent that.
  */
 final class SimulatedQuorum {
-  /** For which a leader without a majority still says that it leads. */
+  /** How long a leader without a quorum still reports itself as the leader. */
   private static final Duration LINGERS = Duration.ofSeconds(10);
 
   /** A unit: its volume, and its process. */
@@ -104,7 +104,7 @@ final class SimulatedQuorum {
   }
 
   private void lookForLeader(Box box) {
-    // The one with the greater id connects, and logs in only at those that it lists.
+    // The server with the higher id connects, and authenticates only to servers that it lists.
     List<Box> met =
         boxes.stream()
             .filter(
@@ -178,7 +178,7 @@ final class SimulatedQuorum {
     }
   }
 
-  /** Whether it was done. */
+  /** Changes the membership, and returns whether that succeeded. */
   boolean reconfigure(Box leader, SortedMap<Integer, String> servers) {
     var next = new Membership(servers, leader.zxid + 1);
     if (!leader.leads() || !hasMajority(leader, leader.members) || !hasMajority(leader, next)) {
@@ -203,7 +203,7 @@ final class SimulatedQuorum {
         followers(leader).stream().filter(box -> !box.mode().equals("observer")).toList(), members);
   }
 
-  /** One that has missed a commit has to look for the leader anew. */
+  /** A follower that has missed a commit must look for the leader again. */
   private List<Box> followers(Box leader) {
     boxes.stream()
         .filter(box -> leader.equals(box.leader) && box.zxid < leader.zxid && meet(box, leader))
