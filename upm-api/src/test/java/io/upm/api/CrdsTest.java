@@ -41,8 +41,8 @@ class CrdsTest {
           .build();
 
   /**
-   * Kubernetes documents its own types. This maps each field of such a type to its path in
-   * {@code kubectl explain}.
+   * Kubernetes documents its own types. This maps each field of such a type to its path in {@code
+   * kubectl explain}.
    */
   private static final Map<String, String> FOREIGN =
       Map.of(

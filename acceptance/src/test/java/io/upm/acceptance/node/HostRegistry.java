@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Assumptions;
 
 /**
  * The OCI registry on this machine that {@code upm plugin try} also starts. The nodes and their
- * Pods can reach it. All tests share it, and it is removed with the nodes. Runtimes that
- * {@code ./upm up} installed pull plugins from it without TLS.
+ * Pods can reach it. All tests share it, and it is removed with the nodes. Runtimes that {@code
+ * ./upm up} installed pull plugins from it without TLS.
  */
 final class HostRegistry {
   private static final Path FOLDER = Path.of("..", "hack", "upm").toAbsolutePath().normalize();

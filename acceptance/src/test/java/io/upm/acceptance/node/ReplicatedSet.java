@@ -40,8 +40,8 @@ record ReplicatedSet(Cluster cluster, String name, Replicated engine) {
   }
 
   /**
-   * Requests a switchover by swapping {@code spec.source} with the unit's entry in
-   * {@code spec.replica}.
+   * Requests a switchover by swapping {@code spec.source} with the unit's entry in {@code
+   * spec.replica}.
    */
   void prefer(String unit) {
     cluster.edit(

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * A namespace on a real API server. The system property or environment variable
- * {@code UPM_KUBECONFIG} names the kubeconfig. Without it, the tests that need one are skipped.
+ * A namespace on a real API server. The system property or environment variable {@code
+ * UPM_KUBECONFIG} names the kubeconfig. Without it, the tests that need one are skipped.
  */
 public final class ApiServer implements AutoCloseable {
   private static boolean ensured;

@@ -16,8 +16,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Toy databases behind one local port. Each request names its database, and has the form
- * {@code user password node command}.
+ * Toy databases behind one local port. Each request names its database, and has the form {@code
+ * user password node command}.
  */
 final class ToyCluster implements AutoCloseable {
   private record Database(boolean writable, String following) {}

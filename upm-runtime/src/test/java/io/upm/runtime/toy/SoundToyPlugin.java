@@ -26,11 +26,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A valid toy plugin for tests of the plugin lifecycle. Files in its zip configure it:
- * {@code toy-majors} lists the major versions that it serves, {@code toy-parameters} their
- * parameters with defaults, as {@code name=1}, {@code toy-image} the source of their images, and
- * {@code toy-fails} the version for which it fails. It has a topology only if
- * {@code toy-topologies} exists.
+ * A valid toy plugin for tests of the plugin lifecycle. Files in its zip configure it: {@code
+ * toy-majors} lists the major versions that it serves, {@code toy-parameters} their parameters with
+ * defaults, as {@code name=1}, {@code toy-image} the source of their images, and {@code toy-fails}
+ * the version for which it fails. It has a topology only if {@code toy-topologies} exists.
  */
 public final class SoundToyPlugin implements EnginePlugin {
   private final ToyPlugin toy = new ToyPlugin();
