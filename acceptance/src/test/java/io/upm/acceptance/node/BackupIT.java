@@ -286,7 +286,7 @@ class BackupIT {
             assertThat(database.read("SELECT HEX(b) FROM single_before.t ORDER BY n"))
                 .containsExactly("00FF", "27"));
     assertThat(database.read("SELECT COUNT(*) FROM single.t")).containsExactly("0");
-    assertThat(cluster.exec(UNIT, "mysql", "ls", "-a", "/run/upm"))
+    assertThat(cluster.listDirectory(UNIT, "mysql", "/run/upm"))
         .as("the file that the client logged in with")
         .doesNotContain(".cnf");
   }
@@ -329,7 +329,7 @@ class BackupIT {
     assertThat(Cluster.at(damaged, "status", "phase")).isEqualTo("Failed");
     assertThat(Cluster.at(damaged, "status", "message")).asString().contains("damaged");
     assertThat(DatabaseClient.ofUnit(cluster, UNIT).read("SHOW DATABASES")).contains("untouched");
-    assertThat(cluster.exec(UNIT, "mysql", "ls", "-a", "/DATA_MOUNT"))
+    assertThat(cluster.listDirectory(UNIT, "mysql", "/DATA_MOUNT"))
         .as("nothing is left of the attempt")
         .doesNotContain(".restore-");
   }

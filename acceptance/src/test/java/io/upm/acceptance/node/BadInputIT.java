@@ -99,7 +99,8 @@ class BadInputIT {
     try {
       cluster.applyOnce(manifest);
     } catch (KubernetesClientException e) {
-      return String.valueOf(e.getMessage());
+      // The exception's own message has the request's URL, which would match some of the words.
+      return e.getStatus().getMessage();
     }
     var sentence = new ArrayList<String>();
     cluster.await(
@@ -135,16 +136,16 @@ class BadInputIT {
         new Mistake("not a version", "version: \"8.0.33\"", "version: latest", "version", "latest"),
         new Mistake("empty version", "version: \"8.0.33\"", "version: \"\"", "version"),
         new Mistake("unquoted version", "version: \"8.0.33\"", "version: 8.4", "version", "quotes"),
-        new Mistake("units 0", "units: 3", "units: 0", "units", "1"),
-        new Mistake("units -1", "units: 3", "units: -1", "units", "1"),
-        new Mistake("units as text", "units: 3", "units: three", "units"),
-        new Mistake("units missing", "  units: 3\n", "", "units"),
-        new Mistake("units absurd", "units: 3", "units: 100000", "units"),
+        new Mistake("units 0", "units: 3", "units: 0", "spec.units", "1"),
+        new Mistake("units -1", "units: 3", "units: -1", "spec.units", "1"),
+        new Mistake("units as text", "units: 3", "units: three", "spec.units"),
+        new Mistake("units missing", "  units: 3\n", "", "spec.units"),
+        new Mistake("units absurd", "units: 3", "units: 100000", "spec.units"),
         new Mistake(
             "one unit for a replicated mode",
             "units: 3",
             "units: 1",
-            "units",
+            "spec.units",
             "rpl_semi_sync",
             "2"),
         new Mistake("size 10GB", "size: 2Gi", "size: 10GB", "size", "10GB"),
@@ -311,7 +312,7 @@ class BadInputIT {
                 "edited",
                 "version",
                 "8.0.33",
-                "units",
+                "spec.units",
                 "1",
                 "mode",
                 "rpl_async")

@@ -158,11 +158,15 @@ class ChangesIT {
     assertThat(source()).as("who took over before it went").isNotEqualTo(source);
     assertThat(pods())
         .allSatisfy(pod -> {
-          assertThat(pod.getSpec().getContainers().getFirst().getImage()).contains("8.0.");
           assertThat(pod.getSpec().getContainers().getFirst().getEnv())
               .extracting(variable -> variable.getName())
               .contains("NEW");
         });
+    // The tests' cluster has one image for both versions, so only the Units show the change.
+    assertThat(cluster.list("Unit"))
+        .hasSameSizeAs(before.keySet())
+        .allSatisfy(
+            unit -> assertThat(unit.getMetadata().getAnnotations()).containsValue("8.0.41"));
   }
 
   @Test

@@ -272,6 +272,15 @@ final class Cluster implements AutoCloseable {
     return output.toString(StandardCharsets.UTF_8);
   }
 
+  /** Returns the names in a container's directory, and fails if it can't be listed. */
+  String listDirectory(String pod, String container, String directory) {
+    String names = exec(pod, container, "ls", "-a", directory);
+    if (names.lines().noneMatch(".."::equals)) {
+      throw new AssertionError("%s in %s can't be listed: %s".formatted(directory, pod, names));
+    }
+    return names;
+  }
+
   /** Sends SIGKILL to every process of that name in the container. */
   void kill(String pod, String container, String process) {
     signal("KILL", pod, container, process);

@@ -73,7 +73,7 @@ abstract class FirstWrite {
       readInTerminal(cluster, upm.startInTerminal("connect " + connect));
 
       String pod = arguments[0] + "-0";
-      assertThat(cluster.exec(pod, engine, "ls", "/run/upm")).doesNotContain("connect-");
+      assertThat(cluster.listDirectory(pod, engine, "/run/upm")).doesNotContain("connect-");
       afterFirstWrite(cluster, upm);
     }
   }

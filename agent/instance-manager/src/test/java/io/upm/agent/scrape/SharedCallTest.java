@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -44,22 +45,26 @@ class SharedCallTest {
     try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<Integer> first = executor.submit(call::get);
       begun.await();
-      var asked = new AtomicInteger();
+      var callers = new CopyOnWriteArrayList<Thread>();
       var others =
           Stream.generate(() ->
                   executor.submit(() -> {
-                    asked.incrementAndGet();
+                    callers.add(Thread.currentThread());
                     return call.get();
                   }))
               .limit(50)
               .toList();
-      Awaitility.await().until(() -> asked.get() == 50);
+      Awaitility.await()
+          .until(() ->
+              callers.stream()
+                      .filter(caller -> caller.getState() == Thread.State.TIMED_WAITING)
+                      .count()
+                  == 50);
       goOn.countDown();
 
       assertThat(first.get()).isEqualTo(1);
       for (Future<Integer> other : others) {
-        // A caller that arrived just too late has made its own call.
-        assertThat(other.get()).isBetween(1, 50);
+        assertThat(other.get()).isEqualTo(1);
       }
     }
   }

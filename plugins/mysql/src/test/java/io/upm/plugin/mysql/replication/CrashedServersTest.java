@@ -52,8 +52,8 @@ class CrashedServersTest extends DecideScene {
 
   @Test
   void restartedReplicasFirstFetchTheRestOfTheBinaryLog() {
-    model.server("b").restart(true);
-    model.server("c").restart(true);
+    model.server("b").restart();
+    model.server("c").restart();
     model.server("a").has(gtids("a", 1, 12));
     crash("a");
 
@@ -166,7 +166,7 @@ class CrashedServersTest extends DecideScene {
 
   private void crash(String... names) {
     for (String name : names) {
-      model.server(name).restart(true);
+      model.server(name).restart();
       model.server(name).unsafeCrash =
           Optional.of(new UnsafeCrash(UnsafeCrash.Cause.RELAXED_FLUSH, name + crashes++));
     }
@@ -182,7 +182,7 @@ class CrashedServersTest extends DecideScene {
 
   private void finish(Call clone) {
     MysqlModel.Server server = model.server(clone.node());
-    server.restart(true);
+    server.restart();
     server.reachable = true;
     server.source = null;
     server.uuid = MysqlModel.uuid("clone of " + clone.node());

@@ -227,7 +227,7 @@ class DecideReplicasTest extends DecideScene {
   @Test
   void aReplicaOnANewVolumeServesNoReadsUntilItHasHadEverything() {
     MysqlModel.Server b = running("rpl_semi_sync").server("b");
-    b.has(GtidSet.EMPTY).restart(true);
+    b.has(GtidSet.EMPTY).restart();
     b.source = null;
     b.uuid = MysqlModel.uuid("new");
     b.deaf = true;
@@ -257,7 +257,7 @@ class DecideReplicasTest extends DecideScene {
   @Test
   void theOnlyCopiesAreNeverToBeRebuiltFromAnEmptySource() {
     running("rpl_async");
-    model.server("a").has(GtidSet.EMPTY).restart(false);
+    model.server("a").has(GtidSet.EMPTY).restart();
     model.server("a").uuid = MysqlModel.uuid("new a");
 
     assertThat(model.settle(ROUNDS))
@@ -270,7 +270,7 @@ class DecideReplicasTest extends DecideScene {
   void anEmptyServerIsMadeWritableInPlaceOfAllDataOnlyIfTheUserSaysSo() {
     running("rpl_async");
     for (MysqlModel.Server server : model.servers.values()) {
-      server.has(GtidSet.EMPTY).restart(false);
+      server.has(GtidSet.EMPTY).restart();
       server.source = null;
       server.uuid = MysqlModel.uuid("new " + server.name);
     }

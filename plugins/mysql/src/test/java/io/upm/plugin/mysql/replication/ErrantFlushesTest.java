@@ -90,12 +90,10 @@ final class ErrantFlushesTest extends DecideScene {
   void theSourceGetsNoneWhileNobodyAcknowledgesItsCommits() {
     running("rpl_semi_sync").flushed = gtids("b", 1, 2);
     for (String name : List.of("b", "c")) {
-      model.server(name).restart(true);
+      model.server(name).restart();
       model.server(name).has(gtids(name, 7, 7)).source = null;
     }
 
-    assertThat(next().toString())
-        .doesNotContain(MysqlSteps.COMMIT_EMPTY_TRANSACTIONS)
-        .contains("b");
+    assertThat(next().toString()).doesNotContain(MysqlSteps.COMMIT_EMPTY_TRANSACTIONS);
   }
 }

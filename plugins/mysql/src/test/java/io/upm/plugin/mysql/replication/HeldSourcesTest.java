@@ -146,7 +146,7 @@ class HeldSourcesTest extends DecideScene {
     setGracePeriod(0);
     settles();
     model.server("a").reachable = true;
-    model.server("a").restart(true);
+    model.server("a").restart();
     settles();
     lose("a");
 

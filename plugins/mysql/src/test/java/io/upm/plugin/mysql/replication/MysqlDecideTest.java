@@ -113,7 +113,7 @@ class MysqlDecideTest extends DecideScene {
 
   @Test
   void reopensTheSourceAfterARestart() {
-    running("rpl_semi_sync").server("a").restart(true);
+    running("rpl_semi_sync").server("a").restart();
 
     decides(MysqlSteps.MAKE_WRITABLE, "a");
     model.apply(model.decide());
@@ -122,7 +122,7 @@ class MysqlDecideTest extends DecideScene {
 
   @Test
   void makesTheSourceWritableAgainThoughAReplicaIsUnreachable() {
-    running("rpl_semi_sync").server("a").restart(true);
+    running("rpl_semi_sync").server("a").restart();
     model.server("b").reachable = false;
 
     model.settle(ROUNDS);
@@ -132,7 +132,7 @@ class MysqlDecideTest extends DecideScene {
 
   @Test
   void keepsARestartedSourceReadOnlyWhenAReplicaHasMore() {
-    running("rpl_semi_sync").server("a").restart(true);
+    running("rpl_semi_sync").server("a").restart();
     model.server("a").has(gtids("a", 1, 8));
 
     waitsFor("a has every transaction; it still lacks these from b");
@@ -140,7 +140,7 @@ class MysqlDecideTest extends DecideScene {
 
   @Test
   void keepsARestartedSourceReadOnlyWhenAReplicaHasReceivedMore() {
-    running("rpl_semi_sync").server("a").restart(true);
+    running("rpl_semi_sync").server("a").restart();
     model.server("b").retrieved = gtids("a", 9, 10);
 
     waitsFor(
@@ -149,7 +149,7 @@ class MysqlDecideTest extends DecideScene {
 
   @Test
   void leavesAWritableServerWithMoreDataToTheUserWhileTheSourceIsReadOnly() {
-    running("rpl_semi_sync").server("a").restart(true);
+    running("rpl_semi_sync").server("a").restart();
     model.server("b").writable().has(gtids("a", 1, 12));
 
     waitsFor(
@@ -158,7 +158,7 @@ class MysqlDecideTest extends DecideScene {
 
   @Test
   void leavesOnlyOneOfTwoSuchServersWritable() {
-    running("rpl_semi_sync").server("a").restart(true);
+    running("rpl_semi_sync").server("a").restart();
     model.server("b").writable().has(gtids("a", 1, 12));
     model.server("c").writable().has(gtids("a", 1, 11));
 
@@ -167,7 +167,7 @@ class MysqlDecideTest extends DecideScene {
 
   @Test
   void keepsAnEmptySourceInThePlaceOfTheOldOneReadOnly() {
-    running("rpl_async").server("a").restart(true);
+    running("rpl_async").server("a").restart();
     model.server("a").uuid = MysqlModel.uuid("new");
     model.server("a").has(io.upm.plugin.mysql.client.GtidSet.EMPTY);
     waitsFor("a has the data that it had as the source");
@@ -182,7 +182,7 @@ class MysqlDecideTest extends DecideScene {
 
   @Test
   void doesNotAdviseRebuildingAReplicaFromAnEmptySourceThatRanFlush() {
-    running("rpl_async").server("a").restart(true);
+    running("rpl_async").server("a").restart();
     model.server("a").uuid = MysqlModel.uuid("new");
     model.server("a").has(gtids("new", 1, 1));
 
@@ -191,7 +191,7 @@ class MysqlDecideTest extends DecideScene {
 
   @Test
   void offersToRebuildAReplicaFromASourceThatWasRestoredFromAnOlderBackup() {
-    running("rpl_async").server("a").restart(true);
+    running("rpl_async").server("a").restart();
     model.server("a").uuid = MysqlModel.uuid("restored");
     model.server("a").has(gtids("a", 1, 5));
 
@@ -204,7 +204,7 @@ class MysqlDecideTest extends DecideScene {
 
   @Test
   void acceptsASourceThatCameBackWithAllData() {
-    running("rpl_semi_sync").server("a").restart(true);
+    running("rpl_semi_sync").server("a").restart();
     model.server("a").uuid = MysqlModel.uuid("restored");
 
     assertThat(model.settle(ROUNDS)).isInstanceOf(Nothing.class);
@@ -226,7 +226,7 @@ class MysqlDecideTest extends DecideScene {
     model = new MysqlModel(preferring("b", cluster.spec));
     model.servers.putAll(cluster.servers);
     model.memory = cluster.memory;
-    model.server("a").restart(true);
+    model.server("a").restart();
     model.server("b").writable().source = null;
 
     assertThat(model.settle(ROUNDS)).isInstanceOf(Nothing.class);

@@ -129,7 +129,7 @@ class MysqlFailoverTest extends DecideScene {
     lose("a");
     settles();
     model.server("a").reachable = true;
-    model.server("a").restart(true);
+    model.server("a").restart();
 
     assertThat(settled()).isInstanceOf(Nothing.class);
     assertThat(model.spec.source().name()).isEqualTo("a");
@@ -218,7 +218,7 @@ class MysqlFailoverTest extends DecideScene {
     model.server("a").needed = 2;
     settles();
     assertThat(model.memory.facts()).containsEntry(SemiSyncQuorum.REQUIRED_ACKS, "2");
-    model.server("a").restart(true);
+    model.server("a").restart();
     model.server("a").needed = 1;
     while (model.server("a").superReadOnly) {
       model.apply(model.decide());
@@ -264,7 +264,7 @@ class MysqlFailoverTest extends DecideScene {
 
   @Test
   void aRestartedReplicaIsNotInSync() {
-    model.server("c").restart(true);
+    model.server("c").restart();
     lose("a");
     waitsFor("c may have commits that no other server has");
   }
@@ -278,7 +278,7 @@ class MysqlFailoverTest extends DecideScene {
 
     model.server("a").reachable = true;
     model.server("a").gone = false;
-    model.server("a").restart(true);
+    model.server("a").restart();
     settles();
     assertThat(model.memory.source()).contains("a");
     assertThat(model.open()).extracting(server -> server.name).containsExactly("a");
@@ -337,7 +337,7 @@ class MysqlFailoverTest extends DecideScene {
     decides(MysqlSteps.KILL, "a");
     model.apply(next());
     model.server("a").held = 0;
-    model.server("b").restart(true);
+    model.server("b").restart();
     Decision last = settled();
     assertThat(model.open()).extracting(server -> server.name).containsExactly("b");
     assertThat(last)
@@ -373,7 +373,7 @@ class MysqlFailoverTest extends DecideScene {
     lose("c");
     model.server("a").reachable = true;
     model.server("c").reachable = true;
-    model.server("a").restart(true);
+    model.server("a").restart();
     settles();
     model.replicate();
     assertThat(MysqlReport.report(model.situation()).ready()).isTrue();
@@ -395,7 +395,7 @@ class MysqlFailoverTest extends DecideScene {
     lose("a");
     settles();
     model.server("a").has(gtids("a", 1, 14)).reachable = true;
-    model.server("a").restart(true);
+    model.server("a").restart();
     model.server("b").has(model.server("b").executed.plus(gtids("b", 1, 3)));
     assertThat(settled()).isInstanceOf(Decision.Call.class);
 
@@ -418,7 +418,7 @@ class MysqlFailoverTest extends DecideScene {
   @Test
   void aSourceThatComesBackWithoutItsDataIsReplaced() {
     model.server("a").uuid = MysqlModel.uuid("another");
-    model.server("a").has(GtidSet.EMPTY).restart(true);
+    model.server("a").has(GtidSet.EMPTY).restart();
     settles();
     assertThat(model.memory.source()).contains("b");
     assertThat(model.open()).extracting(server -> server.name).containsExactly("b");

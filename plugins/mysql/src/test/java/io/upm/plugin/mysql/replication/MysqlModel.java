@@ -217,7 +217,7 @@ final class MysqlModel {
       }
       case MysqlSteps.COMMIT_EMPTY_TRANSACTIONS ->
           server.has(server.executed.plus(GtidSet.parse(step.argument(MysqlSteps.GTIDS))));
-      case MysqlSteps.KILL -> server.restart(true);
+      case MysqlSteps.KILL -> server.restart();
       case MysqlSteps.RESET_REPLICA -> server.source = null;
       case MysqlSteps.SEMI_SYNC_SOURCE ->
           server.waits = Boolean.parseBoolean(step.argument(MysqlSteps.ENABLED));
@@ -346,7 +346,7 @@ final class MysqlModel {
     }
 
     /** Resets the server to its rendered configuration, as a restart does. */
-    void restart(boolean semiSync) {
+    void restart() {
       flags(true, true);
       running = false;
       waits = false;

@@ -60,7 +60,7 @@ class MysqlReportTest {
 
   @Test
   void writesGoNowhereWhenTheSourceTakesNone() {
-    model.server("a").restart(true);
+    model.server("a").restart();
 
     assertThat(report("a").route()).isEmpty();
     assertThat(report("a").role()).isEqualTo("Source");

@@ -74,9 +74,9 @@ class LogScanTest {
       cut[(at * 37 + end) % cut.length] = junk.get(at).byteValue();
     }
     try {
-      assertThat(read(cut)).hasSizeLessThanOrEqualTo(whole.length);
+      assertThat(read(cut)).hasSizeLessThanOrEqualTo(3);
     } catch (IOException e) {
-      assertThat(e).isNotNull();
+      assertThat(e.getMessage()).isNotBlank();
     }
   }
 

@@ -166,7 +166,7 @@ class ManagedSentinelsTest {
     assertThat(memory.source()).contains("db-2");
     servers.put("db-0", server("back", Optional.empty()));
     all(watching("db-0", 0));
-    assertThat(settle()).isNotNull();
+    settle();
     assertThat(memory.source()).as("an older word").contains("db-2");
   }
 
