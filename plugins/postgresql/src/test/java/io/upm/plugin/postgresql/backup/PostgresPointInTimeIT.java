@@ -313,10 +313,13 @@ class PostgresPointInTimeIT {
   void dumpBecomesANewDatabaseWholeOrNotAtAll(String image) throws Exception {
     try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit unit = bench.unit().start();
+      // conda-forge builds PostgreSQL 15 and 16 without ICU.
+      boolean icu = !unit.value("SELECT 1 FROM pg_collation WHERE collprovider = 'i'").isEmpty();
       unit.sql(
           "CREATE ROLE \"the-shop\"",
           "CREATE ROLE reader",
-          "CREATE DATABASE \"a=b \"\"c\"\"\" OWNER \"the-shop\" TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'sv'");
+          "CREATE DATABASE \"a=b \"\"c\"\"\" OWNER \"the-shop\" TEMPLATE template0 "
+              + (icu ? "LOCALE_PROVIDER icu ICU_LOCALE 'de'" : "LOCALE 'en_US.UTF-8'"));
       try (PostgresSession session = unit.session("a=b \"c\"")) {
         session.run(
             "CREATE TABLE public.t AS SELECT unnest('{z,ä,a}'::text[]) w; GRANT SELECT ON public.t TO reader");
@@ -343,7 +346,8 @@ class PostgresPointInTimeIT {
       assertThat(restore.apply("as it was?").message()).isNotBlank();
       try (PostgresSession session = unit.session("as it was?")) {
         assertThat(session.value("SELECT string_agg(w, '' ORDER BY w) FROM public.t"))
-            .isEqualTo("azä");
+            .as("the original's collation, where the default would sort ä last")
+            .isEqualTo("aäz");
       }
       assertThat(
               unit.value(
