@@ -312,7 +312,7 @@ class BadInputIT {
                 "edited",
                 "version",
                 "8.0.33",
-                "spec.units",
+                "units",
                 "1",
                 "mode",
                 "rpl_async")
