@@ -313,8 +313,7 @@ class PostgresPointInTimeIT {
   void dumpBecomesANewDatabaseWholeOrNotAtAll(String image) throws Exception {
     try (var bench = new ObjectStoreFixture(image, directory)) {
       PostgresUnit unit = bench.unit().start();
-      // conda-forge builds PostgreSQL 15 and 16 without ICU.
-      boolean icu = !unit.value("SELECT 1 FROM pg_collation WHERE collprovider = 'i'").isEmpty();
+      boolean icu = unit.hasIcu();
       unit.sql(
           "CREATE ROLE \"the-shop\"",
           "CREATE ROLE reader",

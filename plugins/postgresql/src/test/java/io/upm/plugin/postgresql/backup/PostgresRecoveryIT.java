@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -207,10 +208,15 @@ class PostgresRecoveryIT {
 
   /** Waits until the query returns true, and keeps probing as the agent does. */
   private static void awaitTrue(PostgresUnit unit, String query) {
-    await()
-        .atMost(PostgresUnit.PATIENCE)
-        .pollInterval(Duration.ofMillis(500))
-        .until(() -> unit.probe().ready() && unit.value(query).equals("t"));
+    try {
+      await()
+          .atMost(PostgresUnit.PATIENCE)
+          .pollInterval(Duration.ofMillis(500))
+          .until(() -> unit.probe().ready() && unit.value(query).equals("t"));
+    } catch (ConditionTimeoutException e) {
+      throw new ConditionTimeoutException(
+          query + " never returned true. The log of " + unit.log(), e);
+    }
   }
 
   /** Waits until the metric has this value, and returns the advice. */

@@ -264,6 +264,11 @@ public final class PostgresUnit implements AutoCloseable {
         PostgresLogin.administrator(instance, agent.accounts()).withDatabase(database), PATIENCE);
   }
 
+  /** conda-forge builds PostgreSQL 15 and 16 without ICU. */
+  public boolean hasIcu() {
+    return !value("SELECT 1 FROM pg_collation WHERE collname = 'und-x-icu'").isEmpty();
+  }
+
   /** Runs statements in the database postgres, each by itself; tables are in the schema public. */
   public void sql(String... statements) {
     try (PostgresSession session = session(PostgresLogin.MAINTENANCE)) {

@@ -292,7 +292,7 @@ class PostgresProvisionIT {
 
   @Test
   void aDatabaseKeepsTheLocaleThatItWasMadeWith() {
-    boolean icu = !unit.value("SELECT 1 FROM pg_collation WHERE collprovider = 'i'").isEmpty();
+    boolean icu = unit.hasIcu();
     String provider = icu ? "icu" : "libc";
     String locale = icu ? "en-US" : "en_US.UTF-8";
     var english =
