@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,21 +38,16 @@ public final class SummarizerWatch implements AutoCloseable {
   /** The summarizer waits ten seconds after each error. A single error is not reported. */
   private static final int FAILURES_TO_REPORT = 2;
 
-  private static final String TIMELINE_IF_FAILING =
-      """
-      SELECT timeline_id FROM pg_control_checkpoint() WHERE EXISTS (SELECT FROM pg_stat_activity
-        WHERE backend_type = 'walsummarizer' AND wait_event = 'WalSummarizerError')
-      """;
-
   private static final String ADVICE =
       "the WAL summarizer keeps failing, so no WAL is removed and the volume is"
-          + " filling up. The server's log has the error. Re-clone this unit, after a"
+          + " filling up. The server's log may have the error. Re-clone this unit, after a"
           + " switchover if it is the primary, or take a physical-backup and restore it";
 
   private final AgentContext agent;
   private @Nullable Thread checkThread;
   private Instant nextCheck = Instant.MIN;
   private volatile int failures;
+  private volatile Optional<SummarizerState> previous = Optional.empty();
 
   public SummarizerWatch(AgentContext agent) {
     this.agent = agent;
@@ -77,13 +73,15 @@ public final class SummarizerWatch implements AutoCloseable {
 
   private void check(Instance instance) {
     try (var session = PostgresSession.openLocal(instance, agent.accounts(), QUERY_TIMEOUT)) {
-      String timeline = session.value(TIMELINE_IF_FAILING);
+      Optional<SummarizerState> state = SummarizerState.read(session);
       // After a backend crashes, the summarizer restarts without the agent's preparation.
       renamePartialSegments(instance);
+      boolean failing = state.filter(now -> now.isFailing(previous)).isPresent();
       int before = failures;
-      failures = timeline.isEmpty() ? 0 : before + 1;
-      if (!timeline.isEmpty()) {
-        deleteSegmentsFromBeforeRestore(ReadyWal.of(instance), Long.parseLong(timeline));
+      failures = failing ? before + 1 : 0;
+      previous = state;
+      if (state.isPresent() && (failing || state.get().isOnOldTimeline())) {
+        deleteSegmentsFromBeforeRestore(ReadyWal.of(instance), state.get().checkpointTimeline());
       }
     } catch (SQLException | IOException | PluginException e) {
       LOG.debug("the WAL summarizer was not checked: {}", e.getMessage());
