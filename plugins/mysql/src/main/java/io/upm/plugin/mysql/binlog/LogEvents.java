@@ -46,20 +46,33 @@ public final class LogEvents {
    * @throws EOFException if the file ends within an event
    */
   public Optional<LogEvent> next() throws IOException {
-    in.skipNBytes(unreadBytes);
-    unreadBytes = 0;
+    skipBody();
     byte[] header = in.readNBytes(HEADER);
     if (header.length == 0) {
       return Optional.empty();
     }
     int size = header.length < HEADER ? 0 : littleEndian(header).getInt(SIZE_AT);
     if (size < HEADER) {
-      throw new EOFException("it ends within an event");
+      throw truncated();
     }
     var event = new LogEvent(header[TYPE_AT] & 0xff, offset, size - HEADER);
     offset += size;
     unreadBytes = event.size();
     return Optional.of(event);
+  }
+
+  private void skipBody() throws IOException {
+    try {
+      in.skipNBytes(unreadBytes);
+    } catch (EOFException _) {
+      // The stream's own exception has no message.
+      throw truncated();
+    }
+    unreadBytes = 0;
+  }
+
+  private static EOFException truncated() {
+    return new EOFException("it ends within an event");
   }
 
   /**
@@ -71,7 +84,7 @@ public final class LogEvents {
     int length = Math.min(maxBytes, unreadBytes);
     byte[] body = in.readNBytes(length);
     if (body.length < length) {
-      throw new EOFException("it ends within an event");
+      throw truncated();
     }
     unreadBytes -= length;
     return body;
@@ -84,7 +97,7 @@ public final class LogEvents {
    */
   public static Gtid parseGtid(byte[] body) throws IOException {
     if (body.length < NAME_BYTES) {
-      throw new EOFException("it ends within an event");
+      throw truncated();
     }
     ByteBuffer uuid = ByteBuffer.wrap(body);
     return new Gtid(
