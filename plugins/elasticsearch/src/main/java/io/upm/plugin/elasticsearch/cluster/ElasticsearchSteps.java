@@ -20,7 +20,7 @@ final class ElasticsearchSteps {
   static final String EXCLUDE_ABSENT_VOTERS = "exclude-absent-from-voting";
 
   /** Clears the voting exclusions, and adds those of the step's nodes again. */
-  static final String RESET_VOTING_EXCLUSIONS = "reset-voting-exclusions";
+  static final String CLEAR_VOTING_EXCLUSIONS = "clear-voting-exclusions";
 
   private static final String VOTING_EXCLUSIONS_PATH = "/_cluster/voting_config_exclusions?";
   private static final String LIMIT_SETTING = "cluster.max_voting_config_exclusions";
@@ -52,7 +52,7 @@ final class ElasticsearchSteps {
               new ClusterSettings(api).update(Map.of(spec.exclusionSetting(), nodes));
           case EXCLUDE_VOTERS -> excludeVoters(api, "node_names", nodes);
           case EXCLUDE_ABSENT_VOTERS -> excludeVoters(api, "node_ids", nodes);
-          case RESET_VOTING_EXCLUSIONS -> {
+          case CLEAR_VOTING_EXCLUSIONS -> {
             RestResponse cleared =
                 api.send("DELETE", VOTING_EXCLUSIONS_PATH + "wait_for_removal=false");
             cleared.requireSuccess();

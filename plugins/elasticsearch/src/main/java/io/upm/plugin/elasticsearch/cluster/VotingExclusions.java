@@ -26,7 +26,7 @@ record VotingExclusions(ElasticsearchSituation situation, ClusterState clusterSt
             .anyMatch(unit -> current().contains(unit) && !situation.spec().drain());
     return stayingUnitExcluded || (stillNeeded.isEmpty() && isObsolete())
         ? perform(
-            ElasticsearchSteps.RESET_VOTING_EXCLUSIONS,
+            ElasticsearchSteps.CLEAR_VOTING_EXCLUSIONS,
             stillNeeded,
             stillNeeded.isEmpty()
                 ? "The voting exclusions are not needed any more."
