@@ -66,6 +66,9 @@ class ElasticsearchVersionsIT {
                       : "bootstrap.password"),
           () -> declaredUserHasItsGrantsAndRotates(set, openSearch),
           () -> renewedCertificateIsLoaded(set));
+      if (!version.startsWith("7.")) {
+        securityIndexExpandsToAllNodes(set, openSearch ? ".opendistro_security" : ".security-7");
+      }
       administratorRotates(set, openSearch);
       fullDiskIsReportedAndHeals(set);
       if (!openSearch) {
@@ -237,6 +240,17 @@ class ElasticsearchVersionsIT {
     awaitRefused(set, first);
     cluster.delete("DatabaseUser", "shop");
     awaitRefused(set, second);
+  }
+
+  private static void securityIndexExpandsToAllNodes(ElasticsearchSet set, String index) {
+    set.awaitPassing(
+        "every node gets a copy of " + index,
+        () ->
+            assertThat(
+                    set.send("GET /_cluster/state/metadata/" + index)
+                        .findValue("auto_expand_replicas")
+                        .asText())
+                .isEqualTo("0-all"));
   }
 
   /** The runtime replaces a deleted Secret as it replaces one that is due for renewal. */

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Summarizes a response of the allocation explain API as a clause for a message. */
 public final class AllocationExplanation {
@@ -20,10 +21,20 @@ public final class AllocationExplanation {
 
   /** Explains one unassigned shard, a primary if there is one. */
   public static String ofUnassigned(RestApi api) {
+    return explainUnassigned(api, AllocationExplanation::describe);
+  }
+
+  /** Explains one unassigned shard, and says what the user can do if its data may be lost. */
+  public static String ofUnassignedWithAdvice(RestApi api) {
+    return explainUnassigned(
+        api, shard -> describe(shard) + LostShard.advice(shard).map(". "::concat).orElse(""));
+  }
+
+  private static String explainUnassigned(RestApi api, Function<JsonValue, String> toText) {
     // Without a body, the server picks any unassigned copy.
     Map<String, ?> primary = unassignedPrimary(api);
     RestResponse response = api.send(primary.isEmpty() ? "GET" : "POST", PATH, primary);
-    return response.succeeded() ? describe(response.requireSuccess()) : response.error();
+    return response.succeeded() ? toText.apply(response.requireSuccess()) : response.error();
   }
 
   private static Map<String, ?> unassignedPrimary(RestApi api) {

@@ -54,8 +54,7 @@ record ClusterStateReader(RestApi api, ElasticsearchClusterSpec spec) {
     }
     var names = new HashMap<String, String>();
     state.fields("nodes").forEach((id, node) -> names.put(id, node.text("name")));
-    UnaryOperator<String> nameOf = id -> names.getOrDefault(id, id);
-    List<ShardCopy> shards = parseShards(state, nameOf);
+    List<ShardCopy> shards = parseShards(state, nameOrId(names));
     JsonValue health = api.get("/_cluster/health?master_timeout=2s");
     Optional<String> runningOperation = runningOperation(state, health);
     return new ClusterState(
@@ -71,6 +70,11 @@ record ClusterStateReader(RestApi api, ElasticsearchClusterSpec spec) {
             ? Optional.of(AllocationExplanation.ofUnassigned(api))
             : Optional.empty(),
         health.number("relocating_shards") > 0 ? Optional.empty() : drainBlocker(shards, excluded));
+  }
+
+  /** A node that is not in the cluster is known only by its id. */
+  private static UnaryOperator<String> nameOrId(Map<String, String> namesById) {
+    return id -> namesById.getOrDefault(id, id);
   }
 
   private static List<ShardCopy> parseShards(JsonValue state, UnaryOperator<String> nameOf) {
@@ -97,7 +101,7 @@ record ClusterStateReader(RestApi api, ElasticsearchClusterSpec spec) {
   }
 
   private VotingState readVotingState(JsonValue state, Map<String, String> names) {
-    UnaryOperator<String> nameOf = id -> names.getOrDefault(id, id);
+    UnaryOperator<String> nameOf = nameOrId(names);
     JsonValue coordination = api.get(COORDINATION_PATH).at("metadata", "cluster_coordination");
     // The nodes API is asked, because OpenSearch's cluster state doesn't list node roles.
     Set<String> eligible =

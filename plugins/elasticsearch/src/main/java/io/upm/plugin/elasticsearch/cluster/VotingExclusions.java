@@ -22,8 +22,8 @@ record VotingExclusions(ElasticsearchSituation situation, ClusterState clusterSt
     Set<String> stillNeeded = needed();
     stillNeeded.retainAll(current());
     boolean stayingUnitExcluded =
-        situation.stayingUnits().stream()
-            .anyMatch(unit -> current().contains(unit) && !situation.spec().drain());
+        !situation.spec().drain()
+            && situation.stayingUnits().stream().anyMatch(current()::contains);
     return stayingUnitExcluded || (stillNeeded.isEmpty() && isObsolete())
         ? perform(
             ElasticsearchSteps.CLEAR_VOTING_EXCLUSIONS,

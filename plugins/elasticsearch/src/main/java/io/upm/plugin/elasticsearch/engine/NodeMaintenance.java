@@ -3,6 +3,7 @@ package io.upm.plugin.elasticsearch.engine;
 import io.upm.plugin.elasticsearch.Distribution;
 import io.upm.plugin.elasticsearch.account.AdminPassword;
 import io.upm.plugin.elasticsearch.account.FileRealm;
+import io.upm.plugin.elasticsearch.account.SecurityIndices;
 import io.upm.plugin.elasticsearch.client.ClusterHealth;
 import io.upm.plugin.elasticsearch.client.ClusterSettings;
 import io.upm.plugin.elasticsearch.client.LocalClusterState;
@@ -20,6 +21,7 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,9 +93,10 @@ final class NodeMaintenance implements AutoCloseable {
     try {
       if (context.clock().instant().isAfter(nextFileUpdate)) {
         installFiles(files);
-        if (notReadyReason(files).isEmpty()
-            && state.filter(LocalClusterState::hasMaster).isPresent()) {
-          new AdminPassword(context.accounts()).resetIfLoginFails(files.instance(), api);
+        if (notReadyReason(files).isEmpty()) {
+          state
+              .filter(LocalClusterState::hasMaster)
+              .ifPresent(joined -> maintainAccounts(files.instance(), api, joined));
         }
       }
       state
@@ -101,6 +104,14 @@ final class NodeMaintenance implements AutoCloseable {
           .ifPresent(joined -> syncWithCluster(files, api, joined));
     } catch (PluginException e) {
       notReadyReason = String.valueOf(e.getMessage());
+    }
+  }
+
+  private void maintainAccounts(Instance instance, RestApi api, LocalClusterState state) {
+    new AdminPassword(context.accounts()).resetIfLoginFails(instance, api);
+    if (state.master().equals(instance.identity().unit())
+        && SecurityIndices.areConfigurable(instance.version())) {
+      new SecurityIndices(api).replicateToAllNodes();
     }
   }
 

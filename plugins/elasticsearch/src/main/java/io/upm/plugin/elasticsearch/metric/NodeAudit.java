@@ -117,7 +117,8 @@ public record NodeAudit(RestApi api) {
         ? Optional.empty()
         : Optional.of(
             "Cluster health is %s, because %s"
-                .formatted(health.text("status"), AllocationExplanation.ofUnassigned(api)));
+                .formatted(
+                    health.text("status"), AllocationExplanation.ofUnassignedWithAdvice(api)));
   }
 
   JsonValue stats(String groups) {
