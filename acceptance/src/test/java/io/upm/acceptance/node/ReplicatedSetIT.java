@@ -258,7 +258,14 @@ class ReplicatedSetIT {
     String last = set.unitName(2);
     if (!set.source().equals(last)) {
       set.prefer(last);
-      cluster.await(last + " takes the writes", () -> set.source().equals(last));
+      cluster.await(last + " is the source", () -> set.source().equals(last));
+      // Status names the new source before the Service routes to it.
+      cluster.await(
+          "the Service routes to the new source",
+          () ->
+              set.readwrite()
+                  .tryRead("SELECT @@hostname WHERE NOT @@super_read_only")
+                  .contains(last));
       cluster.awaitReady(SET, 3);
     }
     try (var writer = NumberedWriter.start(set.readwrite())) {
