@@ -182,6 +182,9 @@ public final class ServerSettings {
     settings.put("plugins.security.authcz.admin_dn", List.of("CN=" + SetGroup.OPERATOR_NAME));
     settings.put("plugins.security.allow_default_init_securityindex", true);
     settings.put("plugins.security.restapi.roles_enabled", "all_access,security_rest_api_access");
+    // A rotation clears the login cache, but a login that is being checked at that moment still
+    // adds the old password to it. By default, that password would then work for an hour.
+    settings.put("plugins.security.cache.ttl_minutes", 1);
     return settings;
   }
 }
