@@ -10,9 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Scanner;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The adapter for {@code upm plugin try --scenarios}. When your engine gains a feature, describe it here in place of
@@ -37,8 +37,7 @@ class KeyValueScenariosIT extends ScenarioSuite {
   @Override
   public IdWriter openWriter(ScenarioSet set) {
     return id -> {
-      String previous = send(set, set.unit(0), "GET ids").replaceFirst("^(VALUE|NONE)", "");
-      if (!send(set, set.unit(0), "SET ids " + id + previous).equals("OK")) {
+      if (!send(set, set.unit(0), "SET ids " + id + " " + storedIds(set, set.unit(0))).equals("OK")) {
         throw new IOException("The engine refused the write.");
       }
     };
@@ -46,7 +45,16 @@ class KeyValueScenariosIT extends ScenarioSuite {
 
   @Override
   public Set<Long> read(ScenarioSet set, String unit) {
-    return Stream.of(send(set, unit, "GET ids").split(" ")).skip(1).map(Long::valueOf).collect(Collectors.toSet());
+    return new Scanner(storedIds(set, unit)).tokens().map(Long::valueOf).collect(Collectors.toSet());
+  }
+
+  /** A server that stops closes the connection without a reply, which must not be mistaken for an empty key. */
+  private static String storedIds(ScenarioSet set, String unit) {
+    String reply = send(set, unit, "GET ids");
+    if (!reply.equals("NONE") && !reply.startsWith("VALUE ")) {
+      throw new IllegalStateException("The engine did not return the ids. Its reply was: " + reply);
+    }
+    return reply.replaceFirst("^(VALUE |NONE)", "");
   }
 
   @Override
