@@ -255,7 +255,23 @@ final class Cluster implements AutoCloseable {
 
   /** Runs a command in a container like {@code kubectl exec}, and returns stdout and stderr. */
   String exec(String pod, String container, String... command) {
+    return run(pod, container, command).output();
+  }
+
+  /** Fails if the command fails, so that its error can't pass a check that something is absent. */
+  String execOrFail(String pod, String container, String... command) {
+    ExecResult result = run(pod, container, command);
+    if (result.exitCode() != 0) {
+      throw new AssertionError("%s failed in %s: %s".formatted(List.of(command), pod, result));
+    }
+    return result.output();
+  }
+
+  private record ExecResult(int exitCode, String output) {}
+
+  private ExecResult run(String pod, String container, String... command) {
     var output = new ByteArrayOutputStream();
+    int exitCode;
     try (var watch =
         client
             .pods()
@@ -265,20 +281,27 @@ final class Cluster implements AutoCloseable {
             .writingOutput(output)
             .writingError(output)
             .exec(command)) {
-      watch.exitCode().get(60, TimeUnit.SECONDS);
+      // There is no exit code if the container ends first.
+      exitCode = Objects.requireNonNullElse(watch.exitCode().get(60, TimeUnit.SECONDS), -1);
     } catch (Exception e) {
       throw new AssertionError("exec in " + pod, e);
     }
-    return output.toString(StandardCharsets.UTF_8);
+    return new ExecResult(exitCode, output.toString(StandardCharsets.UTF_8));
   }
 
   /** Returns the names in a container's directory, and fails if it can't be listed. */
   String listDirectory(String pod, String container, String directory) {
-    String names = exec(pod, container, "ls", "-a", directory);
-    if (names.lines().noneMatch(".."::equals)) {
-      throw new AssertionError("%s in %s can't be listed: %s".formatted(directory, pod, names));
+    return execOrFail(pod, container, "ls", "-a", directory);
+  }
+
+  /** Deletes the data PVCs of all these units, and then their Pods. */
+  void loseVolumes(String... units) {
+    for (String unit : units) {
+      client.persistentVolumeClaims().inNamespace(namespace).withName(unit + "-data").delete();
     }
-    return names;
+    for (String unit : units) {
+      client.pods().inNamespace(namespace).withName(unit).delete();
+    }
   }
 
   /** Sends SIGKILL to every process of that name in the container. */

@@ -197,7 +197,7 @@ class ElasticsearchAdviceIT {
           spec: {unitSet: search, secretRef: {name: shop, key: %s}, grants: [{database: ledger, privileges: [read]}]}
           """
               .formatted(key));
-      awaitLogin(set, key);
+      set.awaitLogin("shop", key);
     }
     cluster.await(
         "the overlap has begun",
@@ -211,15 +211,15 @@ class ElasticsearchAdviceIT {
     var tool = new Tool(cluster.namespace);
     tool.run("stop", "unit/search-1").expect(0);
     int calls = admissions(cluster);
-    loseVolume(cluster, "search-0");
+    cluster.loseVolumes("search-0");
     cluster.await("the empty volume is admitted", () -> admissions(cluster) > calls);
-    loseVolume(cluster, "search-1");
+    cluster.loseVolumes("search-1");
     cluster.edit("Unit", "search-1", spec -> spec.put("startup", true));
     set.awaitStatus("delete elasticsearchcluster search");
 
     cluster.delete(ElasticsearchSet.KIND, "search");
     set.awaitSettled(2);
-    awaitLogin(set, "second");
+    set.awaitLogin("shop", "second");
   }
 
   private static int admissions(Cluster cluster) {
@@ -227,21 +227,5 @@ class ElasticsearchAdviceIT {
         .filter(call -> "admit".equals(Cluster.at(call, "spec", "action")))
         .toList()
         .size();
-  }
-
-  private static void loseVolume(Cluster cluster, String unit) {
-    cluster
-        .client
-        .persistentVolumeClaims()
-        .inNamespace(cluster.namespace)
-        .withName(unit + "-data")
-        .delete();
-    cluster.client.pods().inNamespace(cluster.namespace).withName(unit).delete();
-  }
-
-  private static void awaitLogin(ElasticsearchSet set, String password) {
-    set.awaitPassing(
-        "the user can log in",
-        () -> set.login().as("shop", password).send("GET /_security/_authenticate"));
   }
 }

@@ -38,7 +38,7 @@ class ElasticsearchLostShardsIT {
       others.removeAll(lost);
       leaveStaleCopy(set, lost.getFirst(), others.getFirst());
 
-      loseVolumes(cluster, lost);
+      cluster.loseVolumes(lost.toArray(String[]::new));
       String recovery = awaitInStatus(set, RECOVERY_NAME, List.of());
       cluster.edit(ElasticsearchSet.KIND, set.name(), spec -> spec.put("acceptDataLoss", recovery));
       var followed = new ArrayList<String>();
@@ -57,7 +57,7 @@ class ElasticsearchLostShardsIT {
       set.awaitSettled(3);
       assertThat(set.send("GET /orders/_doc/replicated").path("found").asBoolean()).isTrue();
       cluster.annotate("DatabaseUser", "shop", Names.ANNOTATION_APPLY, "now");
-      awaitLogin(set);
+      set.awaitLogin("shop", "for-the-shop");
     }
   }
 
@@ -71,13 +71,7 @@ class ElasticsearchLostShardsIT {
             metadata: {name: shop}
             spec: {unitSet: search, secretRef: {name: shop, key: password}, grants: [{database: orders, privileges: [read]}]}
             """);
-    awaitLogin(set);
-  }
-
-  private static void awaitLogin(ElasticsearchSet set) {
-    set.awaitPassing(
-        "the declared user can log in",
-        () -> set.login().as("shop", "for-the-shop").send("GET /_security/_authenticate"));
+    set.awaitLogin("shop", "for-the-shop");
   }
 
   private static List<String> nodesWith(ElasticsearchSet set, String index) {
@@ -101,18 +95,6 @@ class ElasticsearchLostShardsIT {
         "POST /_cluster/reroute {'commands': [{'cancel': {'index': 'orders', 'shard': 0, 'node': '%s'}}]}"
             .formatted(replica));
     set.send("PUT /orders/_doc/unreplicated {}");
-  }
-
-  private static void loseVolumes(Cluster cluster, List<String> units) {
-    units.forEach(unit ->
-        cluster
-            .client
-            .persistentVolumeClaims()
-            .inNamespace(cluster.namespace)
-            .withName(unit + "-data")
-            .delete());
-    units.forEach(
-        unit -> cluster.client.pods().inNamespace(cluster.namespace).withName(unit).delete());
   }
 
   /** Waits for a match other than those that the test has already acted on, and returns it. */

@@ -161,6 +161,12 @@ record ElasticsearchSet(Cluster cluster, String name) {
         .untilAsserted(assertion::run);
   }
 
+  void awaitLogin(String user, String password) {
+    awaitPassing(
+        user + " can log in",
+        () -> login().as(user, password).send("GET /_security/_authenticate"));
+  }
+
   /** When each server of the cluster was started, by its name. */
   Map<String, Long> startTimes() {
     return send("GET /_nodes/jvm")

@@ -56,15 +56,7 @@ class LostNodeIT {
     cluster.awaitReady(SET, UNITS);
     source = unitAwayFromTheLeader();
     if (!source.equals(set.source())) {
-      set.prefer(source);
-      cluster.await("another source", () -> set.source().equals(source));
-      // Status names the new source before the Service routes to it.
-      cluster.await(
-          "the Service routes to the new source",
-          () ->
-              set.readwrite()
-                  .tryRead("SELECT @@hostname WHERE NOT @@super_read_only")
-                  .contains(source));
+      set.switchMysqlTo(source);
       cluster.awaitReady(SET, UNITS);
     }
     before = cluster.pod(source).orElseThrow();

@@ -184,9 +184,6 @@ class PgbouncerScenariosIT extends ProxyScenarios {
   }
 
   private String file(String pod, String name) {
-    String text = cluster.exec(pod, "pgbouncer", "cat", "/DATA_MOUNT/pgbouncer/" + name);
-    // The output includes errors, which would pass a check that something is absent.
-    assertThat(text).doesNotStartWith("cat: ");
-    return text;
+    return cluster.execOrFail(pod, "pgbouncer", "cat", "/DATA_MOUNT/pgbouncer/" + name);
   }
 }

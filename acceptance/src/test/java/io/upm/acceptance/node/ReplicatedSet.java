@@ -62,6 +62,15 @@ record ReplicatedSet(Cluster cluster, String name, Replicated engine) {
         });
   }
 
+  /** Switches over, and waits for the Service too, which follows status with a delay. */
+  void switchMysqlTo(String unit) {
+    prefer(unit);
+    cluster.await(unit + " is the source", () -> source().equals(unit));
+    cluster.await(
+        "the Service routes to " + unit,
+        () -> readwrite().tryRead("SELECT @@hostname WHERE NOT @@super_read_only").contains(unit));
+  }
+
   DatabaseClient readwrite() {
     return DatabaseClient.ofService(cluster, name + "-readwrite");
   }

@@ -257,15 +257,7 @@ class ReplicatedSetIT {
   void theUnitThatTakesTheWritesHandsOverBeforeItIsRemoved() throws SQLException {
     String last = set.unitName(2);
     if (!set.source().equals(last)) {
-      set.prefer(last);
-      cluster.await(last + " is the source", () -> set.source().equals(last));
-      // Status names the new source before the Service routes to it.
-      cluster.await(
-          "the Service routes to the new source",
-          () ->
-              set.readwrite()
-                  .tryRead("SELECT @@hostname WHERE NOT @@super_read_only")
-                  .contains(last));
+      set.switchMysqlTo(last);
       cluster.awaitReady(SET, 3);
     }
     try (var writer = NumberedWriter.start(set.readwrite())) {
