@@ -153,6 +153,9 @@ class LinkFaultsIT {
   void heartbeatsKeepAProxyFromEndingAnIdleLink() throws IOException {
     network.endIdleConnectionsAfter(QUICK.heartbeat().multipliedBy(3));
     connect(links.gateway());
+    // The link opens further connections while the hub still lists a replica that a test has
+    // killed.
+    eventually(() -> assertThat(store.status().message()).endsWith("as cluster east."));
     int connections = network.connections();
     int ended = network.endedAsIdle();
 
