@@ -4,6 +4,7 @@ import static io.upm.hub.OnRecordedHub.eventually;
 import static io.upm.hub.recorded.RecordedLinks.register;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -33,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -42,6 +44,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +67,9 @@ class LinkProcessIT {
   private static final String ANNOTATION = "link.upm.syntropycloud.io/";
   private static final String STORE_PASSWORD = "for-this-test";
   private static final Path JAVA_PROGRAMS = Path.of(System.getProperty("java.home"), "bin");
+
+  /** The hub closes every unauthenticated socket after 10 s, so a later end proves no limit. */
+  private static final Duration BEFORE_AUTHENTICATION_TIMEOUT = Duration.ofSeconds(8);
 
   private final Path folder;
   private final RecordedCluster cluster;
@@ -169,7 +175,7 @@ class LinkProcessIT {
     for (byte[] message : List.of(new byte[1], new byte[5], new byte[5000], new byte[1 << 17])) {
       var socket = new RawSocket();
       socket.send(message);
-      socket.closed.join();
+      socket.awaitClosed(BEFORE_AUTHENTICATION_TIMEOUT);
     }
     var idle = new ArrayList<RawSocket>();
     for (int count = 0; count < 129; count++) {
@@ -177,12 +183,12 @@ class LinkProcessIT {
       idle.getLast().nonce();
     }
 
-    idle.getFirst().closed.join();
-    assertThat(idle.getLast().closed).isNotDone();
+    idle.getFirst().awaitClosed(BEFORE_AUTHENTICATION_TIMEOUT);
+    assertThat(idle.getLast().isClosed()).isFalse();
     var store = new MemoryLinkStore().join(admin.origin(), register(admin, "east"));
     links.start(store);
     RecordedLinks.awaitState(store, LinkStatus.CONNECTED);
-    idle.forEach(socket -> socket.closed.join());
+    idle.forEach(socket -> socket.awaitClosed(Duration.ofSeconds(30)));
     assertThat(store.status().state()).isEqualTo(LinkStatus.CONNECTED);
   }
 
@@ -323,7 +329,7 @@ class LinkProcessIT {
   /** A client of the hub's socket that isn't a link. */
   private final class RawSocket implements WebSocket.Listener {
     final BlockingQueue<byte[]> messages = new LinkedBlockingQueue<>();
-    final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private final WebSocket socket =
         http.newWebSocketBuilder().buildAsync(socketAt(hub.port()), this).join();
 
@@ -333,6 +339,23 @@ class LinkProcessIT {
 
     void send(byte[] message) {
       var _ = socket.sendBinary(ByteBuffer.wrap(message), /* last= */ true);
+    }
+
+    /** Also sends a ping, because the JDK's client doesn't always report a dropped connection. */
+    boolean isClosed() {
+      return closed.isDone()
+          || socket
+              .sendPing(ByteBuffer.allocate(0))
+              .handle((_, failure) -> failure != null)
+              .orTimeout(10, TimeUnit.SECONDS)
+              .join();
+    }
+
+    void awaitClosed(Duration timeout) {
+      await("the hub closes the socket")
+          .atMost(timeout)
+          .pollDelay(Duration.ZERO)
+          .until(this::isClosed);
     }
 
     @Override
