@@ -3,6 +3,7 @@ package io.upm.acceptance.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +41,8 @@ class ElasticsearchUpgradeIT {
         masters.awaitStatus(
             "UnitSet hot of the same cluster must run version %s first".formatted(to));
         hot.set("version", to);
+        // Each restart has its own timeout, because one can take minutes on a busy machine.
+        hot.awaitPassing("a node is upgraded", () -> assertThat(versions(hot)).contains(to));
         hot.awaitSettled(2);
         if (from.startsWith("7.")) {
           archivedSettingGoesWithItsParameter(masters);
@@ -49,8 +52,7 @@ class ElasticsearchUpgradeIT {
         hot.awaitMoreWrites(writer);
         NumberedWriter.awaitRows(cluster, ledger, writer.stop());
       }
-      assertThat(hot.send("GET /_cat/nodes?h=version&format=json").findValuesAsText("version"))
-          .containsExactly(to, to, to);
+      assertThat(versions(hot)).containsExactly(to, to, to);
       Map<String, Long> started = hot.startTimes();
       assertThat(started.get("masters-0"))
           .isGreaterThan(started.get("hot-0"))
@@ -60,6 +62,10 @@ class ElasticsearchUpgradeIT {
         indexOfVersion7StopsTheUpgradeTo9UntilItIsReverted(hot, to);
       }
     }
+  }
+
+  private static List<String> versions(ElasticsearchSet set) {
+    return set.send("GET /_cat/nodes?h=version&format=json").findValuesAsText("version");
   }
 
   private static void archivedSettingGoesWithItsParameter(ElasticsearchSet set) {
