@@ -1,5 +1,6 @@
 package io.upm.acceptance.node;
 
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /** The first write to a new database of this engine. */
@@ -13,5 +14,11 @@ class ElasticsearchFirstWriteIT extends FirstWrite {
             "GET /notes/_doc/1",
             "GET /missing\nGET /",
             "> "));
+  }
+
+  /** The volume is a folder on a disk that may be above the watermarks. */
+  @Override
+  List<String> createOptions() {
+    return List.of("--parameter", "cluster.routing.allocation.disk.threshold_enabled=OFF");
   }
 }
