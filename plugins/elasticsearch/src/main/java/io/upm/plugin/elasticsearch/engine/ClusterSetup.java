@@ -14,10 +14,10 @@ import java.util.Optional;
 
 /**
  * Prepares a new cluster before it serves clients: it runs the pending restore, if there is one,
- * and sets up the administrator. The elected master's agent does that, and then sets a cluster
- * setting that the other agents wait for.
+ * applies the parameters, and sets up the administrator. The elected master's agent does that, and
+ * then sets a cluster setting that the other agents wait for.
  */
-record ClusterSetup(NodeFiles files, RestApi api, Accounts accounts) {
+record ClusterSetup(NodeFiles files, RestApi api, Accounts accounts, Runnable applyParameters) {
   /**
    * The value is the cluster's UUID and not a flag, because a restore also restores this setting
    * from the original cluster.
@@ -52,6 +52,9 @@ record ClusterSetup(NodeFiles files, RestApi api, Accounts accounts) {
     }
     Optional<String> waitReason = new PendingRestore(files).advance();
     if (waitReason.isEmpty()) {
+      // A restore replaces the cluster settings, so the parameters follow it. They precede the
+      // administrator, because the security index may need them, such as higher disk watermarks.
+      applyParameters.run();
       new AdminPassword(accounts).setUpCluster(files.instance(), api);
     }
     return waitReason;

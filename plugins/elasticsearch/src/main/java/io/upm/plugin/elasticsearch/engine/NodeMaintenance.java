@@ -122,7 +122,7 @@ final class NodeMaintenance implements AutoCloseable {
   }
 
   private void syncWithCluster(NodeFiles files, RestApi api, LocalClusterState state) {
-    var setup = new ClusterSetup(files, api, context.accounts());
+    var setup = new ClusterSetup(files, api, context.accounts(), () -> applyParameters(files));
     boolean serving = notReadyReason(files).isEmpty();
     runAndRecordAdvice("secureSettings", () -> keystore.refresh(files, api));
     if (setup.isDone()) {
