@@ -122,6 +122,11 @@ stays_unsafe() {
     says "due: 0, unsafe: 1" verdict redis/SentinelIT LONG=1
 }
 
+long_pass_counts() {
+  suites "read_catalogue; declare -A CHOSEN=([link]=1); LONG=1; plan_targets ignore-cache; remember_result link passed 5" &&
+    says "earlier: 5" verdict link LONG=0
+}
+
 fails_after_passing() { remembers kit passed 7 && remembers kit failed && says "due: 1" verdict kit; }
 
 after_newer_image() {
@@ -179,6 +184,7 @@ check "… unless --no-cache is given" says " spi " listed --all --no-cache
 check "the default tier doesn't use the cache" says " spi " listed
 check "a named suite doesn't use it either" says " spi " listed spi
 check "--long doesn't count what passed without it" says " spi " listed --long
+check "… but a pass with --long counts without it" long_pass_counts
 check "a test runs again when its input changes" reruns redis/ServerIT "echo >>$TREE/$REDIS_PLUGIN"
 check "… or Java" reruns host "echo 26 >$WORK/java/release"
 check "… or Kubernetes" reruns host KUBERNETES_VERSION=v2

@@ -92,6 +92,8 @@ plan_targets() {
   while read -r target fingerprint; do
     FINGERPRINT[$target]=$fingerprint
     passed=$RESULTS/$fingerprint.long-$LONG-foreign-$FOREIGN
+    # A pass with --long includes everything that runs without it.
+    [[ -s $passed ]] || passed=$RESULTS/$fingerprint.long-1-foreign-$FOREIGN
     if [[ -e $RESULTS/$fingerprint.unsafe ]]; then
       UNSAFE+=("$target")
       if [[ $1 == ignore-cache ]]; then DUE+=("$target"); fi
