@@ -60,6 +60,14 @@ class ElasticsearchAdviceIT {
     data.awaitStatus("restarts of this set wait for one");
     cluster.annotate("UnitSet", data.name(), Names.ANNOTATION_RESTART, "once");
     tool.run("start", masters.name()).expect(0);
+    // Three servers start in turn, and each can take minutes on a busy machine.
+    cluster.awaitReady(masters.name(), 1);
+    data.awaitPassing(
+        "a data node has restarted",
+        () -> {
+          Map<String, Long> now = data.startTimes();
+          assertThat(pods).anyMatch(pod -> now.getOrDefault(pod, 0L) > before.get(pod));
+        });
     data.awaitSettled(2);
 
     Map<String, Long> started = data.startTimes();
