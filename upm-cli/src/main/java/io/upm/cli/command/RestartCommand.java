@@ -1,7 +1,13 @@
 package io.upm.cli.command;
 
+import static java.net.HttpURLConnection.HTTP_CONFLICT;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+
+import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.cli.support.ChangeSignal;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -104,9 +110,29 @@ public final class RestartCommand implements Callable<Integer> {
     }
   }
 
-  /** The resource version ensures that only the observed Pod is deleted. */
+  /**
+   * Deletes only the observed Pod. The precondition is its UID and not its resource version, which
+   * changes with every status update.
+   */
   private static void delete(KubernetesClient client, Pod pod) {
-    client.resource(pod).lockResourceVersion().delete();
+    ObjectMeta metadata = pod.getMetadata();
+    var options =
+        new DeleteOptionsBuilder()
+            .withNewPreconditions()
+            .withUid(metadata.getUid())
+            .endPreconditions()
+            .build();
+    try {
+      client.raw(
+          "/api/v1/namespaces/%s/pods/%s".formatted(metadata.getNamespace(), metadata.getName()),
+          "DELETE",
+          options);
+    } catch (KubernetesClientException e) {
+      // A Pod that is gone or has been replaced needs no further restart.
+      if (e.getCode() != HTTP_CONFLICT && e.getCode() != HTTP_NOT_FOUND) {
+        throw e;
+      }
+    }
   }
 
   private int reportTimeout(Target target) {
