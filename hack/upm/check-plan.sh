@@ -105,8 +105,8 @@ new_class_tier() {
   return "$result"
 }
 
-# remembers TARGET RESULT…: as a run would.
-remembers() { suites "read_catalogue; declare -A CHOSEN=([$1]=1); plan_targets ignore-cache; remember_result $*"; }
+# remembers TARGET RESULT [VALUE [SETTING]]: as a run would.
+remembers() { suites "read_catalogue; declare -A CHOSEN=([$1]=1); ${4:-:}; plan_targets ignore-cache; remember_result ${*:1:3}"; }
 
 # verdict TARGET: prints what a continued run does with it.
 verdict() {
@@ -122,10 +122,7 @@ stays_unsafe() {
     says "due: 0, unsafe: 1" verdict redis/SentinelIT LONG=1
 }
 
-long_pass_counts() {
-  suites "read_catalogue; declare -A CHOSEN=([link]=1); LONG=1; plan_targets ignore-cache; remember_result link passed 5" &&
-    says "earlier: 5" verdict link LONG=0
-}
+long_pass_counts() { remembers link passed 5 LONG=1 && says "earlier: 5" verdict link LONG=0; }
 
 fails_after_passing() { remembers kit passed 7 && remembers kit failed && says "due: 1" verdict kit; }
 
