@@ -155,6 +155,29 @@ class ProvisionIT {
     applyDatabase("again");
   }
 
+  /** For example, a Kafka topic with three replicas fails until the third broker is up. */
+  @Test
+  void aFailureThatOutlastsACallsAttemptsIsRetriedSoon() {
+    scene.cluster().apply("starting", "spec/units=1");
+    scene.awaitReady("starting", 1);
+    make("Database", "topic", "starting", "name: topic");
+    GrpcCall first = awaitCall(Database.class, "topic", "");
+    for (int attempt = 1; attempt <= 4; attempt++) {
+      awaitOperation(first, attempt).fail("only two brokers are registered", true);
+    }
+    awaitReason(Database.class, "topic", "Failed");
+
+    String firstUid = first.getMetadata().getUid();
+    await()
+        .alias("a new call")
+        .atMost(SOON)
+        .until(() ->
+            calls(Database.class, "topic").stream()
+                .anyMatch(call -> !call.getMetadata().getUid().equals(firstUid)));
+
+    applyDatabase("topic");
+  }
+
   private void applyDatabase(String name) {
     awaitOperation(awaitCall(Database.class, name, "")).succeed("it is there", Map.of());
     awaitReason(Database.class, name, "Applied");
@@ -372,7 +395,11 @@ class ProvisionIT {
   }
 
   private SimulatedOperation awaitOperation(GrpcCall call) {
-    String id = call.getMetadata().getUid() + "-1";
+    return awaitOperation(call, 1);
+  }
+
+  private SimulatedOperation awaitOperation(GrpcCall call, int attempt) {
+    String id = call.getMetadata().getUid() + "-" + attempt;
     return await()
         .atMost(SOON)
         .until(() -> scene.runtime().agents().operation(id), Optional::isPresent)

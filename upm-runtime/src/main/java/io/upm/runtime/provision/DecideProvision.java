@@ -58,9 +58,6 @@ final class DecideProvision {
   /** Secrets are not watched, so they are polled. */
   static final Duration SECRET_POLL_INTERVAL = SecretKeys.LONG_TTL.plusSeconds(1);
 
-  /** The delay after a transient failure that persisted through all attempts of the call. */
-  static final Duration RETRY_DELAY = Duration.ofMinutes(5);
-
   /** The delay after a refusal, whose cause may have been fixed by then. */
   static final Duration REFUSED_RETRY_DELAY = Duration.ofHours(1);
 
@@ -302,7 +299,8 @@ final class DecideProvision {
               new EngineRecord(known.applied(), until, Optional.empty()))
           .recheckAfter(POLL_INTERVAL);
     }
-    Duration remaining = untilRetry(order, status);
+    // The user stays ready meanwhile, so an early retry would gain nothing.
+    Duration remaining = untilRetry(order, status, RetryBackoff.MAX_DELAY);
     return remaining.isPositive()
         ? polling.withStep(Step.NONE, order).recheckAfter(remaining)
         : polling.withStep(Step.RETRY_CALL, order).recheckAfter(POLL_INTERVAL);
@@ -354,7 +352,8 @@ final class DecideProvision {
 
   private ProvisionDecision failed(String reason, ProvisionCall order, GrpcCallStatus status) {
     ProvisionDecision decision = notReady(reason, Objects.requireNonNullElse(status.message(), ""));
-    Duration remaining = untilRetry(order, status);
+    Duration remaining =
+        untilRetry(order, status, RetryBackoff.delayAfter(completionTime(status), view));
     if (!remaining.isPositive()) {
       return decision.withStep(Step.RETRY_CALL, order).recheckAfter(POLL_INTERVAL);
     }
@@ -366,11 +365,11 @@ final class DecideProvision {
    * A call that ended before its last attempt was refused. The long delay applies only if the
    * plugin refused it, because an agent may not have received the plugin with this action yet.
    */
-  private Duration untilRetry(ProvisionCall order, GrpcCallStatus status) {
+  private Duration untilRetry(ProvisionCall order, GrpcCallStatus status, Duration transientDelay) {
     int attempt = status.attempt() == null ? 1 : status.attempt();
     boolean refused = !order.drops() && attempt <= ProvisionCall.RETRIES && status.plugin() != null;
     return Duration.between(
-        view.now(), completionTime(status).plus(refused ? REFUSED_RETRY_DELAY : RETRY_DELAY));
+        view.now(), completionTime(status).plus(refused ? REFUSED_RETRY_DELAY : transientDelay));
   }
 
   private Instant completionTime(GrpcCallStatus status) {

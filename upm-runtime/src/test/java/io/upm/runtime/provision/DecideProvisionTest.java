@@ -213,14 +213,14 @@ class DecideProvisionTest {
     GrpcCall failed = call(view(user), Phase.FAILED, 4, Map.of());
 
     assertThat(DecideProvision.decide(view(user, refused)).reason()).isEqualTo("Failed");
-    assertThat(at(user, DecideProvision.RETRY_DELAY, refused).step()).isEqualTo(Step.NONE);
+    assertThat(at(user, RetryBackoff.MAX_DELAY, refused).step()).isEqualTo(Step.NONE);
     assertThat(at(user, DecideProvision.REFUSED_RETRY_DELAY, refused).step())
         .isEqualTo(Step.RETRY_CALL);
-    assertThat(at(user, DecideProvision.RETRY_DELAY, failed).step()).isEqualTo(Step.RETRY_CALL);
+    assertThat(at(user, RetryBackoff.MAX_DELAY, failed).step()).isEqualTo(Step.RETRY_CALL);
 
     ProvisionView view = view(user, failed);
     user.setStatus(ProvisionReport.status(view, DecideProvision.decide(view)));
-    ProvisionDecision again = at(user, DecideProvision.RETRY_DELAY.plusSeconds(1));
+    ProvisionDecision again = at(user, RetryBackoff.MAX_DELAY.plusSeconds(1));
     assertThat(again.step()).isEqualTo(Step.CREATE_CALL);
     assertThat(again.message()).isEqualTo("it is said");
   }
@@ -259,7 +259,7 @@ class DecideProvisionTest {
     GrpcCall failed = call(view, Phase.FAILED, 1, Map.of());
     assertThat(DecideProvision.decide(view(user, failed)).finalizer())
         .isEqualTo(FinalizerChange.NONE);
-    assertThat(at(user, DecideProvision.RETRY_DELAY, failed).step()).isEqualTo(Step.RETRY_CALL);
+    assertThat(at(user, RetryBackoff.MAX_DELAY, failed).step()).isEqualTo(Step.RETRY_CALL);
   }
 
   @Test
