@@ -105,7 +105,7 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
     // The primary may have changed.
     topologies.onChange(
         (namespace, set) -> ofSet(namespace, set).forEach(trigger::requestReconcile));
-    // A restarted engine may have lost what was applied.
+    // A restarted engine may have lost what was applied, and a deleted one has.
     units.onEngineChange(unit ->
         UnitLabels.set(unit)
             .ifPresent(set ->

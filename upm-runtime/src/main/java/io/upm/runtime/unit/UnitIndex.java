@@ -63,7 +63,7 @@ public final class UnitIndex {
             engines.find(container.type(), UnitLabels.pluginVersion(unit), SetRef.of(unit)));
   }
 
-  /** Calls the listener when a Unit's status shows that its engine has started or stopped. */
+  /** Calls the listener when a Unit's engine has started or stopped, or the Unit is deleted. */
   public void onEngineChange(Consumer<Unit> listener) {
     listeners.add(listener);
   }

@@ -183,6 +183,7 @@ public final class UnitReconciler implements Reconciler<Unit> {
   private UpdateControl<Unit> reconcileOnce(Unit unit, Context<Unit> context) {
     if (context.isPrimaryResourceDeleted()) {
       actor.forget(unit);
+      index.notifyEngineChange(unit);
       trigger.retriggerIfRecreated(unit, context);
       return UpdateControl.noUpdate();
     }
