@@ -76,7 +76,7 @@ status:
   conditions:
   - {type: TopologyReady, status: "False", reason: SyncTopologyWaiting, message: "no server is writable", lastTransitionTime: "2026-03-01T11:58:00Z"}
   waitingFor:
-    predicate: "the source orders-0 is reachable again. Currently, failover is blocked because orders-2 may have commits that no other server has"
+    predicate: "the source orders-0 is reachable again. Currently, failover is blocked because orders-2 may have commits that no other replica has"
     unblock: "bring the source back, or bring back orders-2, or accept the loss of the commits that orders-1 lacks: upm promote --to orders-1 --accept-data-loss"
     since: "2026-03-01T11:58:00Z"
 ---

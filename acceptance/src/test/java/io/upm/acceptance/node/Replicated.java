@@ -15,7 +15,7 @@ enum Replicated {
       "mysql",
       "mysqld",
       "is still connected to it",
-      "may have commits that no other server has") {
+      "may have commits that no other replica has") {
     @Override
     String manifest(String name, int units) {
       return Manifests.secret(name + "-secret") + "---\n" + Manifests.replicated(name, units);

@@ -31,7 +31,7 @@ public record WriteQuorum(Set<String> confirmers, int needed) {
 
   /**
    * Returns the acknowledging servers that are not among these in-sync replicas, in their original
-   * order.
+   * order. They are either unreachable, or reachable but not in sync.
    */
   public Set<String> unheard(Collection<String> inSyncReplicas) {
     var missing = new LinkedHashSet<>(confirmers);
@@ -44,6 +44,7 @@ public record WriteQuorum(Set<String> confirmers, int needed) {
    * to acknowledge a new one. A replica that is not in {@link #confirmers} doesn't count.
    */
   public boolean isProvenBy(Collection<String> inSyncReplicas) {
+    // A write has k acks, so fewer than k missing servers can't have given all of them.
     return unheard(inSyncReplicas).size() < needed;
   }
 }

@@ -78,7 +78,8 @@ final class MysqlDecide {
 
   /**
    * The source may still be serving clients. Other servers are kept read-only until it is proven
-   * that one of them can take over.
+   * that one of them can take over. The server that the spec names as the source is exempt, because
+   * the user may have promoted it manually ({@link #adoptManualPromotion}).
    */
   private Decision onSourceUnreachable(Member source) {
     return Questions.<Decision>first(

@@ -243,7 +243,7 @@ final class MysqlFailover {
         ? Optional.empty()
         : Optional.of(
             awaitSource(
-                "%s may have commits that no other server has"
+                "%s may have commits that no other replica has"
                     .formatted(String.join(", ", missing)),
                 "bring back "
                     + String.join(" and ", missing)
@@ -259,6 +259,7 @@ final class MysqlFailover {
   }
 
   private Decision awaitSource(String reason, String alternative) {
+    // Status shows this text after "waiting until".
     return situation.waitFor(
         "the source %s is reachable again. Currently, failover is blocked because %s"
             .formatted(source.name(), reason),
@@ -356,7 +357,7 @@ final class MysqlFailover {
     Set<String> missing = lossAccepted() || isSourceBack() ? Set.of() : replicasMissingFromQuorum();
     if (!missing.isEmpty()) {
       String reason =
-          "%s may have commits that no other server has".formatted(String.join(", ", missing));
+          "%s may have commits that no other replica has".formatted(String.join(", ", missing));
       return situation.at().isBefore(intent.deadline())
           ? releaseHeldSourceOrElse(
               new Decision.WaitFor(

@@ -145,7 +145,7 @@ class MysqlFailoverTest extends DecideScene {
   void withoutAReplicaThatMayHoldMoreNobodyTakesOver() {
     lose("a");
     lose("c");
-    waitsFor("c may have commits that no other server has");
+    waitsFor("c may have commits that no other replica has");
   }
 
   @Test
@@ -183,7 +183,7 @@ class MysqlFailoverTest extends DecideScene {
 
     lose("a");
 
-    waitsFor("c may have commits that no other server has");
+    waitsFor("c may have commits that no other replica has");
   }
 
   /** During shutdown, a server refuses connections seconds before its receiver thread stops. */
@@ -195,7 +195,7 @@ class MysqlFailoverTest extends DecideScene {
     settled();
 
     lose("a");
-    waitsFor("c may have commits that no other server has");
+    waitsFor("c may have commits that no other replica has");
   }
 
   /** With a finite semi-sync timeout, a partitioned source keeps committing without replicas. */
@@ -226,7 +226,7 @@ class MysqlFailoverTest extends DecideScene {
 
     lose("a");
     lose("c");
-    waitsFor("c may have commits that no other server has");
+    waitsFor("c may have commits that no other replica has");
   }
 
   /**
@@ -266,7 +266,7 @@ class MysqlFailoverTest extends DecideScene {
   void aRestartedReplicaIsNotInSync() {
     model.server("c").restart();
     lose("a");
-    waitsFor("c may have commits that no other server has");
+    waitsFor("c may have commits that no other replica has");
   }
 
   @Test
@@ -412,7 +412,7 @@ class MysqlFailoverTest extends DecideScene {
 
     lose("a");
     lose("c");
-    waitsFor("c may have commits that no other server has");
+    waitsFor("c may have commits that no other replica has");
   }
 
   @Test
@@ -430,7 +430,7 @@ class MysqlFailoverTest extends DecideScene {
     lose("c");
     long epoch = model.memory.epoch();
     model.spec = promoting("b", epoch - 1);
-    waitsFor("c may have commits that no other server has");
+    waitsFor("c may have commits that no other replica has");
 
     model.spec = promoting("b", epoch);
     settled();

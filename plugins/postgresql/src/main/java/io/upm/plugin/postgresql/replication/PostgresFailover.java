@@ -214,12 +214,13 @@ record PostgresFailover(PostgresSituation situation) {
                   "%s is back, or enough standbys have lost their connection to it"
                       .formatted(situation.primaryName())));
     }
-    boolean noTargetToAwait =
+    // A requested target that is in sync must be detached before the candidates are compared.
+    boolean awaitingTarget =
         target
             .filter(server -> inSyncStandbys().contains(server) && !detached.contains(server))
-            .isEmpty();
+            .isPresent();
     Optional<ReachableServer> best = detached.stream().max(candidateOrder(intent));
-    if (noTargetToAwait
+    if (!awaitingTarget
         && haveAllCommits(detached, mayRelyOnQuorum)
         && best.filter(ReachableServer::belongs).isPresent()) {
       return recordNewPrimary(best.get(), intent, situation.memoryWithIdentityOf(best.get()));

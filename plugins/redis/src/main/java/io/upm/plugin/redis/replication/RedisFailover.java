@@ -80,7 +80,8 @@ public final class RedisFailover {
   /** The source has a new run id. Its old process has ended, so it needs no fencing. */
   public static Decision onSourceRestarted(RedisSituation situation, ReachableServer source) {
     if (source.state().isMaster()) {
-      // UPM did not start this process, so it is too late to keep it read-only.
+      // UPM starts every server read-only, so something else started this process. It may have
+      // accepted writes already, and the invariant doesn't cover such a restart.
       return situation.recordAsSource(
           source, "%s was restarted and is already writable".formatted(source.name()));
     }
