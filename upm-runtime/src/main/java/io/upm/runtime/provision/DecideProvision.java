@@ -381,9 +381,7 @@ final class DecideProvision {
    * retry has finished.
    */
   private ProvisionDecision inProgress(String message, Optional<AppliedStatus> same) {
-    Optional<Condition> last =
-        Optional.ofNullable(view.status())
-            .flatMap(one -> Conditions.find(one.conditions(), ProvisionReport.READY));
+    Optional<Condition> last = view.readyCondition();
     Optional<Condition> failure =
         last.filter(one -> FAILED.equals(one.getReason()))
             .filter(one ->

@@ -1,5 +1,7 @@
 package io.upm.runtime.provision;
 
+import io.fabric8.kubernetes.api.model.Condition;
+import io.upm.api.Conditions;
 import io.upm.api.GrpcCall;
 import io.upm.api.ProvisionStatus;
 import io.upm.api.ProvisionStatus.AppliedStatus;
@@ -115,6 +117,12 @@ record ProvisionView(
 
   @Nullable ProvisionStatus status() {
     return declared.status();
+  }
+
+  /** Returns the Ready condition that was last reported. */
+  Optional<Condition> readyCondition() {
+    return Optional.ofNullable(declared.status())
+        .flatMap(status -> Conditions.find(status.conditions(), ProvisionReport.READY));
   }
 
   /** Returns what was last applied to the engine. */

@@ -33,8 +33,7 @@ final class RetryBackoff {
   }
 
   private static Optional<Instant> notReadySince(ProvisionView view) {
-    return Optional.ofNullable(view.status())
-        .flatMap(status -> Conditions.find(status.conditions(), ProvisionReport.READY))
+    return view.readyCondition()
         .filter(ready -> !Conditions.TRUE.equals(ready.getStatus()))
         .map(Condition::getLastTransitionTime)
         .map(Instant::parse);

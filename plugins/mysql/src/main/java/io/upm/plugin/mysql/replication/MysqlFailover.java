@@ -243,12 +243,15 @@ final class MysqlFailover {
         ? Optional.empty()
         : Optional.of(
             awaitSource(
-                "%s may have commits that no other replica has"
-                    .formatted(String.join(", ", missing)),
+                describeMissing(missing),
                 "bring back "
                     + String.join(" and ", missing)
                     + ", or accept the loss of the commits that %1$s lacks: upm promote --to %1$s"
                     + " --accept-data-loss"));
+  }
+
+  private static String describeMissing(Set<String> missing) {
+    return "%s may have commits that no other replica has".formatted(String.join(", ", missing));
   }
 
   private Decision awaitSource(String reason) {
@@ -356,8 +359,7 @@ final class MysqlFailover {
     }
     Set<String> missing = lossAccepted() || isSourceBack() ? Set.of() : replicasMissingFromQuorum();
     if (!missing.isEmpty()) {
-      String reason =
-          "%s may have commits that no other replica has".formatted(String.join(", ", missing));
+      String reason = describeMissing(missing);
       return situation.at().isBefore(intent.deadline())
           ? releaseHeldSourceOrElse(
               new Decision.WaitFor(
