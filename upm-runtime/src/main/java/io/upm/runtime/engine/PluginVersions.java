@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 final class PluginVersions {
   private static final Logger LOG = LoggerFactory.getLogger(PluginVersions.class);
 
-  /** The version of every bundled plugin before UPM 0.2.0, whatever its build. */
-  private static final String UNVERSIONED = "0.1.0";
+  /** The versions of the plugins that previous releases of UPM bundled. */
+  private static final List<String> PREVIOUSLY_BUNDLED = List.of("0.1.0", "0.2.0");
 
   private final PluginHost host;
   private final ImageOverrides images;
@@ -58,11 +58,12 @@ final class PluginVersions {
   }
 
   /**
-   * Returns the version that serves a pin. A UnitSet that pins 0.1.0 has always followed the
-   * bundled plugin through UPM's upgrades, so it still does, unless a 0.1.0 is available.
+   * Returns the version that serves a pin. An upgrade of UPM replaces the bundled plugins, and must
+   * not leave a UnitSet without failover. So a pin on a previously bundled version follows the
+   * bundled plugin, unless that version is available.
    */
   String resolve(String pinned) {
-    if (!pinned.equals(UNVERSIONED) || versions().contains(pinned)) {
+    if (!PREVIOUSLY_BUNDLED.contains(pinned) || versions().contains(pinned)) {
       return pinned;
     }
     return archives.stream()
