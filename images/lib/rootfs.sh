@@ -1,5 +1,8 @@
 # shellcheck shell=bash
 
+# shellcheck source=/dev/null
+. "$IMAGES/../hack/debian.sh"
+
 # root_fs SUITE: prints the path of a tar of Debian's minimal system, made once.
 root_fs() {
   local suite=$1 target
@@ -16,7 +19,7 @@ make_root_fs() {
   apt_age_checks >"$work/apt.conf"
   # The tree is packed and deleted right away, so dpkg needn't wait for the disk.
   mmdebstrap --mode=root --variant=minbase "${hooks[@]}" --aptopt="$work/apt.conf" --dpkgopt=force-unsafe-io \
-    --skip=cleanup/apt/lists "$suite" "$work/root" "deb $(debian_mirror) $suite main" >"$work/log" 2>&1 || {
+    --keyring="$DEBIAN_KEYRING" --skip=cleanup/apt/lists "$suite" "$work/root" "deb $(debian_mirror) $suite main" >"$work/log" 2>&1 || {
     tail -n 20 "$work/log" >&2
     return 1
   }
@@ -36,19 +39,6 @@ keep_package_lists() {
   touch "$1/var/lib/apt/lists/.kept"
   tar -C "$1/var/lib/apt/lists" --exclude=./partial --exclude=./auxfiles --exclude=./lock -cf "$UPM_CACHE/apt/$2.$BASHPID" .
   mv "$UPM_CACHE/apt/$2.$BASHPID" "$UPM_CACHE/apt/$2.tar"
-}
-
-# The mirror that this machine's own apt uses.
-debian_mirror() {
-  local codename mirror=${UPM_DEBIAN_MIRROR:-}
-  if [[ -z $mirror ]]; then
-    codename=$(. /etc/os-release && echo "${VERSION_CODENAME:-}")
-    # shellcheck disable=SC2016 # apt's own placeholders
-    mirror=$(apt-get indextargets --format '$(RELEASE) $(COMPONENT) $(REPO_URI)' 'Created-By: Packages' |
-      awk -v codename="$codename" '$1 == codename && $2 == "main" && /debian\/?$/ { print $3; exit }')
-  fi
-  [[ -n $mirror ]] || die "no Debian mirror in this machine's apt sources: set UPM_DEBIAN_MIRROR"
-  echo "$mirror"
 }
 
 # slim ROOT: without documentation, package lists and whatever names this machine or its mirror; licences stay.

@@ -114,9 +114,9 @@ from_conda() {
 # machine's, and no service comes with it.
 from_debian() {
   local out=$1 suite=$2 package=$3 program=$4 apt=$BUILD_TMP/apt mirror options
-  mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Component: main' | grep -m1 -E 'debian/?$') || return 1
+  mirror=$(debian_mirror) || return 1
   mkdir -p "$apt"/{lists,cache}/partial
-  echo "deb $mirror $suite main" >"$apt/sources.list"
+  echo "deb [signed-by=$DEBIAN_KEYRING] $mirror $suite main" >"$apt/sources.list"
   options=(-q -o "Dir::Etc::sourcelist=$apt/sources.list" -o Dir::Etc::sourceparts=- -o "Dir::State::lists=$apt/lists"
     -o "Dir::Cache=$apt/cache" -o Acquire::Languages=none -o APT::Sandbox::User=root)
   {

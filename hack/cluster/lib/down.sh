@@ -20,6 +20,7 @@ down() {
 
 remove_everything() {
   local node name folder
+  stop_image_provider
   # The kubelets first, or they start again what is killed.
   for node in $(nodes); do stop_daemon "$node-kubelet" KILL; done
   for node in $(nodes); do crash_node "$node"; done

@@ -28,14 +28,16 @@ load_image() {
 
 # import_image ARCHIVE DIGEST NODE
 import_image() {
-  local archive=$1 node=$3 imported
+  local archive=$1 node=$3 imported options=()
   imported=$(node_dir "$node")/images/$2
   if has_images "$node" "$imported"; then
     note "$node: ${archive##*/} is there"
     return
   fi
   mkdir -p "${imported%/*}"
-  node_ctr "$node" images import "$archive" | sed -n 's/^unpacking \([^ ]*\) (\(sha256:[0-9a-f]*\)).*/\1 \2/p' >"$imported.tmp"
+  # containerd 2 prints the images' digests only with this option, which 1.6 lacks.
+  if [[ $(ctr images import --help) == *--local* ]]; then options=(--local); fi
+  node_ctr "$node" images import "${options[@]}" "$archive" | sed -n 's/^unpacking \([^ ]*\) (\(sha256:[0-9a-f]*\)).*/\1 \2/p' >"$imported.tmp"
   [[ -s $imported.tmp ]] || die "no named image in $archive"
   mv "$imported.tmp" "$imported"
   note "$node: loaded $(cut -d' ' -f1 "$imported" | xargs)"
@@ -43,6 +45,7 @@ import_image() {
 
 tag_image() {
   local node
+  [[ $1 != "$2" ]] || return 0
   for node in $(nodes); do node_ctr "$node" images tag --force "$1" "$2" >/dev/null; done
 }
 
@@ -90,4 +93,18 @@ copy_images() {
   node_ctr "$from" images export - "${names[@]}" | node_ctr "$to" images import - >/dev/null
   mkdir -p "$(node_dir "$to")/images"
   cp "$(node_dir "$from")"/images/* "$(node_dir "$to")/images/"
+}
+
+# Always restarted, so that it has the caller's checkout, tools and proxy.
+start_image_provider() {
+  [[ -e $UPM_STATE/cluster ]] || die "the cluster is not up"
+  stop_image_provider
+  daemon --keep-environment provide-images "$HERE/provide-images"
+}
+
+# Also stops its watch and its builds, which are in its process group.
+stop_image_provider() {
+  local pid
+  if pid=$(daemon_pid provide-images); then kill -- "-$pid" 2>/dev/null || true; fi
+  stop_daemon provide-images
 }

@@ -1,13 +1,19 @@
 # shellcheck shell=bash
-# Debian packages, installed only where missing; no service of theirs is started or enabled.
+# Debian packages, installed only where missing; no service of theirs is started or enabled. No package is ever removed.
 
 PACKAGES=(containerd runc containernetworking-plugins iptables conntrack ipset socat
-  buildah mmdebstrap iproute2 util-linux procps openssl curl ca-certificates)
+  mmdebstrap debian-archive-keyring iproute2 util-linux procps openssl curl ca-certificates)
+
+# Docker's package containerd.io has these two programs, and conflicts with the distribution's packages.
+has_package() {
+  if [[ $1 == containerd || $1 == runc ]] && command -v "$1" >/dev/null; then return; fi
+  dpkg-query -W -f '${Status}' "$1" 2>/dev/null | grep -q 'ok installed'
+}
 
 install_packages() {
   local missing=() package
   for package in "${PACKAGES[@]}"; do
-    dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q 'ok installed' || missing+=("$package")
+    has_package "$package" || missing+=("$package")
   done
   ((${#missing[@]})) || { note "packages: all there"; return; }
   note "packages: installing ${missing[*]}"
@@ -16,7 +22,7 @@ install_packages() {
     trap unguard_services EXIT
     # The package lists may be old or missing.
     apt_install "${missing[@]}" || { apt-get update -q >/dev/null && apt_install "${missing[@]}"; } ||
-      { tail -20 "$UPM_CACHE/packages.log" >&2; exit 1; }
+      { tail -20 "$UPM_CACHE/packages.log" >&2; die "apt-get failed, and no package was removed. Install these packages, and try again: ${missing[*]}"; }
     if [[ " ${missing[*]} " == *" containerd "* ]] && command -v systemctl >/dev/null; then
       systemctl disable --quiet containerd
     fi
@@ -24,7 +30,7 @@ install_packages() {
 }
 
 apt_install() {
-  DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends -o DPkg::Lock::Timeout=600 "$@" \
+  DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-remove --no-install-recommends -o DPkg::Lock::Timeout=600 "$@" \
     >"$UPM_CACHE/packages.log" 2>&1
 }
 

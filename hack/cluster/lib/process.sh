@@ -17,8 +17,10 @@ daemon_pid() {
 
 running() { daemon_pid "$1" >/dev/null; }
 
-# daemon NAME COMMAND…: with no file descriptor, variable or session of the caller, who may be waiting for a pipe to close.
+# daemon [--keep-environment] NAME COMMAND…: with no file descriptor, variable or session of the caller, who may be waiting for a pipe to close.
 daemon() {
+  local environment=(-i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root)
+  if [[ $1 == --keep-environment ]]; then environment=(); shift; fi
   local name=$1 pid
   shift
   if running "$name"; then return; fi
@@ -31,7 +33,7 @@ daemon() {
       fd=${fd##*/}
       if ((fd > 2)); then eval "exec $fd>&-"; fi
     done
-    exec env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root setsid "$@"
+    exec env "${environment[@]}" setsid "$@"
   ) &
   pid=$!
   echo "$pid $(start_time "$pid")" >"$UPM_STATE/pids/$name"
