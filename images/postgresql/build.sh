@@ -1,44 +1,78 @@
 # shellcheck shell=bash
-# Stand-ins for the official postgres image: same user, locale and folder of programs, nothing of UPM. The programs are conda-forge's,
-# as no suite of Debian has more than one series.
+# Stand-ins for the official postgres image, with its user, paths, file modes, locale and environment.
+#
+# 17 has the official image's base and packaging, which are Debian 13's, and also pgvector. A Debian release has only one major version, so
+# the others are conda-forge's programs on Debian 12.
 
-declare -A POSTGRESQL_VERSIONS=([15]=15.18 [16]=16.14 [17]=17.10 [18]=18.6)
+POSTGRESQL_DEBIAN_SUITE=trixie
+declare -A POSTGRESQL_CONDA_VERSIONS=([15]=15.18 [16]=16.14 [18]=18.6)
 
-# build_postgresql SERIES
+# build_postgresql MAJOR
 build_postgresql() {
   local digest
   digest=$(fingerprint "$IMAGES"/postgresql/{build.sh,Containerfile} "$IMAGES"/lib/{rootfs,image}.sh)
-  publish "postgresql-$1" "$digest" make_postgresql "$UPM_CACHE/rootfs/postgresql-$digest" "$1"
+  if [[ -v POSTGRESQL_CONDA_VERSIONS[$1] ]]; then
+    publish "postgresql-$1" "$digest" make_conda_postgresql "$UPM_CACHE/rootfs/postgresql-$digest.tar" "$1"
+  else
+    publish "postgresql-$1" "$digest" make_debian_postgresql "$1"
+  fi
 }
 
-# make_postgresql WORK SYSTEM SERIES
-make_postgresql() {
-  local work=$1 system=$2.tar series=$3
-  once "$system" make_postgresql_system
+# make_debian_postgresql WORK MAJOR
+make_debian_postgresql() {
+  local work=$1 root=$1/root major=$2 version
+  mkdir -p "$work/context" "$work/programs/usr/lib" "$root/etc/postgresql-common/createcluster.d"
+  echo 'create_main_cluster = false' >"$root/etc/postgresql-common/createcluster.d/none.conf"
+  install_postgresql_system "$root" "$POSTGRESQL_DEBIAN_SUITE" "postgresql-$major" "postgresql-$major-pgvector"
+  mv "$root/usr/share/postgresql/$major/postgresql.conf.sample" "$root/usr/share/postgresql/"
+  ln -s ../postgresql.conf.sample "$root/usr/share/postgresql/$major/"
+  version=$(chroot "$root" dpkg-query --show --showformat '${Version}' "postgresql-$major")
+  mv "$root/usr/lib/postgresql" "$work/programs/usr/lib/"
+  pack "$root" "$work/context/root.tar"
+  write_postgresql_image "$work" "$(upstream_version "$version")"
+}
+
+# make_conda_postgresql WORK SYSTEM_ARCHIVE MAJOR
+make_conda_postgresql() {
+  local work=$1 system=$2 home=usr/lib/postgresql/$3 version=${POSTGRESQL_CONDA_VERSIONS[$3]}
+  need micromamba
+  once "$system" make_conda_postgresql_system
   mkdir "$work/context"
   ln "$system" "$work/context/root.tar"
-  make_postgresql_programs "$work" "$series"
-  image "$work" "$IMAGES/postgresql/Containerfile" "upm.local/postgres:${POSTGRESQL_VERSIONS[$series]}" --build-arg "MAJOR=$series"
+  MAMBA_ROOT_PREFIX=$UPM_CACHE/mamba micromamba create -y -q -p "$work/programs/$home" --relocate-prefix "/$home" -c conda-forge --override-channels \
+    "postgresql=$version" >&2
+  (cd "$work/programs/$home" && rm -rf conda-meta include sbin lib/{*.a,pgxs,pkgconfig,cmake} share/{doc,gtk-doc,info,locale,man,terminfo})
+  write_postgresql_image "$work" "$version"
 }
 
-make_postgresql_system() {
-  local work=$1 root=$1/root archive
-  archive=$(root_fs "$BOOKWORM")
+make_conda_postgresql_system() {
+  install_postgresql_system "$1/root" "$BOOKWORM"
+  pack "$1/root" "$1/out"
+}
+
+# install_postgresql_system ROOT SUITE [PACKAGE…]
+install_postgresql_system() {
+  local root=$1 suite=$2 archive
+  archive=$(root_fs "$suite")
   unpack "$archive" "$root"
-  chroot "$root" groupadd --gid 999 postgres
-  chroot "$root" useradd --uid 999 --gid 999 --no-create-home --home-dir /var/lib/postgresql postgres
-  install -d -m 1777 -o 999 -g 999 "$root/var/lib/postgresql" "$root/run/postgresql"
-  install_packages "$root" "$BOOKWORM" libnss-wrapper locales
+  echo postgres:x:999: >>"$root/etc/group"
+  echo postgres:x:999:999::/var/lib/postgresql:/bin/bash >>"$root/etc/passwd"
+  install_packages "$root" "$suite" libnss-wrapper locales less xz-utils zstd "${@:3}"
   in_root "$root" localedef -i en_US -f UTF-8 en_US.UTF-8
   rm -rf "$root/usr/share/i18n"
-  pack "$root" "$work/out"
+  install -d -m 3777 -o 999 -g 999 "$root/run/postgresql"
 }
 
-make_postgresql_programs() {
-  local work=$1 series=$2 home=usr/lib/postgresql/$2
-  need micromamba
-  MAMBA_ROOT_PREFIX=$UPM_CACHE/mamba micromamba create -y -q -p "$work/root/$home" --relocate-prefix "/$home" -c conda-forge --override-channels \
-    "postgresql=${POSTGRESQL_VERSIONS[$series]}" >&2
-  (cd "$work/root/$home" && rm -rf conda-meta include sbin lib/{*.a,pgxs,pkgconfig,cmake} share/{doc,gtk-doc,info,locale,man,terminfo})
-  tar --numeric-owner --sort=name -C "$work/root" -cf "$work/context/programs.tar" "$home"
+# write_postgresql_image WORK VERSION: from WORK/context/root.tar and the tree in WORK/programs.
+write_postgresql_image() {
+  local work=$1 version=$2 major=${2%%.*} home=/var/lib/postgresql data
+  install -d -m 1777 -o 999 -g 999 "$work/programs$home"
+  if ((major < 18)); then
+    data=$home/data
+    install -d -m 1777 -o 999 -g 999 "$work/programs$data"
+  else
+    data=$home/$major/docker
+  fi
+  pack "$work/programs" "$work/context/programs.tar"
+  image "$work" "$IMAGES/postgresql/Containerfile" "upm.local/postgres:$version" --build-arg "MAJOR=$major" --build-arg "DATA=$data"
 }
