@@ -8,7 +8,7 @@
   </parent>
   <artifactId>upm-plugin-pgbouncer</artifactId>
   <name>UPM plugin: PgBouncer</name>
-  <description>PgBouncer 1.24 and 1.25: connection pools in front of replicated PostgreSQL.</description>
+  <description>PgBouncer 1.24 to 1.26: connection pools in front of replicated PostgreSQL.</description>
 
   <properties>
     <plugin.zip>${project.build.directory}/${project.build.finalName}-plugin.zip</plugin.zip>

@@ -22,7 +22,7 @@ import io.upm.spi.topology.TopologyManager;
 import java.util.List;
 import java.util.Optional;
 
-/** PgBouncer 1.24 and 1.25. */
+/** PgBouncer 1.24 to 1.26. */
 public final class PgbouncerPlugin implements EnginePlugin {
   static final String PROXY_MODE = "proxy";
   static final Limits MINIMUM = new Limits(256L << 20, 100);
@@ -42,6 +42,7 @@ public final class PgbouncerPlugin implements EnginePlugin {
           // Older versions lack KILL_CLIENT, which closes connections to a failed primary.
           .series(EngineSeries.of("1.24", "1.24", "1.25", IMAGE))
           .series(EngineSeries.of("1.25", "1.25", "1.26", IMAGE))
+          .series(EngineSeries.of("1.26", "1.26", "1.27", IMAGE))
           .port(Pooler.READ_WRITE.port())
           .port(Pooler.READ_ONLY.port())
           .volume(new Volume("data", Volume.Purpose.DATA, true))
@@ -70,7 +71,7 @@ public final class PgbouncerPlugin implements EnginePlugin {
   @Override
   public Optional<ProxyDescriptor> proxy() {
     return Optional.of(
-        new ProxyDescriptor("postgresql", "1.24.1", PROXY_MODE, /* persistent= */ false));
+        new ProxyDescriptor("postgresql", "1.26.1", PROXY_MODE, /* persistent= */ false));
   }
 
   @Override

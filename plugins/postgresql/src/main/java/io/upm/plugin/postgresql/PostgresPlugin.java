@@ -84,7 +84,7 @@ public final class PostgresPlugin implements EnginePlugin {
   public Optional<SetDefaults> unitSetDefaults() {
     return Optional.of(
         new SetDefaults(
-            "17.10",
+            "17.12",
             PostgresEngine.ASYNC,
             PostgresEngine.SYNC,
             new Limits(1L << 30, 100),
