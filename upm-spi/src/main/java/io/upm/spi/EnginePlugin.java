@@ -6,6 +6,7 @@ import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.ConnectionRequest;
+import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Ownership;
@@ -17,6 +18,7 @@ import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,6 +138,25 @@ public interface EnginePlugin {
    * @param version a version that {@link EngineDescriptor#serves(EngineVersion)}
    */
   default Optional<String> edition(EngineVersion version) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the editions that {@link #edition} can name, so that users can choose one without
+   * knowing its versions. The engine's standard edition is not among them.
+   */
+  default List<Edition> editions() {
+    return List.of();
+  }
+
+  /**
+   * Returns the last day on which the vendor maintains a version's release series; empty if it
+   * isn't known. After that day the host warns about UnitSets with this version, and still runs
+   * them.
+   *
+   * @param version a version that {@link EngineDescriptor#serves(EngineVersion)}
+   */
+  default Optional<LocalDate> endOfLife(EngineVersion version) {
     return Optional.empty();
   }
 

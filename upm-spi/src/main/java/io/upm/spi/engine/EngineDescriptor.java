@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param engine the value of {@code spec.type}, such as {@code mysql}; also the name of the
  *     engine's container
  * @param displayName such as {@code MySQL}
- * @param series the supported release series, oldest first
+ * @param series the supported release series, oldest first within each edition
  * @param ports the ports, with the client port first
  * @param volumes the directories that the engine writes to
  * @param accounts the accounts that UPM creates and uses
@@ -49,7 +49,26 @@ public record EngineDescriptor(
   }
 
   public Optional<EngineSeries> seriesOf(EngineVersion version) {
-    return series.stream().filter(candidate -> candidate.serves(version)).findFirst();
+    String qualifier = hasQualifier(version.qualifier()) ? version.qualifier() : "";
+    return series.stream()
+        .filter(one -> one.since().qualifier().equals(qualifier) && one.serves(version))
+        .findFirst();
+  }
+
+  /**
+   * Combines {@code spec.version} and {@code spec.edition} into the version that a plugin is given.
+   * It has the edition as its {@linkplain EngineVersion#qualifier() qualifier} if that edition's
+   * series do. Any other version is returned unchanged.
+   */
+  public EngineVersion qualify(EngineVersion version, String edition) {
+    return hasQualifier(edition) && !hasQualifier(version.qualifier())
+        ? new EngineVersion(version.numbers(), version.suffix() + "+" + edition)
+        : version;
+  }
+
+  private boolean hasQualifier(String edition) {
+    return !edition.isEmpty()
+        && series.stream().anyMatch(one -> one.since().qualifier().equals(edition));
   }
 
   public boolean serves(EngineVersion version) {

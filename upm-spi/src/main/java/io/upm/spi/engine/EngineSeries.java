@@ -7,7 +7,9 @@ import java.util.Objects;
  * including, {@code until}.
  *
  * @param name what users call it, such as {@code 8.0}
- * @param since the first supported version
+ * @param since the first supported version. With a {@linkplain EngineVersion#qualifier()
+ *     qualifier}, such as {@code 8.0+fork}, the series has only the versions of that edition, and
+ *     may overlap the series of other editions
  * @param until the first version after the series
  * @param image the image, with {@code {version}} as the placeholder for the version, such as {@code
  *     mysql:{version}}
@@ -28,10 +30,17 @@ public record EngineSeries(String name, EngineVersion since, EngineVersion until
   }
 
   public boolean serves(EngineVersion version) {
-    return version.compareTo(since) >= 0 && version.compareTo(until) < 0;
+    return version.compareTo(since) >= 0
+        && version.compareTo(until) < 0
+        && (since.qualifier().isEmpty() || since.qualifier().equals(version.qualifier()));
   }
 
   public String imageOf(EngineVersion version) {
-    return image.replace("{version}", version.toString());
+    return image.replace("{version}", tagOf(version));
+  }
+
+  /** Returns a version of this series as its vendor writes it, without the edition's qualifier. */
+  public String tagOf(EngineVersion version) {
+    return (since.qualifier().isEmpty() ? version : version.unqualified()).toString();
   }
 }

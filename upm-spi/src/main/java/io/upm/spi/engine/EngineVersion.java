@@ -50,6 +50,23 @@ public record EngineVersion(List<Integer> numbers, String suffix)
     return place < numbers.size() ? numbers.get(place) : 0;
   }
 
+  /**
+   * Returns the text after the last plus sign, or an empty string. It names the edition if an
+   * engine's editions use the same version numbers, as in {@code 8.1.1+fork}.
+   *
+   * @see EngineDescriptor#qualify
+   */
+  public String qualifier() {
+    int plus = suffix.lastIndexOf('+');
+    return plus < 0 ? "" : suffix.substring(plus + 1);
+  }
+
+  /** Returns this version without its {@linkplain #qualifier() qualifier}. */
+  public EngineVersion unqualified() {
+    int plus = suffix.lastIndexOf('+');
+    return plus < 0 ? this : new EngineVersion(numbers, suffix.substring(0, plus));
+  }
+
   public boolean atLeast(String other) {
     return compareTo(parse(other)) >= 0;
   }
