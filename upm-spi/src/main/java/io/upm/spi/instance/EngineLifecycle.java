@@ -118,6 +118,19 @@ public interface EngineLifecycle extends AutoCloseable {
     return Optional.empty();
   }
 
+  /**
+   * Returns the programs and files that this instance's features and actions need in the image.
+   * Status names a missing one once its feature is turned on, and an action that lacks one fails
+   * before it starts. A missing one never prevents the engine's start.
+   *
+   * <p>It may run concurrently with all other calls, also before {@link #initialize}, and must
+   * return quickly. Agents before SPI 0.1.3 never call it and lack {@link ImageRequirement}, so use
+   * that type only in code that this method calls.
+   */
+  default List<ImageRequirement> imageRequirements(Instance instance) {
+    return List.of();
+  }
+
   /** Returns the engine's metrics; empty if it has none. */
   default Optional<EngineMetrics> metrics() {
     return Optional.empty();

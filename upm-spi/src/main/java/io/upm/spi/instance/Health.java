@@ -46,6 +46,13 @@ public record Health(
    */
   public static final String READ_ONLY_VOLUME = "readOnlyVolume";
 
+  /**
+   * The fact with the version that the running server reports, never a copy of {@link
+   * Instance#version()}. The host reads the dotted numbers at its start, so {@code 17.2 (Debian)}
+   * means 17.2. Status shows it, and warns if {@code spec.version} is in another release series.
+   */
+  public static final String RUNNING_VERSION = "runningVersion";
+
   /** In {@linkplain #ADVICE advice}, the host replaces this with the name of the Pod's node. */
   public static final String NODE_NAME = "{node}";
 
