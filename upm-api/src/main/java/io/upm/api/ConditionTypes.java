@@ -45,9 +45,18 @@ public final class ConditionTypes {
   public static final String AGENT_CURRENT = "AgentCurrent";
 
   /**
-   * Present on a Unit only when false: its plugin warns about the engine, which may still be ready.
+   * Present on a Unit only when false: its engine or image needs attention. It may still be ready.
    */
   public static final String HEALTHY = "Healthy";
+
+  /** Present on a Unit once its server has reported a version. The message is that version. */
+  public static final String RUNNING_VERSION = "RunningVersion";
+
+  /**
+   * Present on a Unit for a day after the kernel killed a process of its engine's container for
+   * lack of memory. It is true, and its transition time is that of the latest kill.
+   */
+  public static final String OOM_KILLED = "OOMKilled";
 
   /** A topology is paused: UPM observes it, but changes nothing. */
   public static final String PAUSED = "Paused";
