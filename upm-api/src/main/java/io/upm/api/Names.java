@@ -187,6 +187,12 @@ public final class Names {
    */
   public static final String ANNOTATION_DEFAULTS = "upm.io/defaults";
 
+  /** On a Pod: the progress of a node that builds its image, as the local node does. */
+  public static final String ANNOTATION_IMAGE_PROGRESS = "upm.syntropycloud.io/image-progress";
+
+  /** On a Pod: why such a node can't provide its image. */
+  public static final String ANNOTATION_IMAGE_ERROR = "upm.syntropycloud.io/image-error";
+
   /** On a topology object: the {@link ServiceSpec} of its Services, as JSON. */
   public static final String ANNOTATION_SERVICE = "upm.io/service";
 

@@ -20,6 +20,12 @@ public final class Reasons {
   /** {@link ConditionTypes#READY}: the data volume is gone, and its replacement is empty. */
   public static final String DATA_LOST = "DataLost";
 
+  /** {@link ConditionTypes#AGENT_CONNECTED}: the Pod's node is building the engine's image. */
+  public static final String BUILDING_IMAGE = "BuildingImage";
+
+  /** {@link ConditionTypes#AGENT_CONNECTED}: the Pod's node says that it can't get the image. */
+  public static final String IMAGE_UNAVAILABLE = "ImageUnavailable";
+
   private Reasons() {}
 
   /** A Unit has no Pod, because its spec asks for hibernation. */

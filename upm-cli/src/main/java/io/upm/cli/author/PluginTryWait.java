@@ -89,7 +89,8 @@ final class PluginTryWait {
   /** Returns a problem that waiting can't fix, if there is one. */
   static Optional<String> fatalProblem(StatusView view) {
     for (Concern concern : view.concerns()) {
-      if (concern.message().contains("ImagePullBackOff")
+      if (concern.reason().equals("ImageUnavailable")
+          || concern.message().contains("ImagePullBackOff")
           || concern.message().contains("InvalidImageName")) {
         return Optional.of(
             ("%s: %s%nThe nodes don't have that image and can't pull it. To build one"

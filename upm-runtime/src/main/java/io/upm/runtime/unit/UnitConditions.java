@@ -154,7 +154,8 @@ public final class UnitConditions {
     Optional<String> problem =
         agent == AgentState.REPORTING ? Optional.empty() : PodStartupProblem.of(view);
     if (problem.isPresent()) {
-      return DesiredCondition.not(AGENT_CONNECTED, "PodNotRunning", problem.get());
+      return NodeImageReport.of(view)
+          .orElseGet(() -> DesiredCondition.not(AGENT_CONNECTED, "PodNotRunning", problem.get()));
     }
     return switch (agent) {
       case REPORTING -> DesiredCondition.is(AGENT_CONNECTED, "Reporting", "the agent is connected");
@@ -348,6 +349,7 @@ public final class UnitConditions {
   private String whyAgentIsUnavailable(Pod pod) {
     boolean started = pod.getStatus() == null || "Running".equals(pod.getStatus().getPhase());
     return PodStartupProblem.of(view)
+        .map(problem -> NodeImageReport.of(view).map(DesiredCondition::message).orElse(problem))
         .orElseGet(() -> started ? agentConnected().message() : "the Pod is starting");
   }
 

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.upm.api.Conditions;
+import io.upm.api.Names;
 import io.upm.runtime.agent.AgentView;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,31 @@ class PodStartupProblemTest {
     assertThat(agent().getMessage())
         .isEqualTo("ImagePullBackOff: Back-off pulling image \"acme:9\"")
         .isEqualTo(message("Ready"));
+  }
+
+  @Test
+  void showsTheProgressOfANodeThatBuildsTheImage() {
+    has("Pending", waiting("acme", "ErrImagePull", "no route"));
+    annotate(Names.ANNOTATION_IMAGE_PROGRESS, "The node is building it.");
+
+    assertThat(agent().getReason()).isEqualTo("BuildingImage");
+    assertThat(message("Ready")).isEqualTo("The node is building it.");
+  }
+
+  @Test
+  void showsWhyTheNodeLacksTheImageUntilThePodHasIt() {
+    has("Pending", waiting("acme", "ImagePullBackOff", "no route"));
+    annotate(Names.ANNOTATION_IMAGE_ERROR, "The node has only version 8.");
+    assertThat(agent().getReason()).isEqualTo("ImageUnavailable");
+    assertThat(agent().getMessage()).isEqualTo("The node has only version 8.");
+
+    has("Pending", waiting("acme", "CreateContainerConfigError", "no key"));
+    assertThat(agent().getMessage()).isEqualTo("CreateContainerConfigError: no key");
+  }
+
+  private void annotate(String key, String value) {
+    var pod = new PodBuilder(views.pod.orElseThrow());
+    views.pod = Optional.of(pod.editMetadata().addToAnnotations(key, value).endMetadata().build());
   }
 
   @Test

@@ -87,6 +87,7 @@ final class HintSelector {
     return switch (conditionAndReason) {
       case "AgentConnected Silent" -> Hint.AGENT_UNREACHABLE;
       case "AgentConnected PodNotRunning" -> Hint.POD;
+      case "AgentConnected ImageUnavailable" -> Hint.IMAGE;
       case "AgentCurrent ChangesWithPod", "ConfigApplied RestartNeeded" -> Hint.RESTART_SET;
       case "AgentCurrent Refused" -> Hint.AGENT_IMAGE;
       case "ConfigApplied Refused" -> Hint.PARAMETERS;

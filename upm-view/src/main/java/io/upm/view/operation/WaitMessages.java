@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
+import io.upm.api.Reasons;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
 import io.upm.view.Snapshot;
@@ -24,7 +25,8 @@ import java.util.Set;
  */
 public final class WaitMessages {
   private static final Duration LASTING = Duration.ofSeconds(30);
-  private static final Set<String> CERTAIN_REASONS = Set.of("Crashed", "Refused", "InvalidSpec");
+  private static final Set<String> CERTAIN_REASONS =
+      Set.of("Crashed", "Refused", "InvalidSpec", Reasons.IMAGE_UNAVAILABLE);
 
   private final String name;
   private final Instant start;
@@ -42,6 +44,14 @@ public final class WaitMessages {
       return name + " doesn't exist yet";
     }
     StatusView view = StatusAssembly.assemble(snapshot);
+    Optional<String> imageProgress =
+        view.concerns().stream()
+            .filter(concern -> concern.reason().equals(Reasons.BUILDING_IMAGE))
+            .map(Concern::message)
+            .findFirst();
+    if (imageProgress.isPresent()) {
+      return imageProgress.filter(shown::add).orElse("");
+    }
     String stage = stage(snapshot, view.subject());
     boolean newStage = shown.add(stage);
     return view.concerns().stream()
