@@ -7,7 +7,6 @@ metadata:
   namespace: default
 spec:
   type: mysql
-  version: "8.0.33"
   units: 3
   resources:
     requests: {cpu: 100m, memory: 640Mi}

@@ -16,7 +16,6 @@ metadata:
   name: reports
 spec:
   type: mysql
-  version: "8.0.33"
   units: 2
   resources:
     requests: {cpu: 250m, memory: 1Gi}

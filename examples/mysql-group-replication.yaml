@@ -18,7 +18,6 @@ metadata:
   name: ledger
 spec:
   type: mysql
-  version: "8.0.33"
   # Use an odd number: 3 members tolerate one failure, and 5 tolerate two.
   units: 3
   resources:

@@ -18,7 +18,6 @@ metadata:
   name: tickets
 spec:
   type: mysql
-  version: "8.0.33"
   units: 2
   resources:
     requests: {cpu: 250m, memory: 1Gi}
@@ -35,7 +34,6 @@ metadata:
   name: tickets-router
 spec:
   type: mysql-router
-  version: "8.4.5"
   units: 2
   env:
     - {name: MYSQL_SERVICE_NAME, value: tickets}

@@ -18,7 +18,6 @@ metadata:
   name: orders
 spec:
   type: mysql
-  version: "8.0.33"
   units: 3
   resources:
     requests: {cpu: 500m, memory: 2Gi}

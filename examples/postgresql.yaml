@@ -15,7 +15,7 @@ metadata:
   name: orders
 spec:
   type: postgresql
-  version: "17.10"
+  version: "17.12"
   units: 3
   resources:
     requests: {cpu: 100m, memory: 512Mi}

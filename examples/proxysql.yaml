@@ -14,7 +14,6 @@ metadata:
   name: store
 spec:
   type: mysql
-  version: "8.0.33"
   units: 3
   resources:
     requests: {cpu: 100m, memory: 640Mi}

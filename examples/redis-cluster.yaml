@@ -18,7 +18,6 @@ metadata:
   name: cart
 spec:
   type: redis
-  version: "7.0.15"
   units: 6
   resources:
     requests: {cpu: 100m, memory: 512Mi}

@@ -17,7 +17,6 @@ metadata:
   name: sessions
 spec:
   type: redis
-  version: "7.0.15"
   units: 3
   resources:
     requests: {cpu: 250m, memory: 512Mi}

@@ -9,7 +9,7 @@ CLI_JAR=$REPO/upm-cli/target/upm-cli.jar
 # All plugins in one folder, for "upm plan".
 PLUGIN_ZIPS=$REPO/target/plugins
 # What building and testing takes beside what hack/cluster needs.
-BUILD_PACKAGES=(unzip zip binutils)
+BUILD_PACKAGES=(unzip zip binutils buildah mmdebstrap debian-archive-keyring iproute2 util-linux procps openssl curl ca-certificates)
 TEST_PACKAGES=(podman conmon)
 # A test for find: the folders that hold no sources.
 NOT_SOURCES=(\( -type d \( -name target -o -name node_modules -o -name dist -o -path '*/console/src/api' \) -o -name .git \))
@@ -166,8 +166,11 @@ collect_plugins() {
 }
 
 do_packages() {
+  local packages=("${BUILD_PACKAGES[@]}")
+  # shellcheck disable=SC2207 # one word each
+  if [[ $COMMAND == test ]] || [[ $COMMAND == up && $FOREIGN == 0 ]]; then packages+=($(node_packages)); fi
   # shellcheck disable=SC2046 # one word each
-  debian_packages $(node_packages) "${BUILD_PACKAGES[@]}"
+  debian_packages $(printf '%s\n' "${packages[@]}" | sort -u)
 }
 
 node_packages() { bash -c '. "$1"; echo "${PACKAGES[@]}"' bash "$REPO/hack/cluster/lib/packages.sh"; }

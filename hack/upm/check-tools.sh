@@ -66,8 +66,8 @@ with_run_instruction() {
 
 check "all missing tools are named at once, each with its command, before anything is built" names_each_with_its_command
 check "up names a missing Maven" says "sudo apt-get install maven" without mvn run_up
-check "up doesn't need micromamba for the demo" not_says "micromamba was not found" without micromamba run_up
-check "… but for PostgreSQL" says "micromamba was not found" without micromamba "run_up --sample postgresql"
+check "up doesn't need micromamba for PostgreSQL" not_says "micromamba was not found" without micromamba "run_up --sample postgresql"
+check "… but for the demo" says "micromamba was not found" without micromamba run_up
 check "… and says what it costs to go without" says "Kubernetes is compiled from source" \
   without micromamba 'require_tools() { :; }; find_tools'
 check "a machine that isn't Debian is told so" says "needs Debian 12" without apt-get run_up

@@ -7,9 +7,12 @@ DEMO_NAMESPACE=default
 DEMO_USERS=(root replication monitor provision)
 DEMO_DEADLINE=5m
 
+# An existing sample is left as it is, because a newer example could change its version.
+has_set() { kube --namespace "$DEMO_NAMESPACE" get unitset "$1" &>/dev/null; }
+
 do_demo() {
   make_demo_secret
-  kube apply --server-side --field-manager=upm-up -f "$REPO/examples/demo.yaml"
+  has_set "$DEMO" || kube apply --server-side --field-manager=upm-up -f "$REPO/examples/demo.yaml"
   cli status "$DEMO" --namespace "$DEMO_NAMESPACE" --wait "$DEMO_DEADLINE"
 }
 
@@ -25,11 +28,3 @@ make_demo_secret() {
 }
 
 random_password() { od -An -N12 -tx1 /dev/urandom | tr -d ' \n'; }
-
-# In the Pod, where the client and the mounted Secret are; the password goes from file to client by a pipe.
-mysql_words() {
-  cat <<TEXT
-$(kubectl_words) exec -it -n $DEMO_NAMESPACE $DEMO-0 -c mysql -- bash -c \\
-  'mysql --defaults-extra-file=<(printf "[client]\nuser=root\npassword=%s\n" "\$(</SECRET_MOUNT/root)") -h $DEMO-readwrite'
-TEXT
-}

@@ -6,26 +6,19 @@ load_images() {
   for name; do load_archive "$(archive_of "$name")"; done
 }
 
-# Databases that an earlier run started must keep their image, or their Pods would be replaced. So an image that this run didn't build
-# still gets its override, from the archive that was used last.
-find_earlier_images() {
-  local name archive
-  for name in "${NODE_IMAGE[@]}" mysql-9.7; do
-    if [[ -s $LOGS/$name.archive ]]; then continue; fi
-    archive=$(find "$UPM_CACHE/images" -name "$name-????????????????.tar" -printf '%T@ %p\n' | sort -n | tail -n 1 | cut -d' ' -f2-)
-    if [[ -n $archive ]]; then echo "$archive" >"$LOGS/$name.archive"; fi
-  done
-}
-
 do_install() {
   # Helm installs CRDs only once; applied this way they are upgraded, too.
   kube apply --server-side --force-conflicts --field-manager=upm-up -f "$REPO/crds"
   make_system_namespace
   forget_interrupted_release
-  find_earlier_images
+  initial_values >"$LOGS/initial-values.yaml"
+  (umask 077 && release_values >"$LOGS/release-values.yaml")
   write_values >"$LOGS/values.yaml"
   echo "> helm upgrade"
-  helm upgrade --install "$RELEASE" "$REPO/charts/upm" --namespace "$SYSTEM" --skip-crds --values "$LOGS/values.yaml"
+  helm upgrade --install "$RELEASE" "$REPO/charts/upm" --namespace "$SYSTEM" --skip-crds \
+    --values "$LOGS/initial-values.yaml" --values "$LOGS/release-values.yaml" --values "$LOGS/values.yaml"
+  rm "$LOGS/release-values.yaml"
+  if ((!FOREIGN)); then node provide-images; fi
   echo "> waiting for the runtime"
   if ! runtime_ready; then
     why_not_ready upm-runtime
@@ -71,8 +64,23 @@ forget_interrupted_release() {
   done
 }
 
+# A user's cluster gets the engines' official images, unless the tests run there.
+uses_stand_ins() { ((!FOREIGN)) || [[ $COMMAND == test ]]; }
+
+# The release's own values take precedence over these, so that running databases keep their images.
+initial_values() {
+  if uses_stand_ins; then stand_in_series_values | sed "s|upm\.local|${UPM_REGISTRY:-upm.local}|"; fi
+}
+
+# Prints what the user or a previous run has set, which Helm would otherwise reset.
+release_values() {
+  local releases
+  releases=$(helm list --namespace "$SYSTEM" --short --filter "^$RELEASE\$")
+  if [[ -n $releases ]]; then helm get values "$RELEASE" --namespace "$SYSTEM" --output yaml; fi
+}
+
 write_values() {
-  local runtime overrides
+  local runtime
   runtime=$(archive_of runtime)
   # The archive's name holds a digest: another image means other Pods, though its reference stays.
   cat <<YAML
@@ -80,71 +88,32 @@ image: {reference: "$(image_reference "$runtime")"}
 agentImage: {reference: "${UPM_REGISTRY:-upm.local}/upm-agent:$(project_version)"}
 podAnnotations: {upm.syntropycloud.io/image-archive: "$(basename "$runtime" .tar)"}
 YAML
-  overrides=$(image_overrides)
-  if [[ -n $overrides ]]; then printf 'imageOverrides:\n%s\n' "$overrides"; fi
+  if uses_stand_ins; then
+    stand_in_default_values
+    version_overrides
+  fi
   # A standby on the same node would be lost together with the leader.
-  if ((!FOREIGN)) && [[ $(node nodes | wc -l) == 1 ]]; then echo "replicas: 1"; fi
+  if ((!FOREIGN)); then echo "replicas: $(($(node nodes | wc -l) == 1 ? 1 : 2))"; fi
   # Tests keep a node's processors busy, which are shared by what Pods request.
   if [[ -n ${RUNTIME_CPU:-} ]]; then echo "resources: {requests: {cpu: $RUNTIME_CPU}}"; fi
   if [[ -n ${RUNTIME_LEASE:-} ]]; then echo "leaseSeconds: $RUNTIME_LEASE"; fi
   # Who writes a plugin tries it from a registry on this machine, which only this machine and its nodes reach.
   if ((!FOREIGN)); then printf 'plugins: {unencryptedRegistries: ["%s"]}\n' "$HOST_ADDRESS:5000"; fi
-  if ((HUB)); then hub_values; fi
-  if [[ -n ${LINK:-} ]]; then link_values; fi
+  if ((HUB)); then hub_values; elif [[ -n ${LINK:-} ]]; then link_values; else echo "hub: {enabled: false}"; fi
 }
 
-image_overrides() {
-  local name
-  if [[ -s $LOGS/mysql-8.0.archive || -s $LOGS/mysql-9.7.archive ]]; then echo "  mysql:"; fi
-  for name in mysql-8.0 mysql-9.7; do
-    if [[ -s $LOGS/$name.archive ]]; then override "$(image_reference "$(archive_of "$name")")"; fi
-  done
-  # The documented examples' version, which no package registry has, runs on the nearest one that can be had.
-  if [[ -s $LOGS/mysql-8.0.archive ]]; then override "$(image_reference "$(archive_of mysql-8.0)")" 8.0.41; fi
-  if [[ -s $LOGS/mysql-router.archive ]]; then
-    echo "  mysql-router:"
-    # Debian has one version, which serves older servers too.
-    for name in 8.0 8.4 9.x; do override "$(image_reference "$(archive_of mysql-router)")" "$name"; done
-  fi
-  if [[ -s $LOGS/redis-7.0.archive ]]; then
-    for name in redis redis-sentinel; do
-      echo "  $name:"
-      override "$(image_reference "$(archive_of redis-7.0)")"
-      # What isn't loaded is asked for nowhere else.
-      override "$(image_reference "$(archive_of redis-7.0)" | sed 's/:[^:]*$/:{version}/')" 7.x
-    done
-  fi
-  if [[ -s $LOGS/zookeeper-3.9.archive ]]; then
-    echo "  zookeeper:"
-    override "$(image_reference "$(archive_of zookeeper-3.9)")" 3.9
-  fi
-  if [[ -s $LOGS/kafka-4.archive ]]; then
-    echo "  kafka:"
-    for name in 3.9 4.x; do override "upm.local/kafka:{version}" "$name"; done
-  fi
-  if [[ -s $LOGS/elasticsearch-9.archive ]]; then
-    echo "  elasticsearch:"
-    for name in 7.17 8.19 9.x; do override "upm.local/elasticsearch:{version}" "$name"; done
-    for name in opensearch-2 opensearch-3; do override "upm.local/opensearch:{version}" "$name"; done
-  fi
-  if [[ -s $LOGS/pgbouncer.archive ]]; then
-    echo "  pgbouncer:"
-    for name in 1.24 1.25; do override "$(image_reference "$(archive_of pgbouncer)")" "$name"; done
-  fi
-  if [[ -n ${PROXYSQL_IMAGE:-} || -s $LOGS/proxysql.archive ]]; then
-    echo "  proxysql:"
-    for name in 2.x 3.0; do override "${PROXYSQL_IMAGE:-$(image_reference "$(archive_of proxysql)")}" "$name"; done
-  fi
-  if [[ -s $LOGS/postgresql-17.archive ]]; then
-    echo "  postgresql:"
-    override "$(image_reference "$(archive_of postgresql-17)")" 17
-    # What isn't loaded is asked for nowhere else.
-    for name in 15 16 18; do override "upm.local/postgres:{version}" "$name"; done
-  fi
+version_overrides() {
+  local registry=${UPM_REGISTRY:-upm.local} proxysql=${PROXYSQL_IMAGE:-}
+  cat <<YAML
+imageOverrides:
+  # The manual's versions aren't packaged, so they run on the nearest patch release that is.
+  mysql: {"8.0.41": "$registry/mysql:8.0.33", "8.4.11": "$registry/mysql:8.4.2"}
+  # A release that 0.2.0 installed sends the whole series to 17.10.
+  postgresql: {"17.12": "$registry/postgres:17.12"}
+YAML
+  if [[ -z $proxysql && -s $LOGS/proxysql.archive ]]; then proxysql=$(image_reference "$(archive_of proxysql)"); fi
+  if [[ -n $proxysql ]]; then printf '  proxysql: {"2.x": "%s", "3.0": "%s"}\n' "$proxysql" "$proxysql"; fi
 }
-
-# override REFERENCE [VERSION]: for that version, or for the one that is its tag.
-override() { printf '    "%s": "%s"\n' "${2:-${1##*:}}" "$1"; }
 
 # why_not_ready DEPLOYMENT
 why_not_ready() {

@@ -29,17 +29,17 @@ declare -A JAVA_FOLDER=([spi]=upm-spi [host]=upm-host [testkit]=upm-testkit [sce
 declare -A GO_FOLDERS=([agent]="agent/launcher agent/mover" [images]="images/agent/install images/libc")
 
 # The images that a plugin's integration tests run in containers.
-declare -A SERVER_IMAGES=([mysql]="mysql-8.0 mysql-9.7" [redis]="redis-7.0 redis-8" [zookeeper]="zookeeper-3.8 zookeeper-3.9"
+declare -A SERVER_IMAGES=([mysql]="mysql-8.0 mysql-8.4 mysql-9.7" [redis]="redis-7.0 redis-8 valkey-8 valkey-9" [zookeeper]="zookeeper-3.8 zookeeper-3.9"
   [kafka]="kafka-3.9 kafka-4" [postgresql]="postgresql-15 postgresql-16 postgresql-17 postgresql-18")
 
 # Tags that ask for a further image on the nodes.
 declare -A TAG_IMAGE=([mysql-9.7]=mysql-9.7 [postgresql-debian]=postgresql-debian [base-image]=base [elasticsearch-7]=elasticsearch-7
-  [elasticsearch-8]=elasticsearch-8 [opensearch-2]=opensearch-2 [opensearch-3]=opensearch-3)
+  [elasticsearch-8]=elasticsearch-8 [opensearch-2]=opensearch-2 [opensearch-3]=opensearch-3 [mysql-8.0]=mysql-8.0 [valkey-9]=valkey-9)
 
 # An input is a file, a pattern or a folder. A folder stands for its files without pages (*.md) and integration tests (*IT.java), which are
 # inputs of their own. There are three special inputs: "." is every file, ":pages" every page, and ":code" every file but the pages.
-IMAGE_INPUTS="images/build images/lib images/libc images/versions images/base images/packages"
-CLUSTER_INPUTS="hack/cluster hack/go.sh"
+IMAGE_INPUTS="images/build images/lib images/libc images/versions images/base images/packages hack/debian.sh"
+CLUSTER_INPUTS="hack/cluster hack/go.sh hack/debian.sh images/stand-ins"
 # What runs on a node, whatever the engine. The modules' sources are added from their POMs.
 INSTALLED_INPUTS="$IMAGE_INPUTS $CLUSTER_INPUTS agent/instance-manager/jvm.flags agent/launcher agent/mover charts/upm crds images/agent images/runtime
   upm hack/upm/cluster.sh hack/upm/install.sh hack/upm/registry hack/upm/sample.sh"

@@ -34,8 +34,8 @@ find_java() { require_tools locate_java; }
 # find_tools [CHECK…]: all that building UPM and the images in ENGINE_IMAGES needs, and what the further checks look for.
 find_tools() {
   local checks=(locate_java locate_maven locate_go "$@")
-  command -v apt-get >/dev/null || die "This command needs Debian 12, and this machine has no apt-get. To install UPM in a cluster, see docs/setup/install.md."
-  if [[ " ${ENGINE_IMAGES[*]}" =~ \ postgresql-[0-9] ]]; then checks+=(locate_micromamba); fi
+  command -v apt-get >/dev/null || die "This command needs Debian 12 or Ubuntu 24.04, and this machine has no apt-get. To install UPM in a cluster, see docs/setup/install.md."
+  if needs_micromamba "${ENGINE_IMAGES[*]}"; then checks+=(locate_micromamba); fi
   if ((${HUB:-0})); then checks+=(locate_nodejs); fi
   require_tools "${checks[@]}"
   if ! command -v micromamba >/dev/null && ! cluster_programs_there; then
@@ -81,8 +81,11 @@ locate_go() {
   missing_tool go "Go $NEEDED_GO or newer was not found on the PATH, in /usr/local/go or in /usr/lib."
 }
 
+# needs_micromamba "IMAGE…": whether one of them has programs from conda-forge.
+needs_micromamba() { [[ $1 =~ mysql-8\.4|postgresql-1[568]|redis-8|valkey-9 ]]; }
+
 locate_micromamba() {
-  command -v micromamba >/dev/null || missing_tool micromamba "micromamba was not found on the PATH, and PostgreSQL's image is built with it."
+  command -v micromamba >/dev/null || missing_tool micromamba "micromamba was not found on the PATH, and the engines' images are built with it."
 }
 
 locate_nodejs() {
@@ -97,7 +100,7 @@ need_root() {
   command -v sudo >/dev/null || die "this command needs root, and sudo is not installed"
   note "this command needs root, so it continues with sudo"
   local kept=PATH,KUBECONFIG,JAVA_HOME,MAVEN_HOME,CI,TERM,http_proxy,https_proxy,no_proxy,HTTP_PROXY,HTTPS_PROXY,NO_PROXY
-  kept+=,UPM_CLUSTER,UPM_STATE,UPM_CACHE,UPM_OCTET,UPM_KUBERNETES,UPM_REGISTRY,UPM_DEBIAN_MIRROR
+  kept+=,UPM_CLUSTER,UPM_STATE,UPM_CACHE,UPM_OCTET,UPM_KUBERNETES,UPM_REGISTRY,UPM_DEBIAN_MIRROR,PROXYSQL,PROXYSQL_IMAGE
   kept+=,UPM_HUB_URL,UPM_HUB_TOKEN_FILE,UPM_HUB_CA_FILE
   exec sudo -H --preserve-env="$kept" env PATH="$PATH" "$REPO/upm" "$@"
 }

@@ -15,7 +15,7 @@ run_up() {
     require_own_clusters
     SAMPLE=${SAMPLE:-move}
   fi
-  read -ra ENGINE_IMAGES <<<"$(sample_images)"
+  if ((!FOREIGN)); then read -ra ENGINE_IMAGES <<<"$(sample_images)${PROXYSQL:+ proxysql}"; fi
   find_tools
   NODES=$nodes
   cold=$(missing_builds)
@@ -37,7 +37,7 @@ run_up() {
   [[ -z $STEP_FAILED ]] || die "up: not finished; run it again to continue"
   case $SAMPLE in
     none | move) ;;
-    "") show_demo ;;
+    "") show_status demo ;;
     *) show_status sample ;;
   esac
   if ((CLUSTERS == 2)); then show_second_cluster; fi
@@ -85,7 +85,6 @@ declare_up() {
 
 run_build() {
   (($# == 0)) || die "build: unknown option $1"
-  read -ra ENGINE_IMAGES <<<"$(sample_images)"
   find_tools
   declare_build
   run_steps "$(new_logs build)"
@@ -122,12 +121,4 @@ new_logs() {
 show_status() {
   echo
   sed -n '/^UnitSet /,$p' "$LOGS/$1.log"
-}
-
-show_demo() {
-  show_status demo
-  echo
-  echo "To connect:"
-  echo
-  mysql_words
 }

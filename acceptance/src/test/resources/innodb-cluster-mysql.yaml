@@ -10,7 +10,7 @@ metadata:
 spec:
   type: mysql
   edition: community
-  version: "8.0.33"
+  version: "8.4.2"
   units: 3
   env:
     - {name: ADM_USER, value: root}

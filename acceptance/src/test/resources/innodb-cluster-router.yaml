@@ -12,7 +12,7 @@ metadata:
 spec:
   type: mysql-router
   edition: community
-  version: "8.0.33"
+  version: "9.7.4"
   units: 2
   env:
     - {name: MYSQL_SERVICE_NAME, value: stock}

@@ -171,7 +171,7 @@ class AdviceIT {
     follow(
         set,
         new Mistake(remedy("SPEC", "\"not-there\""), "", "s/not-there/image/"),
-        new Mistake(remedy("IMAGE", "redis:7.0.15-missing"), "", "/edition: missing/d"),
+        new Mistake(remedy("IMAGE", "redis:8.8.0-missing"), "", "/edition: missing/d"),
         new Mistake(
             remedy("KEY", "couldn't find key"), "edit secret", "s/^data:/data:\\n  more: eA==/"));
   }

@@ -54,7 +54,7 @@ class BackupIT {
     cluster.apply(store.secret("store", KEY));
     cluster.apply(store.secret("other", OTHER_KEY));
     cluster.apply(
-        Manifests.file("unitset.yaml", "name", SET, "version", "8.0.33", "units", "1")
+        Manifests.file("unitset.yaml", "name", SET, "version", "8.4.2", "units", "1")
             // A single unit has no topology.
             .replaceFirst("(?s)  topology:.*", ""));
     cluster.awaitReady(SET, 1);
@@ -98,7 +98,7 @@ class BackupIT {
         .asString()
         .matches("s3://backups/mysql/acceptance-backup/kept/\\d{8}T\\d{6}Z-kept-0/");
     assertThat(Files.readString(store.file(place(), "manifest.json")))
-        .contains("\"version\" : \"8.0.33\"", "\"gtidExecuted\"", "\"sha256\"")
+        .contains("\"version\" : \"8.4.2\"", "\"gtidExecuted\"", "\"sha256\"")
         .doesNotContain(KEY, store.secretKey());
 
     GenericKubernetesResource verified = calls.run("verify", UNIT, "verify", "store", source());
@@ -214,7 +214,7 @@ class BackupIT {
                 "name",
                 "reborn",
                 "version",
-                "8.0.33",
+                "8.4.2",
                 "units",
                 "2",
                 "mode",

@@ -168,13 +168,13 @@ class BackupTrialIT {
     assertThat(Cluster.at(made, "status", "phase"))
         .as("%s", Cluster.at(made, "status", "message"))
         .isEqualTo("Succeeded");
-    assertThat(Cluster.at(made, "status", "engineVersion")).isEqualTo("8.0.33");
+    assertThat(Cluster.at(made, "status", "engineVersion")).isEqualTo("8.4.2");
     assertThat(Cluster.at(made, "status", "values", "gtidExecuted")).asString().contains(":1-");
     return String.valueOf(Cluster.at(made, "status", "location"));
   }
 
   private static String alone(String name) {
-    return Manifests.file("unitset.yaml", "name", name, "version", "8.0.33", "units", "1")
+    return Manifests.file("unitset.yaml", "name", name, "version", "8.4.2", "units", "1")
         .replaceFirst("(?s)  topology:.*", "");
   }
 }

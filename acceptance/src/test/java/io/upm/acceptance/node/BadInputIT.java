@@ -120,7 +120,7 @@ class BadInputIT {
 
   private static String good() {
     return Manifests.file(
-        "unitset.yaml", "name", "bad", "version", "8.0.33", "units", "3", "mode", "rpl_semi_sync");
+        "unitset.yaml", "name", "bad", "version", "8.4.2", "units", "3", "mode", "rpl_semi_sync");
   }
 
   static List<Mistake> mistakes() {
@@ -130,12 +130,12 @@ class BadInputIT {
         new Mistake("type in capitals", "type: mysql", "type: MySQL", "type", "MySQL"),
         new Mistake("no type", "  type: mysql\n", "", "type"),
         new Mistake(
-            "unknown version", "version: \"8.0.33\"", "version: \"5.5.62\"", "version", "5.5.62"),
+            "unknown version", "version: \"8.4.2\"", "version: \"5.5.62\"", "version", "5.5.62"),
         new Mistake(
-            "version of the future", "version: \"8.0.33\"", "version: \"99.1\"", "version", "99.1"),
-        new Mistake("not a version", "version: \"8.0.33\"", "version: latest", "version", "latest"),
-        new Mistake("empty version", "version: \"8.0.33\"", "version: \"\"", "version"),
-        new Mistake("unquoted version", "version: \"8.0.33\"", "version: 8.4", "version", "quotes"),
+            "version of the future", "version: \"8.4.2\"", "version: \"99.1\"", "version", "99.1"),
+        new Mistake("not a version", "version: \"8.4.2\"", "version: latest", "version", "latest"),
+        new Mistake("empty version", "version: \"8.4.2\"", "version: \"\"", "version"),
+        new Mistake("unquoted version", "version: \"8.4.2\"", "version: 8.4", "version", "quotes"),
         new Mistake("units 0", "units: 3", "units: 0", "spec.units", "1"),
         new Mistake("units -1", "units: 3", "units: -1", "spec.units", "1"),
         new Mistake("units as text", "units: 3", "units: three", "spec.units"),
@@ -311,7 +311,7 @@ class BadInputIT {
                 "name",
                 "edited",
                 "version",
-                "8.0.33",
+                "8.4.2",
                 "units",
                 "1",
                 "mode",

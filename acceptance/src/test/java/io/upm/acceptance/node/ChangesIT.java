@@ -149,7 +149,7 @@ class ChangesIT {
 
     apply(
         List.of(
-            "version: 8.0.41",
+            "version: 8.4.11",
             "resources: {requests: {cpu: 110m, memory: 700Mi}, limits: {memory: 1536Mi}}"),
         "env",
         "NEW");
@@ -166,7 +166,7 @@ class ChangesIT {
     assertThat(cluster.list("Unit"))
         .hasSameSizeAs(before.keySet())
         .allSatisfy(
-            unit -> assertThat(unit.getMetadata().getAnnotations()).containsValue("8.0.41"));
+            unit -> assertThat(unit.getMetadata().getAnnotations()).containsValue("8.4.11"));
   }
 
   @Test
@@ -177,7 +177,7 @@ class ChangesIT {
 
     apply(
         List.of(
-            "version: 8.0.41",
+            "version: 8.4.11",
             "parameters: {back_log: 99}",
             "updateStrategy: {parameterRestart: Automatic}",
             "resources: {requests: {cpu: 110m, memory: 700Mi}, limits: {memory: 1536Mi}}"),
@@ -250,7 +250,7 @@ class ChangesIT {
                 "name",
                 SET,
                 "version",
-                "8.0.33",
+                "8.4.2",
                 "units",
                 "3",
                 "mode",

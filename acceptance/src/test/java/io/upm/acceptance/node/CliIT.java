@@ -369,7 +369,7 @@ class CliIT {
         "name",
         SET,
         "version",
-        "8.0.33",
+        "8.4.2",
         "units",
         String.valueOf(UNITS),
         "mode",

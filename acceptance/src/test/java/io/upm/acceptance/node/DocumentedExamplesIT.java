@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("side-by-side")
 @Tag("mysql")
+@Tag("mysql-8.0")
 class DocumentedExamplesIT {
   private static final String SET = "mysql-cluster";
   private static final String TOPOLOGY = "mysql-cluster-replication";

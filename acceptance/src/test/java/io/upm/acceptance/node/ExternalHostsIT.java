@@ -25,7 +25,7 @@ class ExternalHostsIT {
       databases.apply(Manifests.secret("host-secret"));
       databases.apply(
           Manifests.file(
-                  "unitset.yaml", "name", "host", "version", "8.0.33", "units", "2", "mode", "none")
+                  "unitset.yaml", "name", "host", "version", "8.4.2", "units", "2", "mode", "none")
               .replace("  topology:\n    mode: none\n", "")
               .replace("  env:\n", "  env:\n    - {name: ARCH_MODE, value: rpl_async}\n"));
       databases.awaitReady("host", 2);

@@ -71,7 +71,7 @@ class KilledChangesIT {
             .collect(Collectors.joining("", "  parameters:\n", ""));
     cluster.apply(
         Manifests.file(
-                "unitset.yaml", "name", SET, "version", "8.0.33", "units", "1", "mode", "none")
+                "unitset.yaml", "name", SET, "version", "8.4.2", "units", "1", "mode", "none")
             .replace("  topology:\n    mode: none\n", parameters.isEmpty() ? "" : lines));
   }
 

@@ -36,7 +36,7 @@ final class Manifests {
         "name",
         name,
         "version",
-        "8.0.33",
+        "8.4.2",
         "units",
         String.valueOf(units),
         "mode",

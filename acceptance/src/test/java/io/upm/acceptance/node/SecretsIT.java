@@ -153,7 +153,7 @@ class SecretsIT {
     cluster.apply(secret(set + "-secret"));
     String manifest =
         Manifests.file(
-            "unitset.yaml", "name", set, "version", "8.0.33", "units", units, "mode", mode);
+            "unitset.yaml", "name", set, "version", "8.4.2", "units", units, "mode", mode);
     cluster.apply(mode.isEmpty() ? manifest.replaceFirst("(?s)  topology:.*", "") : manifest);
   }
 

@@ -32,7 +32,7 @@ class SentinelSetIT {
         name: %s
         labels: {%s}
       spec:
-        version: "7.0.15"
+        version: "8.8.0"
         units: 3
         resources: {requests: {cpu: 50m, memory: 128Mi}, limits: {memory: 256Mi}}
         secret: {name: passwords, mountPath: /SECRET_MOUNT}

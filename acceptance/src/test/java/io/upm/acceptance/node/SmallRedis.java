@@ -24,7 +24,7 @@ record SmallRedis(Cluster cluster, String name) {
         metadata: {name: %1$s}
         spec:
           type: redis
-          version: "7.0.15"
+          version: "8.8.0"
           units: 1
           resources: {requests: {cpu: 50m, memory: 128Mi}, limits: {memory: 256Mi}}
           storages: [{name: data, mountPath: /DATA_MOUNT, size: 1Gi}]
