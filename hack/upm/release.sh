@@ -50,6 +50,7 @@ do_release() {
   version=$(project_version)
   debian_packages "${RELEASE_PACKAGES[@]}"
   release_maven
+  release_portable_command_line
   release_command_line amd64
   if with_arm64; then release_command_line arm64; fi
   oci_archive "upm-agent" agent
@@ -103,6 +104,21 @@ console_sbom() (
   cd "$work" && npm version --no-git-tag-version "$1" >/dev/null && npm sbom --package-lock-only --omit=dev --sbom-format=cyclonedx
 )
 
+# command_line_folder DIR: the tool and the libraries for plugin authors, without Java.
+command_line_folder() {
+  "$REPO/hack/package-cli" "$1"
+  cp -r "$OUT/maven" "$1/maven"
+  find "$1/maven" -name '*-javadoc.jar*' -delete
+}
+
+release_portable_command_line() {
+  local name
+  name=upm-$(project_version)-any
+  echo "> $name"
+  command_line_folder "$OUT/.work/$name"
+  (cd "$OUT/.work" && zip -qrX -n .jar:.zip "$OUT/$name.zip" "$name")
+}
+
 # release_command_line ARCHITECTURE
 release_command_line() {
   local version name home
@@ -110,16 +126,8 @@ release_command_line() {
   name=upm-$version-linux-$1
   home=$OUT/.work/$name
   echo "> $name"
-  mkdir -p "$home/lib" "$home/bin"
-  cp "$CLI_JAR" "$REPO"/upm-cli/target/lib/*.jar "$home/lib/"
-  cp -r "$PLUGIN_ZIPS" "$home/plugins"
-  cp -r "$OUT/maven" "$home/maven"
-  find "$home/maven" -name '*-javadoc.jar*' -delete
+  command_line_folder "$home"
   cp -a "$(java_for "$1")" "$home/java"
-  sed "s/@VERSION@/$version/" "$REPO/hack/upm/release/upm" >"$home/bin/upm"
-  chmod 755 "$home/bin/upm"
-  ln -s upm "$home/bin/kubectl-upm"
-  cp "$REPO/LICENSE" "$home/"
   # Starts in half the time. Only a processor of its kind can make it.
   if [[ $1 == amd64 ]]; then "$home/java/bin/java" -XX:+UseSerialGC -Xshare:dump >/dev/null; fi
   pack_folder "$OUT/.work" "$name" | gzip -n >"$OUT/$name.tar.gz"

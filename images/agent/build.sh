@@ -39,9 +39,9 @@ make_agent_jre() {
   add_libc "$1/out" amd64
 }
 
-# build_agent [ARCHITECTURE]
-build_agent() {
-  local agent=$REPO/agent taken=$SNAPSHOTS/agent architecture=${1:-amd64}
+# take_agent FOLDER: copies what goes into the image.
+take_agent() {
+  local agent=$REPO/agent taken=$1
   rm -rf "$taken"
   need_built "$agent/instance-manager/jvm.flags" "$agent/launcher/main.go"
   take_built "$agent/instance-manager/target" upm-agent.jar "$taken"
@@ -49,35 +49,49 @@ build_agent() {
   find "$taken/plugins" -type f ! -name "$TRAINING_PLUGIN-[0-9]*" -delete
   cp -r "$agent/launcher" "$taken/launcher"
   cp -r "$agent/mover" "$taken/mover"
+}
+
+# build_agent [ARCHITECTURE]
+build_agent() {
+  local taken=$SNAPSHOTS/agent architecture=${1:-amd64}
+  take_agent "$taken"
   publish "$(name_for agent "$architecture")" "$(fingerprint "$IMAGES"/agent/{build.sh,Containerfile,install} \
     "$IMAGES"/lib/{chroot,image,java,rootfs}.sh "$IMAGES/libc" "$(jre_inputs "$architecture")" "$taken" "=$(project_version)")" \
     make_agent "$taken" "$architecture"
 }
 
-make_agent() {
-  local work=$1 taken=$2 architecture=$3 app=$1/context/app version runtime
+# add_agent_files WORK TAKEN ARCHITECTURE: fills WORK/context/app.
+add_agent_files() {
+  local taken=$2 architecture=$3 app=$1/context/app
   need go
-  version=$(project_version)
-  runtime=$(agent_jre "$architecture")
-  mkdir -p "$work/context" "$app/opt/upm/bin"
-  cp -al "$runtime" "$work/context/jre"
+  mkdir -p "$app/opt/upm/bin"
   cp -r "$taken/lib" "$app/opt/upm/lib"
   GOARCH=$architecture go_program "$taken/launcher" "$app/opt/upm/bin/launcher"
   GOARCH=$architecture go_program "$taken/mover" "$app/opt/upm/bin/mover"
   GOARCH=$architecture go_program "$IMAGES/agent/install" "$app/install"
+  { agent_flags "$taken"; echo "-cp $(agent_class_path "$taken")"; echo "$AGENT_MAIN"; } >"$app/opt/upm/agent.args"
+}
+
+agent_flags() { grep -v '^ *\(#\|$\)' "$1/jvm.flags"; }
+
+agent_class_path() (cd "$1" && printf '/opt/upm/%s\n' lib/*.jar | LC_ALL=C sort | paste -sd:)
+
+make_agent() {
+  local work=$1 taken=$2 architecture=$3 version runtime
+  version=$(project_version)
+  runtime=$(agent_jre "$architecture")
+  add_agent_files "$@"
+  cp -al "$runtime" "$work/context/jre"
   settle_times "$work/context"
   train "$work" "$taken" "$architecture"
   settle_times "$work/context"
   image "$work" "$IMAGES/agent/Containerfile" "upm.local/upm-agent:$version" --arch "$architecture"
 }
 
-# train WORK TAKEN ARCHITECTURE: writes agent.args and, from a run at the final path on our oldest libc, agent.aot.
+# train WORK TAKEN ARCHITECTURE: writes agent.aot, from a run at the final path on our oldest libc.
 train() {
-  local work=$1 taken=$2 root=$1/root upm=$1/context/app/opt/upm archive flags classpath
-  flags=$(grep -v '^ *\(#\|$\)' "$taken/jvm.flags")
-  classpath=$(cd "$upm" && printf '/opt/upm/%s\n' lib/*.jar | LC_ALL=C sort | paste -sd:)
+  local work=$1 taken=$2 root=$1/root upm=$1/context/app/opt/upm archive
   if [[ $3 != amd64 ]]; then
-    printf '%s\n' "$flags" "-cp $classpath" "$AGENT_MAIN" >"$upm/agent.args"
     note "agent for $3: no AOT cache, which only a processor of its kind can make"
     return
   fi
@@ -88,9 +102,8 @@ train() {
   cp -a "$upm/." "$root/opt/upm/"
 
   # A changed jar is not noticed by the cache (JDK-8377932), so both are only ever made and shipped together.
-  printf '%s\n' "$flags" >"$root/tmp/flags"
-  printf '%s\n' "$flags" "-cp $classpath" "$AGENT_MAIN" >"$upm/agent.args"
-  require_training agent "$work/train.log" run_training "$work" "$taken" "$classpath"
+  agent_flags "$taken" >"$root/tmp/flags"
+  require_training agent "$work/train.log" run_training "$work" "$taken" "$(agent_class_path "$taken")"
   install -m 644 "$root/tmp/agent.aot" "$upm/agent.aot"
   sed -i "s|^-cp |-XX:AOTCache=/opt/upm/agent.aot\n&|" "$upm/agent.args"
   rm -rf --one-file-system "$root"

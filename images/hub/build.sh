@@ -7,15 +7,21 @@ declare -A SQLITE_FOLDER=([amd64]=x86_64 [arm64]=aarch64)
 # The image also runs the link, with these jars. upm-hub.jar has the configuration of the log.
 LINK_JARS=(upm-link-\* upm-api-\* upm-hub jackson-\* kubernetes-client-api-\* kubernetes-model-{common,core}-\* logback-\* slf4j-api-\* snakeyaml-\*)
 
-# build_hub [ARCHITECTURE]
-build_hub() {
-  local taken=$SNAPSHOTS/hub target=$REPO/upm-hub/target architecture=${1:-amd64} digest
+# take_hub FOLDER: copies what goes into the image.
+take_hub() {
+  local taken=$1 target=$REPO/upm-hub/target
   need unzip zip
   need_built "$target/upm-hub.jar" "$target/lib"
   rm -rf "$taken"
   mkdir -p "$taken/lib"
   install -m 644 -t "$taken/lib" "$target/upm-hub.jar" "$target"/lib/*.jar
   cp "$REPO/examples/demo.yaml" "$taken/"
+}
+
+# build_hub [ARCHITECTURE]
+build_hub() {
+  local taken=$SNAPSHOTS/hub architecture=${1:-amd64} digest
+  take_hub "$taken"
   digest=$(fingerprint "$IMAGES/hub" "$IMAGES/runtime/build.sh" "$IMAGES"/lib/{chroot,image,java,rootfs}.sh "$IMAGES/libc" \
     "$(jre_inputs "$architecture")" "$taken" "=$(project_version)")
   if [[ -n $UNTRAINED && $architecture == amd64 && ! -e $UPM_CACHE/images/hub-$digest.tar ]]; then
@@ -25,9 +31,9 @@ build_hub() {
   fi
 }
 
-# make_hub WORK TAKEN ARCHITECTURE trained|untrained: only amd64 can be trained.
-make_hub() {
-  local work=$1 taken=$2 architecture=$3 upm=$1/context/app/opt/upm
+# add_hub_files WORK TAKEN ARCHITECTURE: fills WORK/context/app.
+add_hub_files() {
+  local taken=$2 architecture=$3 upm=$1/context/app/opt/upm
   mkdir -p "$upm"
   cp -r "$taken/lib" "$upm/"
   extract_sqlite "$upm" "$architecture"
@@ -37,6 +43,12 @@ make_hub() {
   java_arguments "$upm" jvm.flags io.upm.hub.HubMain '*' >"$upm/hub.args"
   # Each open jar takes memory, so the link gets only those that it needs.
   java_arguments "$upm" link.flags io.upm.link.LinkMain "${LINK_JARS[@]}" >"$upm/link.args"
+}
+
+# make_hub WORK TAKEN ARCHITECTURE trained|untrained: only amd64 can be trained.
+make_hub() {
+  local work=$1 taken=$2 architecture=$3
+  add_hub_files "$@"
   add_java_system "$work" "$architecture"
   if [[ $architecture == amd64 && $4 == trained ]]; then train_hub "$work" "$taken"; fi
   settle_times "$work/context"

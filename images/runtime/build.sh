@@ -24,15 +24,21 @@ add_shared_archive() {
   "$1/out/bin/java" -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xshare:dump >"$1/cds.log"
 }
 
-# build_runtime [ARCHITECTURE]
-build_runtime() {
-  local taken=$SNAPSHOTS/runtime architecture=${1:-amd64} digest
+# take_runtime FOLDER: copies what goes into the image.
+take_runtime() {
+  local taken=$1
   rm -rf "$taken"
   take_built "$REPO/upm-runtime/target" upm-runtime.jar "$taken"
   [[ -n $(ls "$taken/plugins") ]] || note "runtime: no plugin is built, so none is in the image"
   # What a training run is given to do.
   mkdir -p "$taken/work"
   cp "$REPO"/crds/*.yaml "$REPO/examples/demo.yaml" "$IMAGES/runtime/jvm.flags" "$taken/work/"
+}
+
+# build_runtime [ARCHITECTURE]
+build_runtime() {
+  local taken=$SNAPSHOTS/runtime architecture=${1:-amd64} digest
+  take_runtime "$taken"
   digest=$(fingerprint "$IMAGES"/runtime/{build.sh,Containerfile} "$IMAGES"/lib/{chroot,image,java,rootfs}.sh \
     "$IMAGES/libc" "$(jre_inputs "$architecture")" "$taken" "=$(project_version)")
   if [[ -n $UNTRAINED && $architecture == amd64 && ! -e $UPM_CACHE/images/runtime-$digest.tar ]]; then
@@ -67,10 +73,15 @@ add_java_system() {
     settle_times "$work/context"
     runtime_root "$work"
   else
-    unpack_debian "$work/root" "$architecture" "$BOOKWORM" "${RUNTIME_PACKAGES[@]}"
-    slim "$work/root"
-    finish_root "$work"
+    unpacked_root "$work" "$architecture"
   fi
+}
+
+# unpacked_root WORK ARCHITECTURE: like runtime_root, but it runs no program of that system.
+unpacked_root() {
+  unpack_debian "$1/root" "$2" "$BOOKWORM" "${RUNTIME_PACKAGES[@]}"
+  slim "$1/root"
+  finish_root "$1"
 }
 
 runtime_root() {
