@@ -37,6 +37,16 @@ stand_ins_can_be_built() {
   while read -r name _; do says " $name " "$HERE/../../images/build" || return 1; done < <(grep -v '^#' "$HERE/../../images/stand-ins")
 }
 
+mvnw_with_damaged_download() {
+  local version
+  version=$(sed -n 's/^VERSION=//p' "$HERE/../../mvnw")
+  install -D /bin/false "$WORK/mvnw/mvn"
+  install -D /dev/null "$WORK/mvnw/org/apache/maven/apache-maven/$version/apache-maven-$version-bin.tar.gz"
+  PATH=$WORK/mvnw:$PATH MAVEN_USER_HOME=$WORK/mvnw MVNW_REPOURL=file://$WORK/mvnw "$HERE/../../mvnw" --version
+}
+
+check "mvnw runs Maven" says "Apache Maven 3." "$HERE/../../mvnw" --version
+check "mvnw refuses a damaged download" says "expected SHA-512 digest" mvnw_with_damaged_download
 check "Docker's containerd and runc are used as they are" says "1 newly installed, 0 to remove" with_docker containerd runc harmless
 check "a package that would remove Docker isn't installed" says "remove is disabled" with_docker conflicting
 check "a local node gets its packages" says containerd packages_for up 0

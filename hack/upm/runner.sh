@@ -65,7 +65,9 @@ declare_tests() {
   step demo "$DEMO_TITLE" "$INSTALLED" "$LANE"
   suite demo demo "demo"
   suite musl agent "agent in an image without glibc"
-  # These two create nodes of their own.
+  # These create nodes of their own.
+  suite readme "java programs browser" "README's commands"
+  suite dockerfile "java programs go" "Dockerfile"
   suite release "java programs agent runtime $(if ((HUB)); then echo hub; fi)" "release"
   suite cluster programs "cluster"
   if ! has_only_quick runtime; then suite runtime "java programs servers" "runtime"; fi
@@ -101,14 +103,14 @@ run_suite() {
   SUITE=$1
   if [[ ! $SUITE =~ ^(nodes|alone|demo)$ ]]; then lower_priority; fi
   case $SUITE in
-    scripts) debian_packages shellcheck; checks "$REPO/hack/upm/check" ;;
+    scripts) debian_packages shellcheck; use_actionlint; checks "$REPO/hack/upm/check" ;;
     pages) checks "$REPO/hack/upm/check-pages" ;;
     chart) checks "$REPO/charts/check" ;;
     cluster) checks "$REPO/hack/cluster/cluster" smoke ;;
     musl) checks "$REPO/images/musl/check" ;;
     console) console_tests ;;
     release) release_tests ;;
-    demo) checks "$REPO/hack/upm/check-demo" ;;
+    demo | readme | dockerfile) checks "$REPO/hack/upm/check-$SUITE" ;;
     *)
       # shellcheck disable=SC2086 # one word each
       if due_in "$SUITE" | grep -x "$SUITE" >/dev/null; then go_tests ${GO_FOLDERS[$SUITE]:-}; fi

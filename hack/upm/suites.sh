@@ -14,9 +14,9 @@
 
 # "nodes" are acceptance's tests on nodes that run side by side. "alone" are those that break nodes, swap plugins or measure times.
 SUITES=(scripts pages chart cluster images spi host testkit scenarios kit agent mysql mysql-router redis zookeeper kafka postgresql
-  elasticsearch pgbouncer proxysql api view runtime cli link hub console acceptance authors musl release nodes alone demo)
+  elasticsearch pgbouncer proxysql api view runtime cli link hub console acceptance authors musl release nodes alone demo readme dockerfile)
 # Suites without classes that are in the second tier.
-SLOW_SUITES=(cluster musl release demo)
+SLOW_SUITES=(cluster musl release demo readme dockerfile)
 ENGINES=(mysql mysql-router redis zookeeper kafka postgresql elasticsearch pgbouncer proxysql)
 
 declare -A JAVA_FOLDER=([spi]=upm-spi [host]=upm-host [testkit]=upm-testkit [scenarios]=upm-scenarios [kit]=plugins/kit
@@ -65,7 +65,9 @@ declare -A SUITE_INPUTS=([scripts]=:code [pages]=":pages examples hack/upm/check
   [console]="upm-hub/console upm-hub/src/main/resources/openapi.yaml hack/console hack/nodejs.sh"
   [release]="$INSTALLED_INPUTS LICENSE examples/demo.yaml plugins/*/pom.xml plugins/*/src/main/assembly upm-testkit/src/main
     upm-scenarios/pom.xml upm-scenarios/src/main
-    hack/upm/build.sh hack/upm/check-release hack/upm/release hack/upm/release.sh hack/upm/release/INSTALL.md"
+    hack/package-cli hack/upm/build.sh hack/upm/check-release hack/upm/release hack/upm/release.sh hack/upm/release/INSTALL.md"
+  [readme]="$INSTALLED_INPUTS README.md examples/demo.yaml examples/redis-cluster.yaml images hack/upm"
+  [dockerfile]="$INSTALLED_INPUTS Dockerfile .dockerignore mvnw pom.xml images/hub images/lay-out hack/package-cli hack/upm/check-dockerfile"
   [musl]="$INSTALLED_INPUTS images/musl hack/upm/checks.sh"
   [demo]="$INSTALLED_INPUTS kubectl-upm examples/demo.yaml hack/upm/build.sh hack/upm/check-demo hack/upm/demo.sh hack/upm/up.sh")
 
@@ -137,7 +139,7 @@ is_shortened() { ((DEFAULT_TIER)) && [[ " agent ${ENGINES[*]} " == *" $1 "* ]]; 
 needs_control_planes() { [[ $1 == runtime || $1 == cli || $1 == hub ]]; }
 
 # needs_hub TARGET: whether it needs the hub's image, and on nodes the hub itself.
-needs_hub() { [[ $1 == demo || $1 == release ]] || { runs_on_nodes "$1" && has_tag "${1#*/}" hub; }; }
+needs_hub() { [[ $1 == demo || $1 == release || $1 == readme ]] || { runs_on_nodes "$1" && has_tag "${1#*/}" hub; }; }
 
 needs_second_cluster() { runs_on_nodes "$1" && has_tag "${1#*/}" two-clusters; }
 
@@ -196,7 +198,7 @@ collect_inputs() {
       ;;
     authors) INPUTS+=" acceptance/pom.xml"; add_module_sources "upm-cli upm-scenarios plugins/kit" ;;
     musl) add_module_sources agent/instance-manager ;;
-    release) add_module_sources "$INSTALLED_MODULES" ;;
+    release | readme) add_module_sources "$INSTALLED_MODULES" ;;
     demo) add_module_sources "$INSTALLED_MODULES"; add_engine_inputs mysql ;;
     *) if [[ -n ${JAVA_FOLDER[$suite]:-} ]]; then INPUTS+=" ${JAVA_FOLDER[$suite]}"; add_module_sources "${JAVA_FOLDER[$suite]}"; fi ;;
   esac

@@ -1,10 +1,11 @@
 # shellcheck shell=bash
-# The programs that the hub's tests need: a browser, an OIDC provider, an API fuzzer and a MySQL server.
+# The programs that tests need: a linter for workflows, a browser, an OIDC provider, an API fuzzer and a MySQL server.
 
 SCHEMATHESIS_VERSION=4.32.5
 SCHEMATHESIS_DIR=$UPM_CACHE/bin/schemathesis-$SCHEMATHESIS_VERSION
 HUB_MYSQL_VERSION=8.0.33
 HUB_MYSQL_DIR=$UPM_CACHE/bin/mysql-server-$HUB_MYSQL_VERSION
+ACTIONLINT_VERSION=1.7.12
 
 do_browser() {
   lower_priority
@@ -27,12 +28,22 @@ do_schemathesis() {
   touch "$SCHEMATHESIS_DIR/.complete"
 }
 
+# conda_package FOLDER PACKAGE=VERSION
+conda_package() {
+  if [[ -e $1/.complete ]]; then return; fi
+  rm -rf "$1"
+  MAMBA_ROOT_PREFIX=$UPM_CACHE/mamba micromamba create -y -q -p "$1" -c conda-forge --override-channels "$2"
+  touch "$1/.complete"
+}
+
 do_hub_mysql() {
   lower_priority
-  if [[ -e $HUB_MYSQL_DIR/.complete ]]; then return; fi
-  rm -rf "$HUB_MYSQL_DIR"
-  MAMBA_ROOT_PREFIX=$UPM_CACHE/mamba micromamba create -y -q -p "$HUB_MYSQL_DIR" -c conda-forge --override-channels "mysql-server=$HUB_MYSQL_VERSION"
-  touch "$HUB_MYSQL_DIR/.complete"
+  conda_package "$HUB_MYSQL_DIR" "mysql-server=$HUB_MYSQL_VERSION"
+}
+
+use_actionlint() {
+  conda_package "$UPM_CACHE/bin/actionlint-$ACTIONLINT_VERSION" "actionlint=$ACTIONLINT_VERSION"
+  PATH+=:$UPM_CACHE/bin/actionlint-$ACTIONLINT_VERSION/bin
 }
 
 # Every statement must work on both stores, so the hub's unit tests run a second time. A failure counts for HubMysqlIT.

@@ -69,7 +69,7 @@ parse_test_options() {
 find_test_tools() {
   local target checks=(locate_git)
   for target in "${!CHOSEN[@]}"; do
-    if needs_micromamba "$(images_of "$target")" || needs_hub_mysql "$target"; then checks+=(locate_micromamba); break; fi
+    if [[ $target == scripts ]] || needs_micromamba "$(images_of "$target")" || needs_hub_mysql "$target"; then checks+=(locate_micromamba); break; fi
   done
   find_tools "${checks[@]}"
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.UserTerminal;
+import io.upm.cli.support.PrivateFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -93,7 +93,7 @@ public final class StoredLogins {
       return List.of();
     }
     try {
-      if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(file)).endsWith("------")) {
+      if (PrivateFiles.isOpenToOthers(file)) {
         throw new CliException(
             ExitCodes.USAGE,
             "%1$s has API tokens, but other users have access to it. Run: chmod 600 %1$s"
@@ -113,9 +113,7 @@ public final class StoredLogins {
   private void replace(String url, List<Login> replacement) {
     Path folder = file.toAbsolutePath().resolve("..").normalize();
     try {
-      Files.createDirectories(
-          folder,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      Files.createDirectories(folder, PrivateFiles.withMode(folder, "rwx------"));
       try (var lock =
           FileChannel.open(
               folder.resolve("hubs.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

@@ -1,13 +1,13 @@
 package io.upm.cli.report;
 
 import io.upm.view.plan.Redaction;
+import io.upm.cli.support.PrivateFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -28,8 +28,7 @@ final class ReportZip implements AutoCloseable {
             Files.newByteChannel(
                 file,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(
-                    PosixFilePermissions.fromString("rw-------"))));
+                PrivateFiles.withMode(file, "rw-------")));
     this.zip = new ZipOutputStream(stream, StandardCharsets.UTF_8);
     this.redaction = redaction;
   }
