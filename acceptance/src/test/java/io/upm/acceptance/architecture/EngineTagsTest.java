@@ -35,8 +35,12 @@ class EngineTagsTest {
   /** Maps the tag of each additional image to its engine. */
   private static final Map<String, String> IMAGE_TAGS =
       Map.of(
+          "mysql-8.0",
+          "mysql",
           "mysql-9.7",
           "mysql",
+          "valkey-9",
+          "redis",
           "postgresql-debian",
           "postgresql",
           "elasticsearch-7",
