@@ -23,6 +23,12 @@ architecture: ""
 #       1.x: registry.example.com/engine:{version}
 imageOverrides: {}
 
+# Replaces the plugins' default versions for new UnitSets and proxies. Existing ones keep their versions. Put each version in quotes:
+#   defaultVersions:
+#     ENGINE: "1.2.3"
+#     ENGINE/EDITION: "2.10"
+defaultVersions: {}
+
 # Settings for plugins that are installed as Plugin objects.
 plugins:
   # The signature policy for all plugins. A Plugin's own signaturePolicy can only be stricter. Required: one of trustedKeys must have

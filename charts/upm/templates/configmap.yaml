@@ -6,4 +6,5 @@ metadata:
   labels: {{- include "upm.labels" . | nindent 4 }}
 data:
   image-overrides.json: {{ .Values.imageOverrides | toJson | quote }}
+  default-versions.json: {{ .Values.defaultVersions | default dict | toJson | quote }}
   plugins.json: {{ omit .Values.plugins "cache" | toJson | quote }}

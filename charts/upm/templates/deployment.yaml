@@ -24,6 +24,7 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: runtime
         upm.syntropycloud.io/image-overrides: {{ .Values.imageOverrides | toJson | sha256sum }}
+        upm.syntropycloud.io/default-versions: {{ .Values.defaultVersions | default dict | toJson | sha256sum }}
         upm.syntropycloud.io/plugin-settings: {{ omit .Values.plugins "cache" | toJson | sha256sum }}
         {{- with .Values.podAnnotations }}
         {{- toYaml . | nindent 8 }}

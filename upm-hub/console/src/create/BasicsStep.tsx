@@ -5,10 +5,11 @@ import type { Engine } from '../api';
 import { CreateProjectDialog } from '../projects/CreateProjectDialog';
 import { useAccess } from '../shared/access';
 import { ChoiceField } from '../shared/ChoiceField';
+import { seriesOfEdition } from '../shared/editions';
 import { Monogram } from '../shared/EngineName';
 import { SelectField, TextField } from '../shared/Field';
 import type { Form } from '../shared/form';
-import { offeredEngines, selectEngine, type Draft } from './draft';
+import { offeredEngines, selectEdition, selectEngine, type Draft } from './draft';
 
 export interface StepProps {
   cluster: string;
@@ -32,7 +33,7 @@ export function BasicsStep({
       {t('projects.create')}
     </Button>
   );
-  const seriesHelp = engine?.series
+  const seriesHelp = (engine ? seriesOfEdition(engine, values.edition) : [])
     .map(({ name, since, until }) => t('create.series', { name, since, until }))
     .join(t('common.separator'));
   return (
@@ -64,6 +65,17 @@ export function BasicsStep({
         />
         <TextField {...bind('name')} label={t('common.name')} help={t('create.nameHelp')} required />
       </div>
+      {engine?.editions && engine.editions.length > 0 && (
+        <SelectField
+          {...bind('edition')}
+          onChange={(edition) => update(selectEdition(engine, edition))}
+          label={t('create.edition')}
+          options={[
+            { value: '', label: engine.displayName },
+            ...engine.editions.map(({ name, displayName }) => ({ value: name, label: displayName })),
+          ]}
+        />
+      )}
       {engine && (
         <TextField
           {...bind('version')}

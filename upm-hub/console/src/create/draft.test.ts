@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Engine } from '../api';
-import { EMPTY_DRAFT, findMode, offeredEngines, selectEngine, selectMode, toRequest } from './draft';
+import { seriesOfEdition } from '../shared/editions';
+import { EMPTY_DRAFT, findMode, offeredEngines, selectEdition, selectEngine, selectMode, toRequest } from './draft';
 
 const single = { name: 'single', minimumUnits: 1, description: '', archivesLogs: false };
 const quorum = {
@@ -65,6 +66,19 @@ test.each([{ name: ' ' }, { project: '' }, { units: 'three' }, { spec: '[1]' }, 
     expect(toRequest({ ...draft, ...change }, engine)).toBeUndefined();
   },
 );
+
+test('an edition has its own default version and series, and is dropped with its engine', () => {
+  const series = ['2.x', 'fork-2'].map((name) => ({ name, since: '2.0', until: '3.0' }));
+  const editions = [{ name: 'fork', displayName: 'Fork', defaultVersion: '2.5', series: ['fork-2'] }];
+  const forked = { ...engine, series, editions };
+  const picked = { ...draft, ...selectEdition(forked, 'fork') };
+  expect(toRequest(picked, forked)).toMatchObject({ edition: 'fork', version: '2.5' });
+  expect(seriesOfEdition(forked, 'fork')).toEqual([series[1]]);
+  expect(seriesOfEdition(forked, 'community')).toEqual([series[0]]);
+  for (const change of [selectEdition(forked, ''), selectEngine(engine)]) {
+    expect(toRequest({ ...picked, ...change }, engine)).toMatchObject({ edition: undefined, version: '2.1' });
+  }
+});
 
 test('proxies are not offered, and engines without a topology come last', () => {
   const dashboard = { ...engine, displayName: 'A dashboard', modes: [] };

@@ -1,10 +1,13 @@
 import type { Engine, EngineMode, NewUnitSet } from '../api';
+import { findEdition } from '../shared/editions';
 import { optional, toMap, type Pair } from '../shared/form';
 
 /** What the user has typed into the wizard. */
 export const EMPTY_DRAFT = {
   project: '',
   engine: '',
+  /** Empty for the engine's standard edition. */
+  edition: '',
   name: '',
   version: '',
   /** Empty until the user picks one. Until then it follows the number of units. */
@@ -35,7 +38,7 @@ export type Draft = typeof EMPTY_DRAFT;
 
 /** The fields of each step, under the names that the API reports errors for. */
 export const STEPS = {
-  basics: ['project', 'engine', 'name', 'version'],
+  basics: ['project', 'engine', 'name', 'edition', 'version'],
   size: ['mode', 'units', 'cpu', 'memory', 'storageSize', 'storageClass'],
   placement: ['antiAffinity', 'nodeSelector', 'serviceType'],
   backup: ['backup'],
@@ -49,6 +52,7 @@ export type Step = keyof typeof STEPS;
 export function selectEngine({ type, defaults, minimumMemory }: Engine): Partial<Draft> {
   return {
     engine: type,
+    edition: '',
     version: defaults?.version ?? '',
     cpu: defaults?.cpu ?? '',
     memory: defaults?.memory ?? minimumMemory ?? '',
@@ -58,6 +62,11 @@ export function selectEngine({ type, defaults, minimumMemory }: Engine): Partial
     proxy: '',
     parameters: [],
   };
+}
+
+/** Returns the changes for picking an edition, whose versions are its own. */
+export function selectEdition(engine: Engine, edition: string): Partial<Draft> {
+  return { edition, version: findEdition(engine, edition)?.defaultVersion ?? engine.defaults?.version ?? '' };
 }
 
 export function selectMode(mode: EngineMode, draft: Draft): Partial<Draft> {
@@ -100,6 +109,7 @@ export function toRequest(draft: Draft, engine: Engine | undefined): NewUnitSet 
   return {
     name: draft.name.trim(),
     engine: engine.type,
+    edition: optional(draft.edition),
     version: optional(draft.version),
     mode: mode?.name,
     units,

@@ -8,6 +8,7 @@ import { ChoiceField } from '../shared/ChoiceField';
 import { useHasManyClusters } from '../shared/clusters';
 import { CheckField, SelectField, TextField } from '../shared/Field';
 import { PairsField } from '../shared/PairsField';
+import { findEdition } from '../shared/editions';
 import { useBackupStores, useEngine, useStorageClasses } from '../shared/queries';
 import { QueryState } from '../shared/QueryState';
 import { Facts } from '../shared/Section';
@@ -280,7 +281,7 @@ export function ReviewStep({
           [t('common.name'), request.name],
           [t('common.cluster'), manyClusters && cluster],
           [t('common.project'), values.project],
-          [t('common.engine'), `${engine.displayName} ${request.version ?? ''}`],
+          [t('common.engine'), `${(findEdition(engine, request.edition) ?? engine).displayName} ${request.version ?? ''}`],
           [t('create.mode'), request.mode],
           [t('create.units'), request.units],
           ['CPU', request.cpu],

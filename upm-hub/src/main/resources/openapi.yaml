@@ -2445,6 +2445,9 @@ components:
         series:
           type: array
           items: {$ref: '#/components/schemas/EngineSeries'}
+        editions:
+          type: array
+          items: {$ref: '#/components/schemas/EngineEdition'}
         defaults: {$ref: '#/components/schemas/EngineDefaults'}
         minimumMemory: {type: string}
         modes:
@@ -2488,6 +2491,17 @@ components:
         name: {type: string}
         since: {type: string}
         until: {type: string}
+    EngineEdition:
+      type: object
+      description: An edition with its own versions and images. The series that no edition lists belong to the standard edition.
+      required: [name, displayName, defaultVersion, series]
+      properties:
+        name: {type: string, description: The value of spec.edition.}
+        displayName: {type: string}
+        defaultVersion: {type: string}
+        series:
+          type: array
+          items: {type: string}
     EngineDefaults:
       type: object
       description: What a new UnitSet gets for omitted fields. Without defaults, the version is required.
@@ -2901,6 +2915,7 @@ components:
       properties:
         name: {type: string}
         engine: {type: string}
+        edition: {type: string, description: One of the engine's editions. It has its own default version.}
         version: {type: string}
         mode: {type: string}
         units: {type: integer}

@@ -17,6 +17,9 @@ public final class ConditionTypes {
   /** A UnitSet has several units and no topology. It is true, or missing. */
   public static final String INDEPENDENT_UNITS = "IndependentUnits";
 
+  /** A warning that a UnitSet's release series is no longer maintained. */
+  public static final String END_OF_LIFE = "EndOfLife";
+
   /** A Unit's database process is running. */
   public static final String ENGINE_RUNNING = "EngineRunning";
 

@@ -60,7 +60,8 @@ public record UnitSetSpec(
     @Size(max = 40)
         @JsonPropertyDescription(
             "Edition of the engine. Empty and \"community\" select the version's"
-                + " standard image. Any other value is appended to the image tag, as in"
+                + " standard image. An edition that the plugin declares has its own versions and images."
+                + " Any other value is appended to the image tag, as in"
                 + " 8.0.41-enterprise.")
         @Nullable String edition,
     @Required
@@ -247,6 +248,11 @@ public record UnitSetSpec(
   /** Returns the pinned plugin version; empty to use the active one. */
   public String pluginVersion() {
     return plugin == null || plugin.version() == null ? "" : plugin.version();
+  }
+
+  /** Whether a Unit's version, which may end in the edition as in 8.1.1+fork, is this spec's. */
+  public boolean hasVersion(@Nullable String unitVersion) {
+    return version.equals(unitVersion) || (version + "+" + edition).equals(unitVersion);
   }
 
   /** Returns how long an updated unit must be ready before the next one is updated. */

@@ -51,7 +51,7 @@ public record UnitSetStatus(
             "Ready: all units and their topology are ready. Progressing: changes are"
                 + " being rolled out. Degraded: the set needs your attention. Valid: the spec"
                 + " can be applied. IndependentUnits: only present while several units run"
-                + " without a topology.")
+                + " without a topology. EndOfLife: only present while the version gets no more fixes.")
         List<Condition> conditions) {
 
   /** The external Service by name. */

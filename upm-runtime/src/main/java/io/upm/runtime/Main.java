@@ -90,17 +90,16 @@ public final class Main {
   }
 
   private void run() throws InterruptedException {
+    ImageOverrides overrides = ImageOverrides.read(config.imageOverrides());
     try (KubernetesClient client =
             LeanClient.builder().withHttpClientBuilderConsumer(term::installWriteGuard).build();
         var plugins =
-            new PluginDirectory(
-                config.pluginDirectory(),
-                config.workDirectory(),
-                ImageOverrides.read(config.imageOverrides()));
+            new PluginDirectory(config.pluginDirectory(), config.workDirectory(), overrides);
         var installed = installed(client, plugins)) {
       registerMetrics(plugins);
       // Reactivate the previously active plugins before anything else asks for engines.
       installed.start();
+      overrides.defaultVersions().warnings(plugins).forEach(LOG::warn);
       CertificateAuthority authority = CaSecret.loadOrCreate(client, config.namespace(), clock);
       // The election is closed last, so that the Lease is renewed until all work has stopped.
       try (var election = new LeaseElection(client, config.namespace(), config.instance(), term);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.engine.Account;
+import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineSeries;
 import io.upm.spi.engine.EngineVersion;
@@ -12,7 +13,9 @@ import io.upm.spi.engine.Port;
 import io.upm.spi.engine.Volume;
 import io.upm.spi.topology.TopologyManager;
 import java.lang.reflect.Modifier;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the plugin's descriptor is complete and stable. */
@@ -38,24 +41,34 @@ public interface DescriptorContract extends PluginUnderTest {
     List<EngineSeries> all = plugin().descriptor().series();
 
     assertThat(all).as("series").isNotEmpty();
-    EngineVersion before = null;
+    var endByEdition = new HashMap<String, EngineVersion>();
     for (EngineSeries series : all) {
       String image = series.imageOf(series.since());
       assertThat(image)
           .as("image of series %s", series.name())
           .doesNotContain("{", "}", " ")
-          .contains(series.since().toString());
+          .contains(series.tagOf(series.since()));
+      EngineVersion before = endByEdition.put(series.since().qualifier(), series.until());
       if (before != null) {
         assertThat(series.since())
             .as("series %s starts where the previous one ends, or later", series.name())
             .isGreaterThanOrEqualTo(before);
       }
-      before = series.until();
     }
     assertThat(versions())
         .as("versions to test")
         .isNotEmpty()
         .allMatch(plugin().descriptor()::serves);
+    for (Edition edition : plugin().editions()) {
+      EngineVersion version =
+          plugin()
+              .descriptor()
+              .qualify(EngineVersion.parse(edition.defaultVersion()), edition.name());
+      assertThat(
+              Optional.of(version).filter(plugin().descriptor()::serves).flatMap(plugin()::edition))
+          .as("edition of the default version %s", version)
+          .contains(edition.name());
+    }
   }
 
   @Test

@@ -89,7 +89,12 @@ public final class EnginePage {
         "Versions",
         "series | from | below | image",
         engine.series().stream()
-            .map(item -> row(code(item.name()), item.since(), item.until(), code(item.image()))));
+            .map(item ->
+                row(
+                    code(item.name()),
+                    item.since().unqualified(),
+                    item.until(),
+                    code(item.image()))));
     table(
         "Ports",
         "name | number | used by",
@@ -247,7 +252,7 @@ public final class EnginePage {
     for (int kept = 2; kept > 0; kept--) {
       var last = new ArrayList<>(numbers.subList(0, Math.min(kept, numbers.size())));
       last.add(MAX_PATCH);
-      boundaryVersions.add(new EngineVersion(last, ""));
+      boundaryVersions.add(new EngineVersion(last, series.since().suffix()));
     }
     return boundaryVersions.stream().filter(series::serves);
   }

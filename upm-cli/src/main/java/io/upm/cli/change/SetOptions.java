@@ -41,8 +41,15 @@ final class SetOptions {
   @Option(
       names = "--version",
       paramLabel = "VERSION",
-      description = "Engine version. Default: the plugin's.")
+      description = "Engine version. Default: the installation's for this engine and edition.")
   private @Nullable String version;
+
+  @Option(
+      names = "--edition",
+      paramLabel = "EDITION",
+      description =
+          "Edition of the engine, such as a fork with its own versions. Default: community, the standard edition.")
+  private @Nullable String edition;
 
   @Option(
       names = "--mode",
@@ -80,6 +87,7 @@ final class SetOptions {
     ObjectNode spec = JsonNodeFactory.instance.objectNode();
     Optional<String> modeName = text(mode).map(name -> name.toLowerCase(Locale.ROOT));
     spec.put("type", type);
+    edition(type, facts).ifPresent(value -> spec.put("edition", value));
     text(version).ifPresent(value -> spec.put("version", value));
     spec.put("units", units().or(() -> modeName.map(facts.minimumUnits()::get)).orElse(1));
     spec.put("storageSize", Objects.requireNonNullElse(storageSize, DEFAULT_STORAGE_SIZE));
@@ -91,16 +99,30 @@ final class SetOptions {
   }
 
   ObjectNode proxySpec(String type, EngineFacts facts) {
-    if (Stream.of(storageSize, storageClass, mode, image).anyMatch(Objects::nonNull)) {
+    if (Stream.of(storageSize, storageClass, mode, edition, image).anyMatch(Objects::nonNull)) {
       throw new CliException(
           ExitCodes.USAGE,
-          "with --for, the options describe the proxy, which has no --storage-size, --storage-class, --mode or --image");
+          "with --for, the options describe the proxy, which has no --storage-size, --storage-class, --mode, --edition or --image");
     }
     ObjectNode spec = JsonNodeFactory.instance.objectNode().put("type", type);
     text(version).ifPresent(value -> spec.put("version", value));
     units().ifPresent(value -> spec.put("units", value));
     addResourcesAndParameters(spec, facts);
     return spec;
+  }
+
+  /** For an engine that declares no editions, any edition is a suffix of the image's tag. */
+  private Optional<String> edition(String type, EngineFacts facts) {
+    Optional<String> name = text(edition).map(value -> value.toLowerCase(Locale.ROOT));
+    List<String> allowed =
+        Stream.concat(Stream.of("community"), facts.editions().stream()).toList();
+    if (name.isPresent() && !facts.editions().isEmpty() && !allowed.contains(name.get())) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          "--edition: %s has no edition \"%s\". Use one of: %s"
+              .formatted(type, name.get(), String.join(", ", allowed)));
+    }
+    return name;
   }
 
   private Optional<Integer> units() {

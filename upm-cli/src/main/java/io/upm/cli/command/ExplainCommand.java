@@ -101,7 +101,7 @@ public final class ExplainCommand implements Callable<Integer> {
     }
     var text = ManualText.of(manual, requestedVersion);
     String effectiveVersion =
-        requestedVersion == null ? manual.series().getLast().name() : requestedVersion;
+        requestedVersion == null ? manual.newestSeries().name() : requestedVersion;
     List<String> lines =
         topic == null ? text.all() : describeTopic(text, topic, effectiveVersion, plugin);
     PrintWriter out = spec.commandLine().getOut();
@@ -126,7 +126,7 @@ public final class ExplainCommand implements Callable<Integer> {
           EngineVersion release =
               EngineVersion.tryParse(version)
                   .filter(plugin.descriptor()::serves)
-                  .orElse(plugin.descriptor().series().getLast().since());
+                  .orElseGet(text::firstVersion);
           Optional<String> instead = plugin.insteadOfParameter(topic, release);
           return new CliException(
               ExitCodes.NOT_FOUND,

@@ -9,6 +9,7 @@ import io.upm.runtime.engine.EngineManual.ModeEntry;
 import io.upm.runtime.engine.EngineManual.Series;
 import io.upm.runtime.engine.EngineManual.Setting;
 import io.upm.spi.config.Spelling;
+import io.upm.spi.engine.EngineVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,7 +40,7 @@ public final class ManualText {
    * @throws CliException if the version is not supported
    */
   public static ManualText of(EngineManual manual, @Nullable String version) {
-    String effectiveVersion = version == null ? manual.series().getLast().name() : version;
+    String effectiveVersion = version == null ? manual.newestSeries().name() : version;
     if (manual.seriesOf(effectiveVersion).isEmpty()) {
       throw new CliException(
           ExitCodes.FAILURE,
@@ -47,6 +48,11 @@ public final class ManualText {
               .formatted(effectiveVersion, manual.name(), versions(manual)));
     }
     return new ManualText(manual, effectiveVersion);
+  }
+
+  /** Returns the first version of the described release series. */
+  public EngineVersion firstVersion() {
+    return EngineVersion.parse(series.since());
   }
 
   /** Returns the names and ranges of all release series. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.upm.api.Database;
+import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
@@ -23,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Turns the create wizard's fields into a short manifest, as {@code upm create} does. */
 final class NewSetRequest {
@@ -53,6 +55,7 @@ final class NewSetRequest {
   private final RequestFields fields;
   private final String name;
   private final EngineSpec engine;
+  private final List<EngineEdition> editions;
   private final ObjectNode spec = HubJson.object();
   private final ShellCommand command;
 
@@ -63,6 +66,7 @@ final class NewSetRequest {
         call.fields(
             "name",
             "engine",
+            "edition",
             "version",
             "mode",
             "units",
@@ -94,6 +98,7 @@ final class NewSetRequest {
                             .filter(one -> one.proxyFor() == null)
                             .map(EngineSpec::type)
                             .collect(Collectors.joining(", "))));
+    this.editions = engines.editions(cluster, engine);
     this.command = ShellCommand.upm("create", engine.type(), name);
   }
 
@@ -126,7 +131,11 @@ final class NewSetRequest {
           "It starts with the existing data in the PVCs %s.".formatted(String.join(", ", claims)));
     }
     return change.describe(
-        "Create the %s database %s in project %s.".formatted(engine.displayName(), name, project),
+        "Create the %s database %s in project %s."
+            .formatted(
+                declaredEdition().map(EngineEdition::displayName).orElse(engine.displayName()),
+                name,
+                project),
         ONLY_IN_MANIFESTS.stream().anyMatch(fields::has)
             ? ShellCommand.applyManifest()
             : command.in(project));
@@ -144,10 +153,26 @@ final class NewSetRequest {
                 ::formatted);
   }
 
+  /** For an engine that declares no editions, any edition is a suffix of the image's tag. */
+  private Optional<String> edition() {
+    return editions.isEmpty()
+        ? fields.text("edition").map(text -> text.toLowerCase(Locale.ROOT))
+        : fields.choice(
+            "edition",
+            Stream.concat(Stream.of("community"), editions.stream().map(EngineEdition::name))
+                .toList());
+  }
+
+  private Optional<EngineEdition> declaredEdition() {
+    return edition()
+        .flatMap(chosen -> editions.stream().filter(one -> one.name().equals(chosen)).findFirst());
+  }
+
   private void addSize() {
     spec.put("type", engine.type());
+    edition().ifPresent(value -> spec.put("edition", value));
     Optional<String> version = fields.version("version");
-    if (version.isEmpty() && engine.defaults() == null) {
+    if (version.isEmpty() && engine.defaults() == null && declaredEdition().isEmpty()) {
       throw fields.missing("version");
     }
     version.ifPresent(value -> spec.put("version", value));
@@ -167,6 +192,7 @@ final class NewSetRequest {
     fields.text("storageClass").ifPresent(value -> spec.put("storageClassName", value));
     mode.ifPresent(value -> spec.putObject("topology").put("mode", value));
     command
+        .option("--edition", edition())
         .option("--version", version)
         .option("--mode", mode)
         .add("--units", String.valueOf(units), "--storage-size", size)

@@ -162,7 +162,7 @@ record ParameterRoutes(RequestedSet.Finder sets) {
       return List.of();
     }
     Set<String> series =
-        engine.get().series().stream()
+        set.seriesOfEdition(engine.get()).stream()
             .filter(one -> isWithin(version.get(), one.since(), one.until()))
             .map(EngineSpec.Series::name)
             .collect(Collectors.toSet());

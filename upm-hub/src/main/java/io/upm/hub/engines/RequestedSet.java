@@ -3,6 +3,7 @@ package io.upm.hub.engines;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.ClaimRetentionSpec;
+import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
 import io.upm.api.Names;
 import io.upm.api.SetTopologySpec;
@@ -17,6 +18,7 @@ import io.upm.hub.fleet.EngineCatalog;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.operation.SetEdit;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -50,6 +52,20 @@ record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engines) {
   /** Returns empty if the engine's plugin is not installed. */
   Optional<EngineSpec> engine() {
     return engines.find(cluster, spec().type(), spec().pluginVersion());
+  }
+
+  /** Returns the engine's release series that belong to the set's edition. */
+  List<EngineSpec.Series> seriesOfEdition(EngineSpec engine) {
+    List<EngineEdition> editions = engines.editions(cluster, engine);
+    Optional<EngineEdition> own =
+        editions.stream().filter(one -> one.name().equals(spec().edition())).findFirst();
+    return engine.series().stream()
+        .filter(series ->
+            editions.stream()
+                .filter(one -> one.series().contains(series.name()))
+                .findFirst()
+                .equals(own))
+        .toList();
   }
 
   EngineSpec requireEngine() {

@@ -1,5 +1,7 @@
 package io.upm.hub.fleet;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.upm.api.EngineEdition;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Node;
@@ -39,7 +41,9 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
       @Nullable Instant tokenExpires,
       @Nullable String linkVersion) {}
 
-  private record NodeItem(
+  private record EngineItem(@JsonUnwrapped EngineSpec spec, List<EngineEdition> editions) {}
+
+private record NodeItem(
       String name,
       boolean ready,
       boolean schedulable,
@@ -181,9 +185,9 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
             .toList());
   }
 
-  private ApiReply listEngines(ApiCall call) {
+  private ApiReply listEngines(ApiCall call) { UserCluster cluster = fleet.of(call);
     return ApiReply.items(
-        engines.active(fleet.of(call)).stream()
+        engines.active(cluster).stream()
             .map(one ->
                 new EngineSpec(
                     one.type(),
@@ -198,14 +202,14 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
                     one.topologies(),
                     /* parameters= */ List.of(),
                     one.databases(),
-                    one.users()))
+                    one.users())).map(one -> new EngineItem(one, engines.editions(cluster, one)))
             .toList());
   }
 
-  private ApiReply engine(ApiCall call) {
+  private ApiReply engine(ApiCall call) { UserCluster cluster = fleet.of(call);
     return ApiReply.ok(
         engines
-            .find(fleet.of(call), call.path("engine"), call.query("pluginVersion").orElse(""))
+            .find(cluster, call.path("engine"), call.query("pluginVersion").orElse("")).map(one -> new EngineItem(one, engines.editions(cluster, one)))
             .orElseThrow(() -> ApiProblem.notFound("Engine", call.path("engine"))));
   }
 }

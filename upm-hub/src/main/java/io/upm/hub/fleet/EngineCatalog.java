@@ -1,5 +1,8 @@
 package io.upm.hub.fleet;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.EngineEdition;
 import io.upm.api.EngineResource;
 import io.upm.api.EngineSpec;
 import io.upm.hub.api.HubJson;
@@ -13,7 +16,9 @@ import java.util.Optional;
 public final class EngineCatalog {
   private static final int CACHED_ENGINES = 24;
 
-  private final LinkedHashMap<String, EngineSpec> cache =
+  private record CachedEngine(EngineSpec spec, List<EngineEdition> editions) {}
+
+  private final LinkedHashMap<String, CachedEngine> cache =
       new LinkedHashMap<>(CACHED_ENGINES, 0.75f, /* accessOrder= */ true);
 
   /**
@@ -22,6 +27,18 @@ public final class EngineCatalog {
    * @param pluginVersion empty for the active one
    */
   public Optional<EngineSpec> find(UserCluster cluster, String type, String pluginVersion) {
+    return findCached(cluster, type, pluginVersion).map(CachedEngine::spec);
+  }
+
+  /** Returns the editions of an engine that have their own versions. */
+  public List<EngineEdition> editions(UserCluster cluster, EngineSpec engine) {
+    return findCached(cluster, engine.type(), engine.plugin().version())
+        .map(CachedEngine::editions)
+        .orElse(List.of());
+  }
+
+  private Optional<CachedEngine> findCached(
+      UserCluster cluster, String type, String pluginVersion) {
     return cluster.cluster().engines().entrySet().stream()
         .filter(entry -> entry.getValue().type().equalsIgnoreCase(type))
         .filter(entry ->
@@ -41,11 +58,12 @@ public final class EngineCatalog {
             entry -> read(cluster, entry.getKey(), entry.getValue()))
         .stream()
         .flatMap(Optional::stream)
+        .map(CachedEngine::spec)
         .sorted(Comparator.comparing(EngineSpec::type))
         .toList();
   }
 
-  private Optional<EngineSpec> read(
+  private Optional<CachedEngine> read(
       UserCluster cluster, String name, FeedItem.EngineSummary summary) {
     String key = String.join("/", cluster.name(), name, summary.resourceVersion());
     synchronized (cache) {
@@ -53,16 +71,29 @@ public final class EngineCatalog {
         return Optional.of(cache.get(key));
       }
     }
-    Optional<EngineSpec> engine =
+    Optional<CachedEngine> engine =
         cluster
             .findJson(ResourcePath.of(EngineResource.class).object("", name))
-            .map(json -> HubJson.MAPPER.convertValue(json.path("spec"), EngineSpec.class));
+            .map(json ->
+                new CachedEngine(
+                    HubJson.MAPPER.convertValue(json.path("spec"), EngineSpec.class),
+                    editionsOf(json)));
     synchronized (cache) {
-      engine.ifPresent(spec -> cache.put(key, spec));
+      engine.ifPresent(found -> cache.put(key, found));
       if (cache.size() > CACHED_ENGINES) {
         cache.pollFirstEntry();
       }
     }
     return engine;
+  }
+
+  private static List<EngineEdition> editionsOf(JsonNode engine) {
+    String json = engine.at("/metadata/annotations").path(EngineEdition.ANNOTATION).asText("[]");
+    try {
+      return List.of(HubJson.MAPPER.readValue(json, EngineEdition[].class));
+    } catch (JsonProcessingException e) {
+      // The runtime restores an annotation that someone has edited.
+      return List.of();
+    }
   }
 }

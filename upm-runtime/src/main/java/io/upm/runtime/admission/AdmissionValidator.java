@@ -31,6 +31,7 @@ import io.upm.runtime.unitset.JoiningSet;
 import io.upm.runtime.unitset.ProxyPlan;
 import io.upm.runtime.unitset.SetDefaulting;
 import io.upm.runtime.unitset.SetValidation;
+import io.upm.runtime.validation.EndOfLife;
 import io.upm.runtime.validation.IgnoredSettings;
 import io.upm.runtime.validation.IndependentUnits;
 import io.upm.runtime.validation.SetSubject;
@@ -58,7 +59,14 @@ import java.util.stream.Stream;
 public final class AdmissionValidator {
   /** The UnitSet fields whose allowed values depend on the units' existing data. */
   private static final List<String> DATA_DEPENDENT_FIELDS =
-      List.of("version", "storages", "storageSize", "storageClassName", "parameters", "topology");
+      List.of(
+          "version",
+          "edition",
+          "storages",
+          "storageSize",
+          "storageClassName",
+          "parameters",
+          "topology");
 
   private final KubernetesSerialization serialization;
   private final EngineRegistry engines;
@@ -182,6 +190,8 @@ public final class AdmissionValidator {
         && validateSet(request, set, request.path("oldObject"))
             instanceof SetValidation.Verdict.Valid fine) {
       warnings.addAll(SetValidation.warnings(fine.plan()));
+      EndOfLife.warning(set.getSpec(), fine.plan().engine(), Instant.now())
+          .ifPresent(warnings::add);
       joining(set)
           .flatMap(one -> one.warning(findEffective(one.bootstrapSet())))
           .ifPresent(warnings::add);

@@ -20,7 +20,6 @@ import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.spi.action.BackupProfile;
 import io.upm.spi.engine.EngineSeries;
-import io.upm.spi.engine.EngineVersion;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -176,7 +175,8 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
    */
   private String target(UnitSet set, BackupStoreSpec store) {
     String series =
-        EngineVersion.tryParse(spec.version())
+        engine
+            .supportedVersion(spec)
             .flatMap(engine.descriptor()::seriesOf)
             .map(EngineSeries::name)
             .orElse("");

@@ -1,6 +1,7 @@
 package io.upm.runtime.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.UnitSetSpec;
 import io.upm.host.archive.PluginKey;
 import io.upm.spi.Problem;
 import io.upm.spi.action.BackupProfile;
@@ -9,6 +10,7 @@ import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.ConnectionRequest;
+import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Ownership;
@@ -18,10 +20,13 @@ import io.upm.spi.engine.SetGroup;
 import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.ShellRequest;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * One engine, provided by one loaded plugin. Calls go into the plugin, and are counted and
@@ -52,6 +57,29 @@ public interface Engine {
   /** See {@link io.upm.spi.EnginePlugin#edition}. */
   default Optional<String> edition(EngineVersion version) {
     return Optional.empty();
+  }
+
+  /** See {@link io.upm.spi.EnginePlugin#editions}. */
+  default List<Edition> editions() {
+    return List.of();
+  }
+
+  /** See {@link io.upm.spi.EnginePlugin#endOfLife}. */
+  default Optional<LocalDate> endOfLife(EngineVersion version) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns a spec's version as the plugin is given it, with its edition's qualifier if that
+   * edition has the version. It is empty if the plugin doesn't support the version.
+   */
+  default Optional<EngineVersion> supportedVersion(UnitSetSpec spec) {
+    EngineDescriptor engine = descriptor();
+    String edition = Objects.requireNonNullElse(spec.edition(), "");
+    return EngineVersion.tryParse(spec.version()).stream()
+        .flatMap(version -> Stream.of(engine.qualify(version, edition), version))
+        .filter(engine::serves)
+        .findFirst();
   }
 
   /** See {@link io.upm.spi.EnginePlugin#unitSetDefaults}. */

@@ -46,7 +46,13 @@ public record EngineManual(
    */
   public record Series(String name, String since, String until) {
     private boolean contains(EngineVersion version) {
-      return version.atLeast(since) && version.before(until);
+      return version.atLeast(since)
+          && version.before(until)
+          && (version.qualifier().isEmpty() || version.qualifier().equals(qualifier()));
+    }
+
+    private String qualifier() {
+      return EngineVersion.parse(since).qualifier();
     }
 
     /** Returns a version that stands for its last release. */
@@ -57,7 +63,7 @@ public record EngineManual(
       }
       numbers.set(numbers.size() - 1, Math.max(0, numbers.getLast() - 1));
       numbers.add(MAX_PATCH);
-      return new EngineVersion(numbers, "");
+      return new EngineVersion(numbers, qualifier().isEmpty() ? "" : "+" + qualifier());
     }
   }
 
@@ -111,6 +117,14 @@ public record EngineManual(
         descriptor.modes().stream().map(EngineManual::mode).toList(),
         engine.actions(),
         settings(engine));
+  }
+
+  /** Returns the newest release series of the standard edition. */
+  public Series newestSeries() {
+    return series.reversed().stream()
+        .filter(one -> one.qualifier().isEmpty())
+        .findFirst()
+        .orElseGet(series::getLast);
   }
 
   /** Finds a release series by its name, by a version, or by a version prefix. */

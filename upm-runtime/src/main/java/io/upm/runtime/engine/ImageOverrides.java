@@ -18,33 +18,44 @@ import java.util.Optional;
  *
  * @param images image by engine, then by version or release series; in an image for a series,
  *     {@code {version}} is replaced with the version
+ * @param defaultVersions the versions, and so the images, of new UnitSets that name none
  */
-public record ImageOverrides(Map<String, Map<String, String>> images) {
-  public static final ImageOverrides NONE = new ImageOverrides(Map.of());
+public record ImageOverrides(
+    Map<String, Map<String, String>> images, DefaultVersions defaultVersions) {
+  public static final ImageOverrides NONE = new ImageOverrides(Map.of(), DefaultVersions.NONE);
 
   public ImageOverrides {
     images = Map.copyOf(images);
   }
 
   /**
-   * Reads {@code {"<engine>": {"<version or series>": "<image>"}}}. A missing file overrides
-   * nothing.
+   * Reads {@code {"<engine>": {"<version or series>": "<image>"}}}, and the default versions in the
+   * same directory. A missing file overrides nothing.
    *
    * @throws IllegalArgumentException if the file has another format
    */
   public static ImageOverrides read(Path file) {
+    return new ImageOverrides(
+        readMap(file, "image overrides", new TypeReference<Map<String, Map<String, String>>>() {}),
+        new DefaultVersions(
+            readMap(
+                file.resolveSibling(DefaultVersions.FILE),
+                "default versions",
+                new TypeReference<Map<String, String>>() {})));
+  }
+
+  private static <T> Map<String, T> readMap(
+      Path file, String content, TypeReference<Map<String, T>> type) {
     if (!Files.exists(file)) {
-      return NONE;
+      return Map.of();
     }
     try {
-      return new ImageOverrides(
-          new JsonMapper().readValue(Files.readString(file), new TypeReference<>() {}));
+      return new JsonMapper().readValue(Files.readString(file), type);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
-          "%s does not contain valid image overrides: %s".formatted(file, e.getOriginalMessage()),
-          e);
+          "%s does not contain valid %s: %s".formatted(file, content, e.getOriginalMessage()), e);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the image overrides in " + file, e);
+      throw new UncheckedIOException("cannot read the %s in %s".formatted(content, file), e);
     }
   }
 
@@ -57,7 +68,7 @@ public record ImageOverrides(Map<String, Map<String, String>> images) {
     ofEngine.putAll(overrides);
     var all = new HashMap<>(images);
     all.put(engine, Map.copyOf(ofEngine));
-    return new ImageOverrides(all);
+    return new ImageOverrides(all, defaultVersions);
   }
 
   /** Returns the override for the exact version, or else for its release series. */
@@ -65,6 +76,6 @@ public record ImageOverrides(Map<String, Map<String, String>> images) {
     Map<String, String> ofEngine = images.getOrDefault(engine.engine(), Map.of());
     return Optional.ofNullable(ofEngine.get(version.toString()))
         .or(() -> engine.seriesOf(version).map(series -> ofEngine.get(series.name())))
-        .map(image -> image.replace("{version}", version.toString()));
+        .map(image -> image.replace("{version}", engine.tagOf(version)));
   }
 }

@@ -7,5 +7,7 @@ import io.upm.host.plugin.LoadedPlugin;
  *
  * @param active whether UnitSets without a pinned version use it
  * @param bundled whether it is part of the runtime's image
+ * @param defaultVersions the installation's replacements for its default versions
  */
-public record LoadedVersion(LoadedPlugin plugin, boolean active, boolean bundled) {}
+public record LoadedVersion(
+    LoadedPlugin plugin, boolean active, boolean bundled, DefaultVersions defaultVersions) {}

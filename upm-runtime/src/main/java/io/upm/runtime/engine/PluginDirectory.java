@@ -255,11 +255,18 @@ public final class PluginDirectory implements EngineRegistry, AutoCloseable {
     var versions = new ArrayList<LoadedVersion>();
     for (PluginEngine engine : snapshot.engines().values()) {
       PluginVersions siblings = engine.siblings();
-      versions.add(new LoadedVersion(engine.loaded(), true, siblings.isBundled(engine.plugin())));
+      versions.add(
+          new LoadedVersion(
+              engine.loaded(),
+              true,
+              siblings.isBundled(engine.plugin()),
+              images.defaultVersions()));
       siblings.inMemory().stream()
           .filter(other -> !other.key().version().equals(engine.plugin().version()))
           .forEach(other ->
-              versions.add(new LoadedVersion(other, false, siblings.isBundled(other.key()))));
+              versions.add(
+                  new LoadedVersion(
+                      other, false, siblings.isBundled(other.key()), images.defaultVersions())));
     }
     return versions;
   }

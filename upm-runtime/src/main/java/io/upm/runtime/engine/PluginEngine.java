@@ -18,6 +18,7 @@ import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.ConnectionRequest;
+import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Ownership;
@@ -28,6 +29,7 @@ import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.ShellRequest;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -139,8 +141,20 @@ public final class PluginEngine implements Engine {
 
   @Override
   public Optional<SetDefaults> unitSetDefaults() {
-    return callPlugin(
-        "unitSetDefaults", plugin -> Objects.requireNonNull(plugin.unitSetDefaults()));
+    return callPlugin("unitSetDefaults", plugin -> Objects.requireNonNull(plugin.unitSetDefaults()))
+        .map(defaults -> images.defaultVersions().applyTo(descriptor().engine(), defaults));
+  }
+
+  @Override
+  public List<Edition> editions() {
+    return callPlugin("editions", plugin -> List.copyOf(plugin.editions())).stream()
+        .map(edition -> images.defaultVersions().applyTo(descriptor().engine(), edition))
+        .toList();
+  }
+
+  @Override
+  public Optional<LocalDate> endOfLife(EngineVersion version) {
+    return callPlugin("endOfLife", plugin -> Objects.requireNonNull(plugin.endOfLife(version)));
   }
 
   @Override
@@ -180,7 +194,8 @@ public final class PluginEngine implements Engine {
 
   @Override
   public Optional<ProxyDescriptor> proxy() {
-    return callPlugin("proxy", plugin -> Objects.requireNonNull(plugin.proxy()));
+    return callPlugin("proxy", plugin -> Objects.requireNonNull(plugin.proxy()))
+        .map(proxy -> images.defaultVersions().applyTo(descriptor().engine(), proxy));
   }
 
   @Override

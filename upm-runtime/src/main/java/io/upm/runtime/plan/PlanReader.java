@@ -15,6 +15,7 @@ import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.runtime.engine.DefaultVersions;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
@@ -69,7 +70,7 @@ public final class PlanReader {
           .stream()
           .map(ConfigMap::getData)
           .filter(data -> data != null && data.containsKey(OVERRIDES))
-          .map(data -> overrides(data.get(OVERRIDES)))
+          .map(PlanReader::parseOverrides)
           .findFirst()
           .orElse(ImageOverrides.NONE);
     } catch (KubernetesClientException e) {
@@ -80,9 +81,14 @@ public final class PlanReader {
     }
   }
 
-  private static ImageOverrides overrides(String json) {
+  private static ImageOverrides parseOverrides(Map<String, String> data) {
+    var json = new JsonMapper();
     try {
-      return new ImageOverrides(new JsonMapper().readValue(json, new TypeReference<>() {}));
+      return new ImageOverrides(
+          json.readValue(data.get(OVERRIDES), new TypeReference<>() {}),
+          new DefaultVersions(
+              json.readValue(
+                  data.getOrDefault(DefaultVersions.FILE, "{}"), new TypeReference<>() {})));
     } catch (JsonProcessingException e) {
       return ImageOverrides.NONE;
     }

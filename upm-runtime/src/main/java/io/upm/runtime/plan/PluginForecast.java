@@ -1,6 +1,7 @@
 package io.upm.runtime.plan;
 
 import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
 import io.upm.host.plugin.PluginFault;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.config.Parameter;
@@ -120,12 +121,11 @@ public final class PluginForecast {
    */
   private Optional<EngineVersion> version() {
     try {
-      EngineVersion version = EngineVersion.parse(set.effectiveSpec().version());
-      boolean served =
-          next.descriptor().serves(version)
-              && current.filter(engine -> engine.descriptor().serves(version)).isPresent();
-      return served ? Optional.of(version) : Optional.empty();
-    } catch (IllegalArgumentException | PluginFault e) {
+      UnitSetSpec spec = set.effectiveSpec();
+      return current
+          .flatMap(engine -> engine.supportedVersion(spec))
+          .flatMap(_ -> next.supportedVersion(spec));
+    } catch (PluginFault e) {
       return Optional.empty();
     }
   }

@@ -16,12 +16,12 @@ import io.upm.runtime.unit.UnitDecision;
 import io.upm.runtime.unit.UnitDecision.PodStep;
 import io.upm.runtime.unit.UnitView;
 import io.upm.runtime.unitset.Forecast;
+import io.upm.runtime.validation.EndOfLife;
 import io.upm.runtime.validation.IndependentUnits;
 import io.upm.runtime.validation.Sizes;
 import io.upm.spi.Problem;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.ParameterCatalog;
-import io.upm.spi.engine.EngineVersion;
 import io.upm.view.plan.PlanView.Fate;
 import io.upm.view.plan.PlanView.FieldChange;
 import io.upm.view.plan.PlanView.FileChange;
@@ -106,6 +106,12 @@ public final class SetForecast {
         .engine()
         .flatMap(engine -> IndependentUnits.warning(set, set.getSpec().units(), engine))
         .ifPresent(notes::add);
+    input
+        .view()
+        .engines()
+        .engine()
+        .flatMap(engine -> EndOfLife.warning(set.getSpec(), engine, input.view().now()))
+        .ifPresent(notes::add);
     if (!outcome.refusal().isEmpty()) {
       notes.add(outcome.refusal());
     }
@@ -168,9 +174,12 @@ public final class SetForecast {
   /** Whether any changed line is something other than a dynamic parameter. */
   private boolean needsRestart(FileChange file) {
     Optional<ParameterCatalog> catalog =
-        EngineVersion.tryParse(input.view().set().getSpec().version())
-            .flatMap(version ->
-                input.view().engines().engine().map(engine -> engine.parameters(version)));
+        input
+            .view()
+            .engines()
+            .engine()
+            .flatMap(engine ->
+                engine.supportedVersion(input.view().set().getSpec()).map(engine::parameters));
     return file.lines().stream()
         .map(line -> AFTER_NAME.split(line.substring(1).strip(), 2)[0])
         .filter(word -> !word.isEmpty() && !word.startsWith("#"))

@@ -207,7 +207,12 @@ final class DecidePlugin {
   private static boolean supports(Result declared, String version) {
     try {
       EngineVersion parsed = EngineVersion.parse(version);
-      return declared.series().stream().anyMatch(series -> series.serves(parsed));
+      // While no plugin is active, a version lacks its edition's qualifier.
+      return declared.series().stream()
+          .filter(series ->
+              parsed.qualifier().isEmpty() || parsed.qualifier().equals(series.since().qualifier()))
+          .anyMatch(series ->
+              parsed.compareTo(series.since()) >= 0 && parsed.compareTo(series.until()) < 0);
     } catch (IllegalArgumentException e) {
       return true;
     }

@@ -59,16 +59,18 @@ final class EngineObjects implements AutoCloseable {
    *
    * @throws RuntimeException if the CRD is missing, or a write failed
    */
-  void sync(List<EngineSpec> specs) {
+  void sync(List<PublishedEngine> engines) {
     var surplus = new HashMap<String, EngineResource>();
     watch().getStore().list().forEach(live -> surplus.put(live.getMetadata().getName(), live));
     var failures = new ArrayList<KubernetesClientException>();
     // Versions become active first, so that a reader never finds an engine without an active one.
-    for (EngineSpec spec :
-        specs.stream().sorted(Comparator.comparing(one -> !one.plugin().active())).toList()) {
-      String name = name(spec.plugin());
+    for (PublishedEngine engine :
+        engines.stream()
+            .sorted(Comparator.comparing(one -> !one.spec().plugin().active()))
+            .toList()) {
+      String name = name(engine.spec().plugin());
       try {
-        write(name, spec, surplus.remove(name));
+        write(name, engine, surplus.remove(name));
       } catch (KubernetesClientException e) {
         // After a conflict the cache is behind, and its next event starts another round.
         if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
@@ -87,15 +89,20 @@ final class EngineObjects implements AutoCloseable {
     }
   }
 
-  private void write(String name, EngineSpec spec, @Nullable EngineResource live) {
+  private void write(String name, PublishedEngine engine, @Nullable EngineResource live) {
+    EngineSpec spec = engine.spec();
+    Map<String, String> existing = live == null ? Map.of() : live.getMetadata().getAnnotations();
+    Map<String, String> annotations = engine.annotate(existing);
     var desired = new EngineResource();
     desired.setSpec(spec);
     EngineResource current = live;
     if (live == null) {
-      desired.setMetadata(new ObjectMetaBuilder().withName(name).build());
+      desired.setMetadata(
+          new ObjectMetaBuilder().withName(name).withAnnotations(annotations).build());
       current = client.resource(desired).create();
-    } else if (!isUpToDate(live, spec)) {
-      desired.setMetadata(new ObjectMetaBuilder(live.getMetadata()).build());
+    } else if (!isUpToDate(live, spec) || !annotations.equals(existing)) {
+      desired.setMetadata(
+          new ObjectMetaBuilder(live.getMetadata()).withAnnotations(annotations).build());
       current = client.resource(desired).update();
     }
     synced.put(

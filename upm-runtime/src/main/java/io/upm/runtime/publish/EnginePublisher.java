@@ -1,7 +1,6 @@
 package io.upm.runtime.publish;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.upm.api.EngineSpec;
 import io.upm.host.archive.PluginKey;
 import io.upm.runtime.engine.LoadedVersion;
 import io.upm.runtime.engine.PluginDirectory;
@@ -42,7 +41,7 @@ public final class EnginePublisher implements AutoCloseable {
   private final AtomicBoolean requested = new AtomicBoolean();
 
   /** Descriptors never change, so each plugin is asked once. Confined to the thread. */
-  private final Map<SpecKey, EngineSpec> specs = new HashMap<>();
+  private final Map<SpecKey, PublishedEngine> specs = new HashMap<>();
 
   /** The tasks whose last run failed, so that a failure is logged once. Confined to the thread. */
   private final Set<String> failing = new HashSet<>();
@@ -85,12 +84,14 @@ public final class EnginePublisher implements AutoCloseable {
     for (LoadedVersion version : versions) {
       attempt(
           "describe plugin " + version.plugin().key(),
-          () -> specs.computeIfAbsent(SpecKey.of(version), _ -> EngineSpecs.of(version)));
+          () -> specs.computeIfAbsent(SpecKey.of(version), _ -> PublishedEngine.of(version)));
     }
-    List<EngineSpec> described =
+    List<PublishedEngine> described =
         versions.stream().map(SpecKey::of).map(specs::get).filter(Objects::nonNull).toList();
     attempt("publish the Engine objects", () -> objects.sync(described));
-    attempt("update ClusterRole " + TopologyRole.NAME, () -> role.sync(described));
+    attempt(
+        "update ClusterRole " + TopologyRole.NAME,
+        () -> role.sync(described.stream().map(PublishedEngine::spec).toList()));
   }
 
   private void attempt(String task, Runnable work) {

@@ -1,10 +1,12 @@
 package io.upm.runtime.publish;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
 import io.upm.api.Names;
 import io.upm.host.codec.RecordCodec;
 import io.upm.host.plugin.LoadedPlugin;
+import io.upm.runtime.engine.DefaultVersions;
 import io.upm.runtime.engine.DetachedAgentContext;
 import io.upm.runtime.engine.EngineManual;
 import io.upm.runtime.engine.LoadedVersion;
@@ -12,7 +14,9 @@ import io.upm.spi.EnginePlugin;
 import io.upm.spi.action.BackupProfile;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
 import io.upm.spi.config.Parameter;
+import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.EngineDescriptor;
+import io.upm.spi.engine.EngineSeries;
 import io.upm.spi.engine.Mode;
 import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.SetDefaults;
@@ -43,10 +47,15 @@ final class EngineSpecs {
     var info =
         new EngineSpec.PluginInfo(
             loaded.key().id(), loaded.key().version(), version.active(), version.bundled());
-    return loaded.call("describe", plugin -> of(plugin, loaded.codec(), info));
+    return loaded.call(
+        "describe", plugin -> of(plugin, loaded.codec(), info, version.defaultVersions()));
   }
 
-  static EngineSpec of(EnginePlugin plugin, RecordCodec codec, EngineSpec.PluginInfo info) {
+  static EngineSpec of(
+      EnginePlugin plugin,
+      RecordCodec codec,
+      EngineSpec.PluginInfo info,
+      DefaultVersions versions) {
     EngineDescriptor engine = plugin.descriptor();
     var actions = new ActionForms(plugin.actions(new DetachedAgentContext()), codec);
     long minimumMemory = engine.minimum().memoryBytes();
@@ -56,9 +65,12 @@ final class EngineSpecs {
         info,
         engine.series().stream()
             .map(one ->
-                new EngineSpec.Series(one.name(), one.since().toString(), one.until().toString()))
+                new EngineSpec.Series(one.name(), one.tagOf(one.since()), one.until().toString()))
             .toList(),
-        plugin.unitSetDefaults().map(EngineSpecs::defaults).orElse(null),
+        plugin
+            .unitSetDefaults()
+            .map(own -> defaults(versions.applyTo(engine.engine(), own)))
+            .orElse(null),
         minimumMemory == 0 ? null : memory(minimumMemory),
         engine.modes().stream().map(mode -> mode(mode, plugin.backupProfile(mode.name()))).toList(),
         plugin.proxy().map(ProxyDescriptor::backendEngine).orElse(null),
@@ -71,6 +83,25 @@ final class EngineSpecs {
             .toList(),
         actions.provisioning(Subject.DATABASE, hasOwners(plugin)).orElse(null),
         actions.provisioning(Subject.USER, /* owner= */ false).orElse(null));
+  }
+
+  static List<EngineEdition> editions(EnginePlugin plugin, DefaultVersions versions) {
+    return plugin.editions().stream()
+        .map(own -> versions.applyTo(plugin.descriptor().engine(), own))
+        .map(edition ->
+            new EngineEdition(
+                edition.name(),
+                edition.displayName(),
+                edition.defaultVersion(),
+                seriesNames(plugin, edition)))
+        .toList();
+  }
+
+  private static List<String> seriesNames(EnginePlugin plugin, Edition edition) {
+    return plugin.descriptor().series().stream()
+        .filter(one -> plugin.edition(one.since()).equals(Optional.of(edition.name())))
+        .map(EngineSeries::name)
+        .toList();
   }
 
   private static boolean hasOwners(EnginePlugin plugin) {

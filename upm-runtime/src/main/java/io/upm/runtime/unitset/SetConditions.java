@@ -11,6 +11,7 @@ import io.upm.api.UnitSetStatus;
 import io.upm.api.UpdateStrategySpec;
 import io.upm.runtime.connection.ExposureWarning;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
+import io.upm.runtime.validation.EndOfLife;
 import io.upm.runtime.validation.IgnoredSettings;
 import io.upm.runtime.validation.IndependentUnits;
 import io.upm.spi.Problem;
@@ -54,6 +55,11 @@ final class SetConditions {
     independentUnits(view)
         .map(
             warning -> DesiredCondition.is(ConditionTypes.INDEPENDENT_UNITS, "NoTopology", warning))
+        .ifPresent(desired::add);
+    view.engines()
+        .engine()
+        .flatMap(engine -> EndOfLife.warning(view.set().getSpec(), engine, view.now()))
+        .map(warning -> DesiredCondition.is(ConditionTypes.END_OF_LIFE, "SeriesEnded", warning))
         .ifPresent(desired::add);
     return desired;
   }

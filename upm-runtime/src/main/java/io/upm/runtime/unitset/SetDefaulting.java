@@ -14,6 +14,7 @@ import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.validation.AccountUsers;
 import io.upm.runtime.validation.EngineRules;
 import io.upm.spi.Problem;
+import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Mode;
 import io.upm.spi.engine.SetDefaults;
@@ -143,6 +144,7 @@ public final class SetDefaulting {
     String version =
         retained
             .map(DefaultsStatus::version)
+            .or(this::defaultVersionOfEdition)
             .or(() -> offered.map(SetDefaults::version))
             .orElse(null);
     Limits resources = offered.map(SetDefaults::resources).orElseGet(this::fallbackResources);
@@ -162,6 +164,13 @@ public final class SetDefaulting {
             : null,
         tls,
         /* certificateSecret= */ null);
+  }
+
+  private Optional<String> defaultVersionOfEdition() {
+    return engine.editions().stream()
+        .filter(edition -> edition.name().equals(spec.edition()))
+        .map(Edition::defaultVersion)
+        .findFirst();
   }
 
   /** Returns the recorded defaults with the values that follow the spec. */
@@ -191,7 +200,7 @@ public final class SetDefaulting {
                 .allMatch(unit ->
                     UnitState.isSettled(unit)
                         && UnitState.isReady(unit)
-                        && UnitObjects.version(unit).equals(spec.version()));
+                        && spec.hasVersion(UnitObjects.version(unit)));
     return upgraded ? spec.version() : recorded.version();
   }
 

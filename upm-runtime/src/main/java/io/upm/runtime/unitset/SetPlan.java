@@ -96,7 +96,7 @@ public record SetPlan(
 
   private Optional<String> ownImage() {
     return Optional.ofNullable(spec().image())
-        .map(image -> image.strip().replace("{version}", version.toString()));
+        .map(image -> image.strip().replace("{version}", engine.descriptor().tagOf(version)));
   }
 
   /** The edition is part of the tag, unless it is the community edition or has its own images. */

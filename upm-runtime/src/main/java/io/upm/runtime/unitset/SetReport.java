@@ -64,7 +64,7 @@ final class SetReport {
         (int) view.units().stream().filter(UnitState::isReady).count(),
         inUpdate(),
         sync(this::hasClaims),
-        sync(unit -> UnitObjects.version(unit).equals(spec.version())),
+        sync(unit -> spec.hasVersion(UnitObjects.version(unit))),
         sync(this::hasResources),
         Names.LABEL_SET + "=" + name,
         hasService(Names.service(name))

@@ -41,6 +41,7 @@ import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.plugin.UnitSetUse;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.validation.SecretRules;
+import io.upm.spi.engine.EngineVersion;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -145,10 +146,18 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
                     set.getMetadata().getNamespace(),
                     set.getMetadata().getName(),
                     set.getSpec().type(),
-                    set.effectiveSpec().version(),
+                    engineVersion(set.effectiveSpec()),
                     set.getSpec().pluginVersion(),
                     labels(set)))
             .toList();
+  }
+
+  private String engineVersion(UnitSetSpec spec) {
+    return engines
+        .find(spec.type())
+        .flatMap(engine -> engine.supportedVersion(spec))
+        .map(EngineVersion::toString)
+        .orElse(spec.version());
   }
 
   /** Returns a UnitSet's labels, or empty if it doesn't exist or pins its plugin version. */

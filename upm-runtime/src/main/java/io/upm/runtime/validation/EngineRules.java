@@ -92,6 +92,8 @@ public final class EngineRules {
     }
     String series =
         engine.descriptor().series().stream()
+            // Before a plugin declared such an edition, it may have run from spec.image.
+            .filter(one -> spec.image() == null || one.since().qualifier().isEmpty())
             .filter(
                 one -> !given.isEmpty() && engine.edition(one.since()).equals(Optional.of(given)))
             .map(EngineRules::range)
@@ -193,7 +195,13 @@ public final class EngineRules {
     if (subject.surroundings().preparedFor().equals(desired.toString())) {
       return Optional.empty();
     }
-    Set<EngineVersion> running = subject.surroundings().versions();
+    Set<EngineVersion> running =
+        subject.surroundings().versions().stream()
+            .filter(one -> one.qualifier().equals(desired.qualifier()))
+            .collect(Collectors.toSet());
+    if (running.isEmpty()) {
+      return checkEditionChange(subject, served);
+    }
     boolean reverts = running.stream().anyMatch(one -> one.compareTo(desired) <= 0);
     return running.stream()
         .filter(one -> one.compareTo(desired) != 0)
@@ -202,6 +210,22 @@ public final class EngineRules {
         .flatMap(one -> served.engine().versionObstacle(one, desired).stream())
         .findFirst()
         .map(allowed -> new Problem("spec.version", subject.spec().version(), allowed));
+  }
+
+  /**
+   * Checks a change to an edition that no unit runs, whose version numbers can't be compared with
+   * the units'. A set with its own image may declare which edition it has been running.
+   */
+  private static Optional<Problem> checkEditionChange(
+      SetSubject subject, SetSubject.SupportedVersion served) {
+    UnitSetSpec spec = subject.spec();
+    return subject.surroundings().versions().stream()
+        .filter(one -> spec.image() == null || !one.equals(served.version().unqualified()))
+        .sorted()
+        .flatMap(one -> served.engine().versionObstacle(one, served.version()).stream())
+        .findFirst()
+        .map(allowed ->
+            new Problem("spec.edition", Objects.requireNonNullElse(spec.edition(), ""), allowed));
   }
 
   /** Returns the problem for an unsupported engine version. */
@@ -215,7 +239,13 @@ public final class EngineRules {
   }
 
   private static String range(EngineSeries series) {
-    return "%s (from %s to before %s)".formatted(series.name(), series.since(), series.until());
+    String edition = series.since().qualifier();
+    return "%s (from %s to before %s%s)"
+        .formatted(
+            series.name(),
+            series.since().unqualified(),
+            series.until(),
+            edition.isEmpty() ? "" : ", with spec.edition " + edition);
   }
 
   private static void checkMode(

@@ -75,10 +75,8 @@ public record SetSubject(
 
   /** Returns the engine and version if the engine is available and supports the version. */
   public Optional<SupportedVersion> supportedVersion() {
-    return engine.flatMap(found ->
-        version()
-            .filter(found.descriptor()::serves)
-            .map(version -> new SupportedVersion(found, version)));
+    return engine.flatMap(
+        found -> found.supportedVersion(spec).map(version -> new SupportedVersion(found, version)));
   }
 
   /** An engine with a version that it supports. */

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
+import io.upm.api.EngineEdition;
 import io.upm.api.EngineResource;
 import io.upm.api.Names;
 import io.upm.host.archive.PluginArchive;
@@ -89,6 +90,27 @@ class EnginePublisherIT {
   }
 
   @Test
+  void publishesEditionsInAnAnnotationAndFollowsTheirDefaultVersion() {
+    var spec = EngineSpecs.of(plugins.loadedVersions().getFirst());
+    for (String version : List.of("1.1", "1.2")) {
+      try (var objects = new EngineObjects(client, () -> {})) {
+        objects.sync(
+            List.of(
+                new PublishedEngine(
+                    spec, List.of(new EngineEdition("fork", "Fork", version, List.of("fork-1"))))));
+      }
+
+      assertThat(
+              engine("toy-1.0.0")
+                  .require()
+                  .getMetadata()
+                  .getAnnotations()
+                  .get(EngineEdition.ANNOTATION))
+          .contains("\"defaultVersion\":\"%s\"".formatted(version));
+    }
+  }
+
+  @Test
   void revertsChangesByOthers() {
     publisher.start();
     awaitEngines(BUNDLED);
@@ -111,12 +133,12 @@ class EnginePublisherIT {
     publisher.close();
     writes.clear();
 
-    var specs = plugins.loadedVersions().stream().map(EngineSpecs::of).toList();
+    var engines = plugins.loadedVersions().stream().map(PublishedEngine::of).toList();
     try (var objects = new EngineObjects(client, () -> {})) {
-      objects.sync(specs);
-      objects.sync(specs);
+      objects.sync(engines);
+      objects.sync(engines);
     }
-    new TopologyRole(client).sync(specs);
+    new TopologyRole(client).sync(engines.stream().map(PublishedEngine::spec).toList());
 
     assertThat(writes).isEmpty();
   }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.api.EngineSpec;
 import io.upm.host.codec.RecordCodec;
+import io.upm.runtime.engine.DefaultVersions;
 import io.upm.runtime.toy.ToyPlugin;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.action.ActionContext;
@@ -42,7 +43,8 @@ import org.junit.jupiter.api.Test;
 
 class EngineSpecsTest {
   private final RecordCodec codec = new RecordCodec(getClass().getClassLoader());
-  private final EngineSpec spec = EngineSpecs.of(new Described(), codec, plugin("toy", "1.0.0"));
+  private final EngineSpec spec =
+      EngineSpecs.of(new Described(), codec, plugin("toy", "1.0.0"), DefaultVersions.NONE);
 
   @Test
   void givesEachActionItsPurpose() {

@@ -66,6 +66,11 @@ public record EngineDescriptor(
         : version;
   }
 
+  /** Returns a version as its vendor writes it, which reverses {@link #qualify}. */
+  public String tagOf(EngineVersion version) {
+    return seriesOf(version).map(one -> one.tagOf(version)).orElseGet(version::toString);
+  }
+
   private boolean hasQualifier(String edition) {
     return !edition.isEmpty()
         && series.stream().anyMatch(one -> one.since().qualifier().equals(edition));

@@ -63,8 +63,12 @@ public final class RestoreManifest {
             .put("apiVersion", Names.API_VERSION)
             .put("kind", "UnitSet");
     manifest.set("metadata", metadata);
-    ObjectNode spec =
-        manifest.putObject("spec").put("type", type).put("version", base.version()).put("units", 1);
+    ObjectNode spec = manifest.putObject("spec").put("type", type);
+// A backup's version ends in its edition if the engine's editions share version numbers.
+String[] versionAndEdition = base.version().split("\\+(?=[a-z][a-z0-9-]*$)", 2);
+spec.put("version", versionAndEdition[0]);
+if (versionAndEdition.length > 1) { spec.put("edition", versionAndEdition[1]); }
+spec.put("units", 1);
     if (!given.has("storages")) {
       spec.put("storageSize", volumeSize(source, base));
     }

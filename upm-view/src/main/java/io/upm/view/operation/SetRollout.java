@@ -159,8 +159,7 @@ public record SetRollout(
     return !includes(
             restart, set.getMetadata().getAnnotations().getOrDefault(Names.ANNOTATION_RESTART, ""))
         || !set.effectiveSpec()
-            .version()
-            .equals(unit.getMetadata().getAnnotations().get(Names.ANNOTATION_ENGINE_VERSION));
+            .hasVersion(unit.getMetadata().getAnnotations().get(Names.ANNOTATION_ENGINE_VERSION));
   }
 
   /** A later restart of the unit alone overwrites the time of the set's restart. */

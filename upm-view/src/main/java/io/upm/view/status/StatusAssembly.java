@@ -217,9 +217,17 @@ public final class StatusAssembly {
   }
 
   private List<String> warnings() {
-    return Stream.of(independentUnits(), snapshot.set().flatMap(WaitingRollout::message))
+    return Stream.of(
+            independentUnits(), endOfLife(), snapshot.set().flatMap(WaitingRollout::message))
         .flatMap(Optional::stream)
         .toList();
+  }
+
+  private Optional<String> endOfLife() {
+    return snapshot
+        .set()
+        .flatMap(set -> Conditions.find(conditions(set), ConditionTypes.END_OF_LIFE))
+        .map(condition -> Fields.text(condition.getMessage()));
   }
 
   /** Units are no longer independent once a topology object of the user's own names them. */
