@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { OperationOffer } from '../../api';
 import { labelOf, type Schema } from '../../forms/schema';
+import { seriesOfEdition } from '../../shared/editions';
 import { useDatabase, useOwnEngine } from '../context';
 import { useRoleName } from '../roles';
 
@@ -9,8 +10,9 @@ export const ACTION_PREFIX = 'action:';
 /** Translates the built-in operations. A plugin's action, or a field that is new, keeps the server's words. */
 export function useOfferText() {
   const { t, i18n } = useTranslation('database');
-  const { row, status } = useDatabase().detail;
-  const series = useOwnEngine().data?.series ?? [];
+  const { row, status, spec } = useDatabase().detail;
+  const engine = useOwnEngine().data;
+  const series = engine ? seriesOfEdition(engine, spec.edition) : [];
   const roleName = useRoleName();
   const translate = (...keys: string[]) => {
     const key = keys.find((one) => i18n.exists(one, { ns: 'database' }));

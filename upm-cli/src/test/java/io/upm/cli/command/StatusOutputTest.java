@@ -11,22 +11,25 @@ import io.upm.view.StatusView;
 import io.upm.view.status.StatusAssembly;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what {@code upm status} prints for a snapshot of the cluster. */
 class StatusOutputTest {
-  @Test
-  void independentUnitsAreAWarningAndNoTrouble() {
+  @ParameterizedTest
+  @ValueSource(strings = {"IndependentUnits", "EndOfLife"})
+  void theseConditionsAreWarningsAndLeaveTheSetHealthy(String type) {
     var set = Snapshots.set("set.yaml");
-    Condition independent = set.getStatus().conditions().getLast();
-    independent.setType("IndependentUnits");
-    independent.setStatus("True");
-    independent.setMessage("nothing is replicated");
+    Condition warning = set.getStatus().conditions().getLast();
+    warning.setType(type);
+    warning.setStatus("True");
+    warning.setMessage("take care");
 
     StatusView view = StatusAssembly.assemble(Snapshots.of(set));
 
     assertThat(view.healthy()).isTrue();
     assertThat(StatusText.render(view, new StatusText.Options(false, Style.PLAIN, Instant.EPOCH)))
-        .contains("Warning: nothing is replicated");
+        .contains("Warning: take care");
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.upm.api.UnitSet;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.testing.AcmeEngine;
 import io.upm.runtime.validation.SetSubject.Surroundings;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +46,16 @@ class ReviewWarningsTest {
         .singleElement()
         .asString()
         .contains("3 units and no spec.topology");
+  }
+
+  @Test
+  void acceptsAnEndedSeriesWithAWarning() {
+    engine.endsOn(LocalDate.EPOCH);
+
+    AdmissionValidator.Verdict verdict = review.validate(creation("spec/units=1"));
+
+    assertThat(verdict.problems()).isEmpty();
+    assertThat(verdict.warnings()).singleElement().asString().contains("end of life on 1970-01-01");
   }
 
   @Test

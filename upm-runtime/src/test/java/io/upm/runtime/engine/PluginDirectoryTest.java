@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -183,7 +182,6 @@ final class PluginDirectoryTest {
     assertThatThrownBy(() -> ImageOverrides.read(overrides))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("images.json");
-    assertThat(new ImageOverrides(Map.of()).images()).isEmpty();
   }
 
   @Test

@@ -20,6 +20,7 @@ import io.upm.spi.config.ParameterType;
 import io.upm.spi.engine.Account;
 import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.ConnectionRequest;
+import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineSeries;
 import io.upm.spi.engine.EngineVersion;
@@ -31,6 +32,7 @@ import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
 import io.upm.spi.engine.Volume;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +56,8 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   private volatile Optional<BackupProfile> backupProfile = Optional.empty();
   private volatile boolean votes;
   private volatile boolean grouped;
+  private volatile boolean hasTwin;
+  private volatile Optional<LocalDate> endOfLife = Optional.empty();
   private volatile Optional<SetDefaults> defaults = Optional.empty();
   private volatile String clientPort = "acme";
   private volatile Optional<Port> internalPort = Optional.empty();
@@ -78,7 +82,31 @@ public final class AcmeEngine implements Engine, EngineRegistry {
 
   @Override
   public Optional<String> edition(EngineVersion version) {
-    return Optional.of("fork").filter(_ -> grouped && version.atLeast("2"));
+    return Optional.of("fork")
+        .filter(_ -> grouped && version.atLeast("2"))
+        .or(() -> Optional.of("twin").filter(version.qualifier()::equals));
+  }
+
+  /** Adds the edition "twin", whose numbers overlap 2.x, and which reads only the data of 1.x. */
+  public AcmeEngine withTwinEdition() {
+    hasTwin = true;
+    return this;
+  }
+
+  @Override
+  public List<Edition> editions() {
+    return hasTwin ? List.of(new Edition("twin", "Twin", "3.1.0")) : List.of();
+  }
+
+  /** Sets the end of life of the series 1.x. */
+  public AcmeEngine endsOn(LocalDate lastDay) {
+    endOfLife = Optional.of(lastDay);
+    return this;
+  }
+
+  @Override
+  public Optional<LocalDate> endOfLife(EngineVersion version) {
+    return endOfLife.filter(_ -> version.before("2.0"));
   }
 
   /** Offers defaults with this version, describes connections, and has owners. */
@@ -206,6 +234,9 @@ public final class AcmeEngine implements Engine, EngineRegistry {
             .userId(1999)
             .minimum(new Limits(256L << 20, 100));
     internalPort.ifPresent(builder::port);
+    if (hasTwin) {
+      builder.series(EngineSeries.of("twin", "2.0+twin", "4.0", "twin:{version}"));
+    }
     defaults.ifPresent(
         _ -> builder.mode(new Mode("growing", 1, "AcmePair", "a primary that needs no replica")));
     return builder.build();
@@ -260,6 +291,9 @@ public final class AcmeEngine implements Engine, EngineRegistry {
 
   @Override
   public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
+    if (from.atLeast("2.0") && !from.qualifier().equals(to.qualifier())) {
+      return Optional.of("the current edition");
+    }
     if (from.atLeast("2.0") && to.before("2.0")) {
       return Optional.of("2.0 or later");
     }

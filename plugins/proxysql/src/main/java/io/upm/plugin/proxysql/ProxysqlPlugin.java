@@ -28,7 +28,7 @@ import java.util.Optional;
 
 /** ProxySQL 2 and 3.0. */
 public final class ProxysqlPlugin implements EnginePlugin {
-  private static final String DEFAULT_VERSION = "3.0.2";
+  private static final String DEFAULT_VERSION = "3.0.11";
 
   @Override
   public EngineDescriptor descriptor() {

@@ -102,18 +102,20 @@ public final class RedisEngine {
   /** The minimum resources for a server, its agent and a few thousand keys. */
   public static final Limits MINIMUM = new Limits(256L << 20, 100);
 
-  /** The version of a new UnitSet that names none. */
-  static final String DEFAULT_VERSION = "7.0.15";
-
   /** User and group of the official image. */
   private static final int USER_ID = 999;
 
   private static final String IMAGE = "redis:{version}";
+  private static final String VALKEY_IMAGE = "valkey/valkey:{version}";
 
   public static final EngineDescriptor DESCRIPTOR =
       EngineDescriptor.of("redis", "Redis")
           .series(EngineSeries.of("7.x", "7.0", "8.0", IMAGE))
           .series(EngineSeries.of("8.x", "8.0", "9.0", IMAGE))
+          // These come last, because a runtime of 0.2.0 takes the first series with matching
+          // numbers.
+          .series(EngineSeries.of("valkey-8", "8.0+valkey", "9.0", VALKEY_IMAGE))
+          .series(EngineSeries.of("valkey-9", "9.0+valkey", "10.0", VALKEY_IMAGE))
           .port(REDIS)
           .port(TLS)
           .port(SENTINEL)

@@ -24,6 +24,7 @@ import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.ConnectionRequest;
+import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
@@ -33,11 +34,12 @@ import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The plugin for Redis 7 and 8. */
+/** The plugin for Redis 7 and 8, and for Valkey 8 and 9. */
 public final class RedisPlugin implements EnginePlugin {
   private final RedisConfig config = new RedisConfig();
 
@@ -70,6 +72,26 @@ public final class RedisPlugin implements EnginePlugin {
   }
 
   @Override
+  public List<Edition> editions() {
+    return RedisVersions.editions();
+  }
+
+  @Override
+  public Optional<String> edition(EngineVersion version) {
+    return RedisVersions.edition(version);
+  }
+
+  @Override
+  public Optional<LocalDate> endOfLife(EngineVersion version) {
+    return RedisVersions.endOfLife(version);
+  }
+
+  @Override
+  public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
+    return RedisVersions.editionChangeObstacle(from, to);
+  }
+
+  @Override
   public boolean sharesUser(Set<String> purposes) {
     return RedisEngine.sharesUser(purposes);
   }
@@ -85,7 +107,7 @@ public final class RedisPlugin implements EnginePlugin {
   public Optional<SetDefaults> unitSetDefaults() {
     return Optional.of(
         new SetDefaults(
-            RedisEngine.DEFAULT_VERSION,
+            RedisVersions.DEFAULT,
             RedisEngine.REPLICATION_MODE,
             RedisEngine.REPLICATION_MODE,
             new Limits(512L << 20, 100),

@@ -10,16 +10,20 @@ import java.util.Optional;
 public final class RedisReleaseSeries {
   private RedisReleaseSeries() {}
 
-  /** Whether the first version belongs to a newer release series than the second. */
-  public static boolean isNewer(EngineVersion one, EngineVersion other) {
-    return number(one) > number(other);
+  /**
+   * Whether the reader may not understand the writer's data: those of a newer series, or those of
+   * the other edition since the fork.
+   */
+  public static boolean mayBeUnreadable(EngineVersion writer, EngineVersion reader) {
+    boolean sameEdition = RedisEdition.of(writer) == RedisEdition.of(reader);
+    return number(writer) > number(sameEdition ? reader : RedisEdition.FORK_POINT);
   }
 
   private static int number(EngineVersion version) {
     return 1000 * version.at(0) + version.at(1);
   }
 
-  /** Maps a {@code redis_version} to a number that is higher for a newer release series. */
+  /** Maps a version to a number that is higher for a newer release series. */
   public static int number(String version) {
     return EngineVersion.tryParse(version).map(RedisReleaseSeries::number).orElse(0);
   }
@@ -27,16 +31,20 @@ public final class RedisReleaseSeries {
   /**
    * Describes why a replica is not connected to a running source.
    *
-   * @param replica the replica's {@code redis_version}
-   * @param source the source's {@code redis_version}
+   * @param replica the replica's version
+   * @param source the source's version
    */
   public static String describeLinkDown(String replica, Optional<String> source) {
     String versionHint =
         source
             .flatMap(EngineVersion::tryParse)
-            .filter(
-                one -> EngineVersion.tryParse(replica).filter(own -> isNewer(one, own)).isPresent())
-            .map(one -> "; Redis %s may not be able to read what %s sends".formatted(replica, one))
+            .filter(one ->
+                EngineVersion.tryParse(replica)
+                    .filter(own -> mayBeUnreadable(one, own))
+                    .isPresent())
+            .map(one ->
+                "; %s may not be able to read what %s sends"
+                    .formatted(RedisEdition.describe(EngineVersion.parse(replica)), one))
             .orElse("");
     return "it is not connected to its source" + versionHint;
   }

@@ -17,7 +17,7 @@ final class RedisShell {
 
   private static final String CLIENT =
       """
-      client() { redis-cli %s --user "$REDIS_USER" -n "$REDIS_DATABASE" --askpass "$@"; }
+      client() { %s %s --user "$REDIS_USER" -n "$REDIS_DATABASE" --askpass "$@"; }
       """;
 
   /**
@@ -68,7 +68,8 @@ final class RedisShell {
             "REDIS_USER", login.user(),
             "REDIS_DATABASE", login.database().isEmpty() ? "0" : login.database(),
             "REDIS_SOCKET", RedisDataLayout.of(instance).socket().toString());
-    String client = CLIENT.formatted(connectionOptions(request));
+    String client =
+        CLIENT.formatted(RedisEdition.program(instance, "cli"), connectionOptions(request));
     return request.terminal()
         ? new ClientShell(client + "client -e \"$@\"", variables, Map.of(), "password: ")
         : ClientShell.of(

@@ -9,11 +9,14 @@ import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.ConnectionRequest;
+import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
+import java.time.LocalDate;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -47,6 +50,21 @@ public final class SentinelPlugin implements EnginePlugin {
   }
 
   @Override
+  public List<Edition> editions() {
+    return RedisVersions.editions();
+  }
+
+  @Override
+  public Optional<String> edition(EngineVersion version) {
+    return RedisVersions.edition(version);
+  }
+
+  @Override
+  public Optional<LocalDate> endOfLife(EngineVersion version) {
+    return RedisVersions.endOfLife(version);
+  }
+
+  @Override
   public boolean sharesUser(Set<String> purposes) {
     return RedisEngine.sharesUser(purposes);
   }
@@ -54,8 +72,7 @@ public final class SentinelPlugin implements EnginePlugin {
   @Override
   public Optional<SetDefaults> unitSetDefaults() {
     return Optional.of(
-        new SetDefaults(
-            RedisEngine.DEFAULT_VERSION, "", "", RedisEngine.MINIMUM, /* tls= */ false));
+        new SetDefaults(RedisVersions.DEFAULT, "", "", RedisEngine.MINIMUM, /* tls= */ false));
   }
 
   @Override

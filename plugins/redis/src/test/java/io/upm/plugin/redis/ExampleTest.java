@@ -28,7 +28,13 @@ class ExampleTest {
   private final EnginePlugin plugin = new RedisPlugin();
 
   @ParameterizedTest
-  @ValueSource(strings = {"redis-replication.yaml", "redis-sentinel.yaml", "redis-cluster.yaml"})
+  @ValueSource(
+      strings = {
+        "redis-replication.yaml",
+        "redis-sentinel.yaml",
+        "redis-cluster.yaml",
+        "redis-valkey.yaml"
+      })
   void asksForWhatThereIs(String name) throws IOException {
     Path file = Path.of("..", "..", "examples", name);
     List<JsonNode> objects =
@@ -38,7 +44,9 @@ class ExampleTest {
     EngineDescriptor engine = plugin.descriptor();
     Mode mode = engine.mode(spec.at("/topology/mode").asText()).orElseThrow();
 
-    assertThat(engine.serves(EngineVersion.parse(spec.path("version").asText()))).isTrue();
+    assertThat(
+            engine.serves(EngineVersion.parse(spec.path("version").asText(RedisVersions.DEFAULT))))
+        .isTrue();
     assertThat(spec.path("units").asInt()).isGreaterThanOrEqualTo(mode.minimumUnits());
     assertThat(spec.at("/secret/name")).isEqualTo(secret.at("/metadata/name"));
     assertThat(secret.path("stringData").has(RedisEngine.ADMIN.defaultUser())).isTrue();

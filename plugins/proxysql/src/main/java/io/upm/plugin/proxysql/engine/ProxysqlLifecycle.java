@@ -8,6 +8,7 @@ import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
@@ -68,6 +69,11 @@ public final class ProxysqlLifecycle implements EngineLifecycle, LiveAccounts {
             files.directory().toString()),
         Map.of(),
         files.directory());
+  }
+
+  @Override
+  public List<ImageRequirement> imageRequirements(Instance instance) {
+    return List.of(ImageRequirement.program("proxysql"));
   }
 
   @Override

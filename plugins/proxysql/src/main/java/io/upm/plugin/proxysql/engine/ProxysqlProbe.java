@@ -54,7 +54,17 @@ final class ProxysqlProbe {
       missing =
           "ProxySQL has no users yet. Its ProxysqlSync copies those that match spec.rule from MySQL.";
     }
-    Health health = new Health(true, missing.isEmpty(), "", missing, Map.of(), Map.of());
+    String version =
+        admin.value(
+            "SELECT variable_value FROM GLOBAL_VARIABLES WHERE variable_name = 'admin-version'");
+    Health health =
+        new Health(
+            true,
+            missing.isEmpty(),
+            "",
+            missing,
+            Map.of(Health.RUNNING_VERSION, version),
+            Map.of());
     String shunned =
         admin.value(
             "SELECT srv_host FROM stats_mysql_connection_pool WHERE status = 'SHUNNED' ORDER BY 1");

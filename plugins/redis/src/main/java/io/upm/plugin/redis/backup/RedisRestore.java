@@ -4,6 +4,7 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.RestoreParameters;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.redis.RedisDataLayout;
+import io.upm.plugin.redis.RedisEdition;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.RedisReleaseSeries;
 import io.upm.plugin.redis.config.ConfFile;
@@ -100,10 +101,15 @@ public final class RedisRestore implements AgentAction<RestoreParameters> {
   }
 
   private static void checkVersion(EngineVersion from, EngineVersion running) {
-    if (RedisReleaseSeries.isNewer(from, running)) {
+    if (RedisReleaseSeries.mayBeUnreadable(from, running)) {
       throw PluginException.user(
-          "spec.parameters.source: a backup of Redis %s can be read by %d.%d and later, and not by %s"
-              .formatted(from, from.at(0), from.at(1), running));
+          "spec.parameters.source: a backup of %s can be read by %s %d.%d and later, and not by %s"
+              .formatted(
+                  RedisEdition.describe(from),
+                  RedisEdition.of(from).displayName(),
+                  from.at(0),
+                  from.at(1),
+                  RedisEdition.describe(running)));
     }
   }
 
@@ -139,7 +145,10 @@ public final class RedisRestore implements AgentAction<RestoreParameters> {
         context
             .processes()
             .run(
-                new ProcessSpec(List.of("redis-check-rdb", file.toString()), Map.of(), directory),
+                new ProcessSpec(
+                    List.of(RedisEdition.program(context.instance(), "check-rdb"), file.toString()),
+                    Map.of(),
+                    directory),
                 new byte[0],
                 CHECK_TIMEOUT);
     if (!result.succeeded()) {

@@ -1,5 +1,6 @@
 package io.upm.plugin.redis.client;
 
+import io.upm.plugin.redis.RedisEdition;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,6 +31,14 @@ public record RedisInfo(Map<String, String> values) {
 
   public String get(String name) {
     return values.getOrDefault(name, "");
+  }
+
+  /**
+   * The server's version, with Valkey's qualifier. Valkey's {@code redis_version} is always 7.2.4.
+   */
+  public String version() {
+    String valkey = get("valkey_version");
+    return valkey.isEmpty() ? get("redis_version") : RedisEdition.VALKEY.qualify(valkey);
   }
 
   public boolean is(String name, String value) {

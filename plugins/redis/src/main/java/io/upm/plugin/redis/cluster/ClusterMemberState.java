@@ -58,7 +58,7 @@ record ClusterMemberState(
     ClusterPeer self = all.stream().filter(ClusterPeer::isMyself).findFirst().orElseThrow();
     Matcher localAddress = LOCAL_ADDRESS.matcher(client);
     return new ClusterMemberState(
-        info.get("redis_version"),
+        info.version(),
         localAddress.find() ? localAddress.group(1) : "",
         Announcement.fromSettings(announced),
         self,

@@ -2,6 +2,8 @@ package io.upm.plugin.redis.config;
 
 import io.upm.plugin.kit.ParameterTable;
 import io.upm.plugin.kit.config.OpenParameters;
+import io.upm.plugin.redis.RedisEdition;
+import io.upm.plugin.redis.valkey.ValkeyParameters;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineVersion;
@@ -11,6 +13,8 @@ import java.util.Optional;
 /** The parameters that users may set. */
 public final class RedisParameters {
   private static final List<Parameter> ALL = ParameterTable.read(RedisParameters.class);
+
+  private static final List<Parameter> VALKEY = ValkeyParameters.derivedFrom(ALL);
 
   private RedisParameters() {}
 
@@ -25,7 +29,7 @@ public final class RedisParameters {
   /** Returns everything that users may set, including UPM's own parameter and the wildcard. */
   public static ParameterCatalog open(EngineVersion version) {
     return ParameterCatalog.of(
-        ALL.stream().filter(parameter -> parameter.served().by(version)).toList());
+        table(version).stream().filter(parameter -> parameter.served().by(version)).toList());
   }
 
   /** Whether a name in the rendered file is a user's setting that only Redis can check. */
@@ -35,6 +39,10 @@ public final class RedisParameters {
   }
 
   static Optional<String> hintForOtherVersion(String name, EngineVersion version) {
-    return OpenParameters.hintForOtherVersion(ALL, name, version);
+    return OpenParameters.hintForOtherVersion(table(version), name, version);
+  }
+
+  private static List<Parameter> table(EngineVersion version) {
+    return RedisEdition.of(version) == RedisEdition.VALKEY ? VALKEY : ALL;
   }
 }

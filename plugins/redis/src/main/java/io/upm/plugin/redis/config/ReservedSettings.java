@@ -62,7 +62,7 @@ public final class ReservedSettings {
           "cluster-announce-.*|tls-(?!protocols$|ciphers$|prefer-server-ciphers$|session-).*");
 
   private static final Set<String> CREDENTIALS =
-      Set.of("masterauth", "masteruser", "requirepass", "user");
+      Set.of("masterauth", "masteruser", "primaryauth", "primaryuser", "requirepass", "user");
 
   /** Renamed settings, other than those in which only "slave" or "ziplist" was replaced. */
   private static final Map<String, String> RENAMED =

@@ -1,5 +1,6 @@
 package io.upm.plugin.redis.config;
 
+import io.upm.plugin.redis.RedisEdition;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineVersion;
 import java.util.ArrayList;
@@ -70,7 +71,9 @@ final class StringParameterRules {
     String letters =
         new TreeMap<>(NEWER_EVENT_FLAGS)
             .entrySet().stream()
-                .filter(later -> version.atLeast(later.getKey()))
+                .filter(later ->
+                    RedisEdition.of(version) == RedisEdition.REDIS
+                        && version.atLeast(later.getKey()))
                 .map(Map.Entry::getValue)
                 .collect(Collectors.joining("", EVENT_FLAGS, ""));
     return List.of(

@@ -3,6 +3,7 @@ package io.upm.plugin.redis.engine;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.redis.RedisDataLayout;
+import io.upm.plugin.redis.RedisEdition;
 import io.upm.plugin.redis.RedisReleaseSeries;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisInfo;
@@ -28,7 +29,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Handles data that a newer Redis release series wrote, as after a reverted upgrade.
+ * Handles data that a newer release series or the other edition wrote, as after a reverted upgrade.
  *
  * <p>Redis can't read a newer RDB format, from a file or from its source. In an AOF, it skips the
  * commands that it doesn't know, and starts without their data. So a Unit whose source runs the
@@ -40,7 +41,8 @@ final class NewerFormatFiles {
   private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
 
   /** The error of {@code redis-check-rdb} for an unknown format. */
-  private static final String UNKNOWN_FORMAT = "RDB format version";
+  private static final Pattern UNKNOWN_FORMAT =
+      Pattern.compile("RDB format version|Wrong signature");
 
   /** The version in the output of {@code redis-server --version}. */
   private static final Pattern VERSION_OUTPUT = Pattern.compile(" v=(\\d+\\.\\d+(?:\\.\\d+)?)");
@@ -81,8 +83,8 @@ final class NewerFormatFiles {
     if (LatestDataFile.latest(layout) == LatestDataFile.AOF) {
       Optional<String> appended =
           recordedWriter(layout)
-              .filter(writer -> RedisReleaseSeries.isNewer(writer, instance.version()))
-              .filter(writer -> RedisReleaseSeries.isNewer(writer, binaryVersion(instance)))
+              .filter(writer -> RedisReleaseSeries.mayBeUnreadable(writer, instance.version()))
+              .filter(writer -> RedisReleaseSeries.mayBeUnreadable(writer, binaryVersion(instance)))
               .map(EngineVersion::toString);
       if (appended.isPresent()) {
         return appended;
@@ -95,7 +97,7 @@ final class NewerFormatFiles {
     RdbHeader header = RdbHeader.of(first.get());
     return header.format().length > 0
             && !isFromReadableSeries(header, instance.version())
-            && !isReadableFormat(header.format(), layout)
+            && !isReadableFormat(header, instance)
         ? Optional.of(header.writer())
         : Optional.empty();
   }
@@ -109,7 +111,7 @@ final class NewerFormatFiles {
    */
   static void recordWriter(Instance instance, RedisInfo info, Instant now) throws IOException {
     Path marker = RedisDataLayout.of(instance).server().resolve(WRITER_FILE);
-    String version = info.get("redis_version");
+    String version = info.version();
     if (!Files.exists(marker) || !Files.readString(marker).strip().equals(version)) {
       OwnerOnly.write(marker, List.of(version));
     }
@@ -132,14 +134,20 @@ final class NewerFormatFiles {
   /** The binary's own version. An image tag may be less precise, or wrong for a custom image. */
   private EngineVersion binaryVersion(Instance instance) {
     var command =
-        new ProcessSpec(List.of("redis-server", "--version"), Map.of(), instance.layout().data());
+        new ProcessSpec(
+            List.of(RedisEdition.program(instance, "server"), "--version"),
+            Map.of(),
+            instance.layout().data());
     try {
-      Matcher output =
-          VERSION_OUTPUT.matcher(processes.run(command, new byte[0], CHECK_TIMEOUT).output());
-      return output.find() ? EngineVersion.parse(output.group(1)) : instance.version();
+      String output = processes.run(command, new byte[0], CHECK_TIMEOUT).output();
+      Matcher version = VERSION_OUTPUT.matcher(output);
+      RedisEdition edition = output.contains("Valkey") ? RedisEdition.VALKEY : RedisEdition.REDIS;
+      return version.find()
+          ? EngineVersion.parse(edition.qualify(version.group(1)))
+          : instance.version();
     } catch (PluginException e) {
       throw PluginException.retryable(
-          "redis-server did not report its version: " + e.getMessage(), e);
+          "the server did not report its version: " + e.getMessage(), e);
     }
   }
 
@@ -149,22 +157,29 @@ final class NewerFormatFiles {
    */
   static boolean isFromReadableSeries(RdbHeader header, EngineVersion own) {
     return EngineVersion.tryParse(header.writer())
-        .filter(writer -> !RedisReleaseSeries.isNewer(writer, own))
+        .filter(writer -> !RedisReleaseSeries.mayBeUnreadable(writer, own))
         .isPresent();
   }
 
   /**
    * Asks {@code redis-check-rdb}. It gets only the header, because it would read the whole file.
    */
-  private boolean isReadableFormat(byte[] format, RedisDataLayout layout) throws IOException {
+  private boolean isReadableFormat(RdbHeader header, Instance instance) throws IOException {
+    if (RedisEdition.of(instance.version()) == RedisEdition.VALKEY) {
+      // Valkey's checker may accept formats that its server refuses.
+      return header.writer().isEmpty() || isFromReadableSeries(header, binaryVersion(instance));
+    }
+    RedisDataLayout layout = RedisDataLayout.of(instance);
     Path sample = layout.start().resolveSibling("format.rdb");
     OwnerOnly.directory(layout.start().resolveSibling(""));
-    Files.write(sample, format);
+    Files.write(sample, header.format());
     try {
       var check =
           new ProcessSpec(
               List.of("redis-check-rdb", sample.toString()), Map.of(), sample.resolveSibling(""));
-      return !processes.run(check, new byte[0], CHECK_TIMEOUT).output().contains(UNKNOWN_FORMAT);
+      return !UNKNOWN_FORMAT
+          .matcher(processes.run(check, new byte[0], CHECK_TIMEOUT).output())
+          .find();
     } catch (PluginException e) {
       // The server will report the problem when it starts.
       return true;
@@ -233,23 +248,48 @@ final class NewerFormatFiles {
   static Optional<String> resyncBlocker(EngineVersion own, List<RedisDonor> donors, String writer) {
     List<RedisDonor> sources = donors.stream().filter(RedisDonor::source).toList();
     Optional<RedisDonor> newer =
-        sources.stream().filter(one -> RedisReleaseSeries.isNewer(one.version(), own)).findFirst();
+        sources.stream()
+            .filter(one -> RedisReleaseSeries.mayBeUnreadable(one.version(), own))
+            .findFirst();
     if (!sources.isEmpty() && newer.isEmpty()) {
       return Optional.empty();
     }
     String reason =
         newer
-            .map(one -> "the source, %s, runs Redis %s".formatted(one.unit(), one.version()))
+            .map(one ->
+                "the source, %s, runs %s"
+                    .formatted(one.unit(), RedisEdition.describe(one.version())))
             .orElse("no other unit can provide the data");
     String alternative =
         donors.stream()
-            .filter(one -> !one.source() && !RedisReleaseSeries.isNewer(one.version(), own))
+            .filter(one -> !one.source() && !RedisReleaseSeries.mayBeUnreadable(one.version(), own))
             .findFirst()
             .map(one ->
-                ", or switch over to %s, which runs Redis %s".formatted(one.unit(), one.version()))
+                ", or switch over to %s, which runs %s"
+                    .formatted(one.unit(), RedisEdition.describe(one.version())))
             .orElse("");
     return Optional.of(
-        "Redis %s can't read its data, which %s wrote, and %s: set spec.version to %2$s again%s"
-            .formatted(own, writer.isEmpty() ? "a newer version" : writer, reason, alternative));
+        "%s can't read its data, which %s wrote, and %s: %s%s"
+            .formatted(
+                RedisEdition.describe(own),
+                writer.isEmpty() ? "a newer version" : writer,
+                reason,
+                revertAdvice(own, writer),
+                alternative));
+  }
+
+  private static String revertAdvice(EngineVersion own, String writer) {
+    String edition =
+        EngineVersion.tryParse(writer)
+            .map(RedisEdition::of)
+            .filter(one -> one != RedisEdition.of(own))
+            .map(one ->
+                one == RedisEdition.REDIS
+                    ? "remove spec.edition and "
+                    : "set spec.edition to valkey and ")
+            .orElse("");
+    return "%sset spec.version to %s again"
+        .formatted(
+            edition, writer.isEmpty() ? "a newer version" : RedisEdition.unqualified(writer));
   }
 }

@@ -1,5 +1,6 @@
 package io.upm.plugin.redis.engine;
 
+import io.upm.plugin.redis.RedisEdition;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -8,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The header of an RDB snapshot or of an AOF's base file (see {@code rdbSaveInfoAuxFields} in
@@ -18,12 +21,9 @@ import java.time.Instant;
 record RdbHeader(String text) {
   private static final int BYTES = 256;
 
-  /** The magic string, which is followed by the four digits of the format version. */
-  private static final String MAGIC = "REDIS";
+  /** The magic string and the format version. Valkey has its own since 9.0. */
+  private static final Pattern FORMAT = Pattern.compile("REDIS\\d{4}|VALKEY\\d{3}");
 
-  private static final int FORMAT_ENDS = MAGIC.length() + 4;
-
-  private static final String WRITER = "redis-ver";
   private static final String CREATED = "ctime";
 
   /** The length encoding that marks a 32-bit integer. */
@@ -40,17 +40,21 @@ record RdbHeader(String text) {
 
   /** The magic string and the format version; empty if the file is not an RDB. */
   byte[] format() {
-    return text.startsWith(MAGIC) && text.length() >= FORMAT_ENDS
-        ? text.substring(0, FORMAT_ENDS).getBytes(StandardCharsets.ISO_8859_1)
-        : new byte[0];
+    Matcher format = FORMAT.matcher(text);
+    return format.lookingAt() ? format.group().getBytes(StandardCharsets.ISO_8859_1) : new byte[0];
   }
 
   /** The version of the server that wrote it; empty if it is missing. */
   String writer() {
-    int offset = valueOffset(WRITER);
+    // Only the first field counts, because a key may have such a name too.
+    RedisEdition edition =
+        valueOffset("valkey-ver") < valueOffset("redis-ver")
+            ? RedisEdition.VALKEY
+            : RedisEdition.REDIS;
+    int offset = valueOffset(edition.id() + "-ver");
     int length = offset < text.length() ? text.charAt(offset) : ONE_BYTE_LENGTH_LIMIT;
     return length < ONE_BYTE_LENGTH_LIMIT && offset + 1 + length <= text.length()
-        ? text.substring(offset + 1, offset + 1 + length)
+        ? edition.qualify(text.substring(offset + 1, offset + 1 + length))
         : "";
   }
 

@@ -78,7 +78,7 @@ record RedisDonor(String unit, EngineVersion version, boolean source, String run
     boolean source = info.is("role", "master");
     boolean complete =
         info.is("loading", "0") && (source ? info.keys() > 0 : info.is("master_link_status", "up"));
-    return EngineVersion.tryParse(info.get("redis_version"))
+    return EngineVersion.tryParse(info.version())
         .filter(version -> complete)
         .map(version -> new RedisDonor(unit, version, source, info.get("run_id")));
   }

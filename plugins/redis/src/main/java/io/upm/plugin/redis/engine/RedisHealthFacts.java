@@ -55,7 +55,8 @@ public final class RedisHealthFacts {
   static Health of(RedisInfo info, boolean replicates) {
     boolean master = info.is("role", "master");
     var facts = new TreeMap<String, String>();
-    facts.put("version", info.get("redis_version"));
+    facts.put("version", info.version());
+    facts.put(Health.RUNNING_VERSION, info.version());
     facts.put(RUN_ID, info.get("run_id"));
     facts.put(READ_ONLY, String.valueOf(!master));
     if (!master) {

@@ -5,6 +5,7 @@ import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.plugin.kit.config.UnlistedSettings;
 import io.upm.plugin.redis.RedisDataLayout;
+import io.upm.plugin.redis.RedisEdition;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.account.AdministratorLoginCheck;
 import io.upm.plugin.redis.account.ManagedUsers;
@@ -18,6 +19,7 @@ import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
@@ -111,7 +113,9 @@ public final class RedisLifecycle implements EngineLifecycle {
     RedisDataLayout layout = RedisDataLayout.of(instance);
     FileWork.run("the start file can't be written", () -> writeStartFile(instance, layout));
     return new ProcessSpec(
-        List.of("redis-server", layout.start().toString()), Map.of(), instance.layout().data());
+        List.of(RedisEdition.program(instance, "server"), layout.start().toString()),
+        Map.of(),
+        instance.layout().data());
   }
 
   private void writeStartFile(Instance instance, RedisDataLayout layout) throws IOException {
@@ -135,6 +139,14 @@ public final class RedisLifecycle implements EngineLifecycle {
       newerFormatFiles.moveAsideForResync(instance, newerWriter.get());
       createDataDirectory(instance);
     }
+  }
+
+  @Override
+  public List<ImageRequirement> imageRequirements(Instance instance) {
+    return List.of(
+        ImageRequirement.program(RedisEdition.program(instance, "server")),
+        ImageRequirement.program(RedisEdition.program(instance, "check-rdb"))
+            .forActions("restore"));
   }
 
   @Override

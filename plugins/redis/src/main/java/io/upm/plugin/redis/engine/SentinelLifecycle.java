@@ -3,9 +3,11 @@ package io.upm.plugin.redis.engine;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.redis.RedisDataLayout;
+import io.upm.plugin.redis.RedisEdition;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.account.RedisLivePasswords;
 import io.upm.plugin.redis.client.RedisFailure;
+import io.upm.plugin.redis.client.RedisInfo;
 import io.upm.plugin.redis.client.RedisKeptSession;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.metric.SentinelMetrics;
@@ -14,6 +16,7 @@ import io.upm.plugin.redis.sentinel.SentinelEngine;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
@@ -22,6 +25,7 @@ import io.upm.spi.instance.StopRequest;
 import io.upm.spi.metric.EngineMetrics;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -59,6 +63,11 @@ public final class SentinelLifecycle implements EngineLifecycle {
   }
 
   @Override
+  public List<ImageRequirement> imageRequirements(Instance instance) {
+    return List.of(ImageRequirement.program(RedisEdition.program(instance, "server")));
+  }
+
+  @Override
   public StopRequest stop(Instance instance, Duration budget) {
     return new StopRequest(StopRequest.Signal.TERM, budget);
   }
@@ -70,7 +79,8 @@ public final class SentinelLifecycle implements EngineLifecycle {
   @Override
   public Health probe(Instance instance) {
     try {
-      return SentinelMetrics.monitoredMasters(session.info(instance, TIMEOUT))
+      RedisInfo info = session.info(instance, TIMEOUT);
+      return SentinelMetrics.monitoredMasters(info)
           .findFirst()
           .map(master -> healthOf(instance, master))
           .orElseGet(() ->
@@ -78,7 +88,8 @@ public final class SentinelLifecycle implements EngineLifecycle {
                   "it monitors no source: spec.sentinel of RedisReplication %s must list %s"
                       .formatted(
                           SentinelEngine.replication(instance.settings()),
-                          instance.identity().unit())));
+                          instance.identity().unit())))
+          .withFact(Health.RUNNING_VERSION, info.version());
     } catch (RedisFailure e) {
       return RedisProbe.healthOnFailure(e);
     }

@@ -2,6 +2,7 @@ package io.upm.plugin.redis.engine;
 
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.redis.RedisDataLayout;
+import io.upm.plugin.redis.RedisEdition;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.account.AclFile;
 import io.upm.plugin.redis.account.ManagedUsers;
@@ -104,7 +105,9 @@ final class SentinelProcess {
       OwnerOnly.write(
           file, Stream.concat(Stream.of(first), lines(keep.apply(savedLines)).stream()).toList());
       return new ProcessSpec(
-          List.of("redis-server", file.toString(), "--sentinel"), Map.of(), directory);
+          List.of(RedisEdition.program(instance, "server"), file.toString(), "--sentinel"),
+          Map.of(),
+          directory);
     } catch (IOException e) {
       throw PluginException.retryable(
           "the Sentinel's files can't be written: " + e.getClass().getSimpleName(), e);

@@ -1,5 +1,6 @@
 package io.upm.plugin.redis.engine;
 
+import io.upm.plugin.redis.RedisEdition;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.config.ConfFile;
 import io.upm.plugin.redis.config.ConfWord;
@@ -43,7 +44,10 @@ record UnlistedSettingsCheck(ProcessRunner processes, RedisModules modules) {
     String output =
         processes
             .run(
-                new ProcessSpec(List.of("redis-server", "-"), Map.of(), instance.layout().run()),
+                new ProcessSpec(
+                    List.of(RedisEdition.program(instance, "server"), "-"),
+                    Map.of(),
+                    instance.layout().run()),
                 (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8),
                 TIMEOUT)
             .output();

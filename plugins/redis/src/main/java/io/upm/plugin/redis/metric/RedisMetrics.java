@@ -1,6 +1,7 @@
 package io.upm.plugin.redis.metric;
 
 import io.upm.plugin.kit.metric.MetricTable;
+import io.upm.plugin.redis.RedisEdition;
 import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisInfo;
@@ -59,7 +60,7 @@ public final class RedisMetrics implements EngineMetrics, AutoCloseable {
 
   static List<MetricSample> samples(RedisInfo info) {
     var samples = new ArrayList<MetricSample>();
-    samples.add(TABLE.sample("redis_version_info", 1, info.get("redis_version")));
+    samples.add(TABLE.sample("redis_version_info", 1, RedisEdition.unqualified(info.version())));
     samples.addAll(TABLE.samples("info", info.values()));
     for (String name : info.values().keySet()) {
       Matcher database = DATABASE.matcher(info.get(name));

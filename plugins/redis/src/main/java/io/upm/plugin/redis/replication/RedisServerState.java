@@ -173,7 +173,7 @@ public record RedisServerState(
             : Optional.of(new Address(info.get("master_host"), (int) info.number("master_port")));
     return new RedisServerState(
         info.get("run_id"),
-        info.get("redis_version"),
+        info.version(),
         upstream,
         missedPings(info, ping),
         info.is("master_sync_in_progress", "1"),

@@ -1,7 +1,7 @@
 package io.upm.plugin.redis.assumption;
 
+import io.upm.plugin.redis.RedisImages;
 import io.upm.testkit.engine.EngineBox;
-import io.upm.testkit.engine.LocalImages;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,7 @@ final class RedisContainerFixture implements AutoCloseable {
 
   /** Returns a fixture for each release series that has an image. */
   static Stream<RedisContainerFixture> all() {
-    return new LocalImages("redis").all().stream().map(RedisContainerFixture::new);
+    return RedisImages.all().stream().map(RedisContainerFixture::new);
   }
 
   EngineBox box() {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.plugin.redis.RedisEdition;
+import io.upm.plugin.redis.RedisImages;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.spi.instance.ProcessSpec;
@@ -135,8 +137,11 @@ final class ServerAssumptionsIT {
     server.call("SAVE");
 
     assertThat(head(server.directory().resolve("dump.rdb")))
-        .startsWith("REDIS00")
-        .contains("redis-ver" + (char) server.info().get("redis_version").length())
+        .matches("(?s)(REDIS00|VALKEY08).*")
+        .contains(
+            RedisImages.edition(bench.box().image()).id()
+                + "-ver"
+                + (char) RedisEdition.unqualified(server.info().version()).length())
         .contains("ctime\u00c2");
   }
 

@@ -2,10 +2,10 @@ package io.upm.plugin.redis.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.plugin.redis.RedisImages;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.testkit.DataSafety;
-import io.upm.testkit.engine.LocalImages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ final class ClusterIT {
       "#!lua name=answers\nredis.register_function('answer', function() return 42 end)";
 
   static List<String> images() {
-    return new LocalImages("redis").newestUnlessLong();
+    return RedisImages.newestUnlessLong();
   }
 
   @ParameterizedTest

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.redis.RedisDataLayout;
+import io.upm.plugin.redis.RedisImages;
 import io.upm.testkit.DataSafety;
-import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ final class ClusterRestartIT {
   private static final int KEYS = 100;
 
   static List<String> images() {
-    return new LocalImages("redis").oldestUnlessLong();
+    return RedisImages.oldestUnlessLong();
   }
 
   @ParameterizedTest

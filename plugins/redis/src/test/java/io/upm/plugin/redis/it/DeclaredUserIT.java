@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.RedisImages;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.plugin.redis.provision.ApplyAclUser;
@@ -12,7 +13,6 @@ import io.upm.plugin.redis.provision.DropAclUser;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionResult;
-import io.upm.testkit.engine.LocalImages;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ final class DeclaredUserIT {
   private final Map<String, String> secret = new HashMap<>(Map.of("shop", "it's \"ü\" $(x)"));
 
   static List<String> images() {
-    return new LocalImages("redis").all();
+    return RedisImages.all();
   }
 
   @ParameterizedTest

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.RedisImages;
+import io.upm.plugin.redis.RedisReleaseSeries;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.LocalImages;
 import java.time.Duration;
@@ -14,24 +16,45 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.RedisClusterClient;
 
-/** A unit is upgraded to the newest release series, and then downgraded to the oldest. */
+/** A unit is upgraded to a newer release series or to Valkey, and then reverted. */
+@ParameterizedClass(name = "{0} to {1}")
+@MethodSource("upgrades")
 final class DowngradeIT {
   private static final int KEYS = 100;
-  private static String former = "";
-  private static String later = "";
 
+  private final String former;
+  private final String later;
   private final List<RedisUnit> units = new ArrayList<>();
 
-  @BeforeAll
-  static void findImages() {
-    List<String> images = new LocalImages("redis").all();
-    former = images.getFirst();
-    later = images.getLast();
-    assumeTrue(images.size() > 1, "there is one series only");
+  DowngradeIT(String former, String later) {
+    this.former = former;
+    this.later = later;
+  }
+
+  static Stream<Arguments> upgrades() {
+    List<String> redis = RedisImages.REDIS.all();
+    List<String> valkey = RedisImages.VALKEY.all();
+    return Stream.of(
+        Arguments.of(redis.getFirst(), redis.getLast()),
+        Arguments.of(valkey.getFirst(), valkey.getLast()),
+        Arguments.of(redis.getFirst(), valkey.getLast()));
+  }
+
+  @BeforeEach
+  void requireAnUpgradePath() {
+    assumeTrue(
+        !former.equals(later)
+            && !RedisReleaseSeries.mayBeUnreadable(
+                RedisImages.version(former), RedisImages.version(later)),
+        "there is no image of an older series");
   }
 
   /** The unit's AOF begins with data that the older version wrote. */
@@ -40,6 +63,7 @@ final class DowngradeIT {
     try {
       RedisUnit first = RedisUnit.running(former, RedisEngine.STANDALONE, 0);
       units.add(first);
+      first.call("SET", "old", "1");
       RedisUnit upgraded = RedisUnit.make(later, RedisEngine.STANDALONE, 0);
       units.add(upgraded);
       replace(first, upgraded);
@@ -56,8 +80,8 @@ final class DowngradeIT {
       upgraded.takeVolume(reverted);
       upgraded.start();
       DataSafety.verify(
-          "the server keeps its key after a refused downgrade",
-          () -> assertThat(upgraded.call("GET", "kept")).isEqualTo("1"));
+          "the server keeps its keys after a refused downgrade",
+          () -> assertThat(upgraded.call("EXISTS", "old", "kept")).isEqualTo("2"));
     } finally {
       units.forEach(RedisUnit::close);
     }

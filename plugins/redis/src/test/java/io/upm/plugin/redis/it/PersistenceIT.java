@@ -7,12 +7,12 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.kit.action.VariableParameters;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.RedisImages;
 import io.upm.plugin.redis.action.RedisSetVariable;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.ParameterChange;
 import io.upm.testkit.DataSafety;
-import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ final class PersistenceIT {
   private static final Map<String, String> SNAPSHOTS = Map.of("appendonly", "no", "save", "3600 1");
 
   static List<String> images() {
-    return new LocalImages("redis").all();
+    return RedisImages.all();
   }
 
   private static RedisUnit started(String image, String mode, int ordinal) {

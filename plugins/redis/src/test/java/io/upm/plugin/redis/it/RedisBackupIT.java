@@ -11,6 +11,7 @@ import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.RedisImages;
 import io.upm.plugin.redis.action.RedisSnapshot;
 import io.upm.plugin.redis.backup.RedisBackup;
 import io.upm.plugin.redis.backup.RedisRestore;
@@ -20,7 +21,6 @@ import io.upm.spi.instance.Instance;
 import io.upm.spi.metric.MetricSample;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.FolderStore;
-import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests snapshots, backups and restores of a server, both with and without an AOF. */
 final class RedisBackupIT {
   static List<String> images() {
-    return new LocalImages("redis").all();
+    return RedisImages.all();
   }
 
   @ParameterizedTest

@@ -3,10 +3,10 @@ package io.upm.plugin.redis.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.plugin.redis.RedisImages;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.testkit.DataSafety;
-import io.upm.testkit.engine.LocalImages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Three real servers go through setup, a switchover, a kill and a freeze, under writes. */
 final class RedisReplicationIT {
   static List<String> images() {
-    return new LocalImages("redis").newestUnlessLong();
+    return RedisImages.newestUnlessLong();
   }
 
   @ParameterizedTest

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.redis.RedisDataLayout;
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.RedisImages;
 import io.upm.plugin.redis.RedisInstances;
 import io.upm.plugin.redis.RedisPlugin;
 import io.upm.plugin.redis.SentinelPlugin;
@@ -31,7 +32,6 @@ import io.upm.spi.topology.Attendant;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Node;
 import io.upm.testkit.engine.EngineBox;
-import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -125,10 +125,10 @@ final class RedisUnit implements AutoCloseable {
   }
 
   static RedisUnit make(String image, RedisInstances wanted, EnginePlugin plugin) {
-    var box = new EngineBox(image, "redis-server", 512, 0);
+    var box = new EngineBox(image, RedisImages.edition(image).id() + "-server", 512, 0);
     Instance instance =
         wanted
-            .version(LocalImages.version(image).toString())
+            .version(RedisImages.version(image).toString())
             .memoryMiB(512)
             .root(box.root())
             .at(box.address(), box.port())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.RedisImages;
 import io.upm.plugin.redis.RedisInstances;
 import io.upm.plugin.redis.RedisPlugin;
 import io.upm.plugin.redis.client.RedisFailure;
@@ -17,7 +18,6 @@ import io.upm.spi.config.ParameterChange;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.Node;
-import io.upm.testkit.engine.LocalImages;
 import io.upm.testkit.engine.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ final class RequiredTlsIT {
   @TempDir private Path folder;
 
   static List<String> images() {
-    return new LocalImages("redis").all();
+    return RedisImages.all();
   }
 
   @AfterEach
@@ -199,8 +199,8 @@ final class RequiredTlsIT {
     var address = new Endpoint("db-0", unit.box().address(), sentinelPort);
     try (RedisSession server = RedisLogins.session(node, admin, TIMEOUT);
         RedisSession sentinel = RedisLogins.sessionAt(node, address, admin, TIMEOUT)) {
-      assertThat(server.info().get("redis_mode")).isEqualTo("standalone");
-      assertThat(sentinel.info().get("redis_mode")).isEqualTo("sentinel");
+      assertThat(server.call("INFO", "server")).contains("_mode:standalone");
+      assertThat(sentinel.call("INFO", "server")).contains("_mode:sentinel");
     }
   }
 

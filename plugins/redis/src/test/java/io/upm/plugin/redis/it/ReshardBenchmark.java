@@ -3,7 +3,7 @@ package io.upm.plugin.redis.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.redis.RedisEngine;
-import io.upm.testkit.engine.LocalImages;
+import io.upm.plugin.redis.RedisImages;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ final class ReshardBenchmark {
 
   @Test
   void movesSlotsAsFastAsTheServersOwnTool() throws Exception {
-    String image = new LocalImages("redis").all().getFirst();
+    String image = RedisImages.all().getFirst();
     var units = new ArrayList<RedisUnit>();
     try {
       IntStream.range(0, 3)

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.RedisImages;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
 import io.upm.testkit.DataSafety;
-import io.upm.testkit.engine.LocalImages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests three real servers whose Sentinels decide on failovers, under writes. */
 final class SentinelIT {
   static List<String> images() {
-    return new LocalImages("redis").newestUnlessLong();
+    return RedisImages.newestUnlessLong();
   }
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.plugin.redis.RedisImages;
 import io.upm.plugin.redis.client.RedisFailure;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.plugin.redis.config.RedisParameters;
@@ -14,9 +15,9 @@ import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterChange;
 import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Health;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
-import io.upm.testkit.engine.LocalImages;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,8 +47,7 @@ final class ServerIT {
   }
 
   static Stream<RedisUnit> units() {
-    return new LocalImages("redis")
-        .all().stream().map(image -> RedisUnit.running(image, "standalone", 0));
+    return RedisImages.all().stream().map(image -> RedisUnit.running(image, "standalone", 0));
   }
 
   @Test
@@ -69,6 +69,21 @@ final class ServerIT {
 
     assertThat(wrong).isEmpty();
     assertThat(parameters).hasSizeGreaterThanOrEqualTo(70);
+  }
+
+  @Test
+  void reportsItsOwnVersionAndHasTheDeclaredPrograms() {
+    assertThat(unit.probe().facts())
+        .containsEntry(Health.RUNNING_VERSION, unit.instance().version().toString());
+    assertThat(unit.lifecycle().imageRequirements(unit.instance()))
+        .isNotEmpty()
+        .allMatch(one ->
+            unit.box()
+                    .exec(
+                        "999:999",
+                        List.of("test", "-x", "/usr/local/bin/" + one.alternatives().getFirst()))
+                    .getExitCode()
+                == 0);
   }
 
   @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.redis.RedisEngine;
-import io.upm.testkit.engine.LocalImages;
+import io.upm.plugin.redis.RedisImages;
 import io.upm.testkit.engine.TestCertificate;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ final class TlsIT {
   @TempDir private Path folder;
 
   static List<String> images() {
-    return new LocalImages("redis").all();
+    return RedisImages.all();
   }
 
   @ParameterizedTest
@@ -95,7 +95,7 @@ final class TlsIT {
           String.valueOf(units.getFirst().endpoint().port()),
           String.valueOf(RedisEngine.busPort(units.getFirst().instance())));
 
-      boolean knowsBoth = LocalImages.version(image).atLeast("7.2");
+      boolean knowsBoth = RedisImages.version(image).atLeast("7.2");
       int port = knowsBoth ? RedisUnit.TLS_PORT : owner.endpoint().port();
       await()
           .atMost(RedisUnit.PATIENCE)

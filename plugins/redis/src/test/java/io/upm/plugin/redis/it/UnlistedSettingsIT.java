@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.redis.RedisEngine;
+import io.upm.plugin.redis.RedisImages;
 import io.upm.plugin.redis.RedisPlugin;
 import io.upm.plugin.redis.client.RedisSession;
 import io.upm.spi.PluginException;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.ParameterChange;
 import io.upm.spi.engine.EngineVersion;
-import io.upm.testkit.engine.LocalImages;
 import io.upm.testkit.engine.TestCertificate;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A real server checks and applies the settings that the catalog doesn't list. */
 final class UnlistedSettingsIT {
   static List<String> images() {
-    return new LocalImages("redis").all();
+    return RedisImages.all();
   }
 
   @ParameterizedTest
