@@ -128,7 +128,7 @@ spec:
                 - name
                 type: object
               edition:
-                description: "Edition of the engine. Empty and \"community\" select the version's standard image. Any other value is appended to the image tag, as in 8.0.41-enterprise."
+                description: "Edition of the engine. Empty and \"community\" select the version's standard image. An edition that the plugin declares has its own versions and images. Any other value is appended to the image tag, as in 8.0.41-enterprise."
                 maxLength: 40
                 type: string
               emptyDir:
@@ -2902,7 +2902,7 @@ spec:
                     type: string
                 type: object
               conditions:
-                description: "Ready: all units and their topology are ready. Progressing: changes are being rolled out. Degraded: the set needs your attention. Valid: the spec can be applied. IndependentUnits: only present while several units run without a topology."
+                description: "Ready: all units and their topology are ready. Progressing: changes are being rolled out. Degraded: the set needs your attention. Valid: the spec can be applied. IndependentUnits: only present while several units run without a topology. EndOfLife: only present while the version gets no more fixes."
                 items:
                   properties:
                     lastTransitionTime:

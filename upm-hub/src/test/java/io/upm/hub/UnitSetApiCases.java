@@ -6,6 +6,7 @@ import static io.upm.hub.ApiProbe.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.upm.hub.HubTestClient.Answer;
 import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.recorded.RecordedHub;
@@ -114,6 +115,31 @@ abstract class UnitSetApiCases extends OnRecordedHub {
     assertThat(preview.path("manifest").asText()).contains("kind: UnitSet", "name: cache");
     assertHas(preview.at("/plan/0/units/0"), "{'name':'cache-0','fate':'MADE'}");
     assertThat(preview.at("/warnings/0").asText()).contains("no storage class fats");
+  }
+
+  @Test
+  void offersAndCreatesTheEditionsOfAnEngine() {
+    String editions =
+        "[{'name':'fork','displayName':'Fork','defaultVersion':'8.1.1','series':['8.x']}]";
+    String annotation = "{'metadata':{'annotations':{'upm.syntropycloud.io/editions':%s}}}";
+    String request = json("{'name':'cache','engine':'redis','edition':'%s'}");
+    patch("engines/redis-0.2.0", annotation.formatted(TextNode.valueOf(json(editions))));
+    try {
+      eventually(() ->
+          assertThat(viewer.get(CLUSTER + "/engines/redis").ok().path("editions"))
+              .isEqualTo(tree(editions)));
+
+      JsonNode preview = owner.post(SHOP + "/unitsets?dryRun", request.formatted(" Fork ")).ok();
+
+      assertThat(preview.path("manifest").asText())
+          .contains("edition: fork")
+          .doesNotContain("version:");
+      assertThat(preview.path("command").asText()).contains("--edition fork");
+      assertThat(owner.post(SHOP + "/unitsets?dryRun", request.formatted("frok")).json().toString())
+          .contains("frok", "community, fork");
+    } finally {
+      patch("engines/redis-0.2.0", annotation.formatted("null"));
+    }
   }
 
   @Test

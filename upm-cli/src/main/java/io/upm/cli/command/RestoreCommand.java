@@ -18,9 +18,12 @@ import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.Quantities;
 import io.upm.cli.support.WaitOptions;
 import io.upm.cli.text.BackupText;
+import io.upm.spi.engine.Edition;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.RestoreManifest;
+import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,6 +76,7 @@ public final class RestoreCommand implements Callable<Integer> {
   @Mixin private final Connection connection = new Connection();
   @Mixin private final StoreOptions stores = new StoreOptions();
   @Mixin private final WaitOptions waiting = new WaitOptions();
+  @Mixin private final LocalPlugins plugins = new LocalPlugins();
 
   // The standard help options are not used, because their --version would silently do nothing.
   @Option(
@@ -262,7 +266,26 @@ public final class RestoreCommand implements Callable<Integer> {
                 original.map(set -> RestoreManifest.inheritedFrom(JSON.valueToTree(set.getSpec()))))
             .orElseGet(JSON::createObjectNode);
     applyOptions(fields, store.getMetadata().getName());
-    return RestoreManifest.build(metadata, fields, store.getMetadata().getName(), source, choice);
+    return RestoreManifest.build(
+        metadata,
+        given.isPresent() ? fields : withEditionOf(choice.base(), fields),
+        store.getMetadata().getName(),
+        source,
+        choice);
+  }
+
+  private ObjectNode withEditionOf(StoredBackup base, ObjectNode fields) {
+    return plugins
+        .ask(
+            base.type(),
+            engine ->
+                RestoreManifest.withEdition(
+                    fields,
+                    engine.editions().stream().map(Edition::name).toList(),
+                    EngineVersion.tryParse(base.version())
+                        .filter(engine.descriptor()::serves)
+                        .flatMap(engine::edition)))
+        .orElse(fields);
   }
 
   private void applyOptions(ObjectNode fields, String store) {

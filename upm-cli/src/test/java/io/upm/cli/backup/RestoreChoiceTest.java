@@ -16,8 +16,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -147,6 +149,37 @@ class RestoreChoiceTest {
     assertThat(set.lastOfPreviousGeneration(empty)).contains(lost);
     assertThat(set.lastOfPreviousGeneration(lost)).isEmpty();
     assertThat(BackupText.lines(List.of(set)).getLast()).endsWith("--backup lost --until latest");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1.2+fork, '{}', , fork",
+    "1.2, '{}', fork, fork",
+    "1.2, '{edition: fork, version: 3}', , ''",
+    "1.2, '{edition: enterprise}', , enterprise"
+  })
+  void aRestoredSetGetsTheVersionAndEditionOfItsBackup(
+      String version, String sourceSpec, @Nullable String ofBackup, String edition) {
+    var base =
+        new StoredBackup(
+            "one", "s3://b/one/", Content.FULL, "acme", version, "copy", NOW, 1, 1, "", "");
+    var source = new StoredSet("shop", "orders", List.of(base), false);
+    var fields =
+        RestoreManifest.withEdition(
+            RestoreManifest.inheritedFrom(TestManifests.tree(sourceSpec)),
+            List.of("fork"),
+            Optional.ofNullable(ofBackup));
+
+    var manifest =
+        RestoreManifest.build(
+            TestManifests.tree("{name: copy}"),
+            fields,
+            "s3",
+            source,
+            RestoreChoice.of(source, "", "", NOW));
+
+    assertThat(manifest.at("/spec/version").asText()).isEqualTo("1.2");
+    assertThat(manifest.at("/spec/edition").asText()).isEqualTo(edition);
   }
 
   private static StoredBackup backup(String id, Content content, String time) {

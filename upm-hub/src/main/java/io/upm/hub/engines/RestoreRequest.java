@@ -1,6 +1,8 @@
 package io.upm.hub.engines;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.api.EngineEdition;
+import io.upm.api.EngineSpec;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
@@ -13,6 +15,7 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.RestoreManifest;
@@ -22,6 +25,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -117,7 +121,11 @@ final class RestoreRequest {
     ObjectNode metadata = HubJson.object().put("name", name).put("namespace", project);
     ObjectNode manifest =
         RestoreManifest.build(
-            metadata, givenFields(backups, store), store.orElse(""), stored, choice);
+            metadata,
+            withEditionOf(choice.base(), givenFields(backups, store)),
+            store.orElse(""),
+            stored,
+            choice);
     // The Backup knows its store or its Secret, and the runtime knows the action that restores it.
     ObjectNode restoreFrom =
         manifest
@@ -149,6 +157,27 @@ final class RestoreRequest {
     return manifest.at("/spec/backup").isMissingNode()
         ? change.warn("The new database has no scheduled backups.")
         : change;
+  }
+
+  /** A qualified version names its edition itself. Any other is in the first matching series. */
+  private ObjectNode withEditionOf(StoredBackup base, ObjectNode given) {
+    Optional<EngineSpec> engine = engines.find(cluster, base.type(), "");
+    Optional<EngineVersion> version = EngineVersion.tryParse(base.version());
+    if (engine.isEmpty() || version.isEmpty()) {
+      return given;
+    }
+    List<EngineEdition> editions = engines.editions(cluster, engine.get());
+    Optional<String> ofBackup =
+        engine.get().series().stream()
+            .filter(series ->
+                version.get().atLeast(series.since()) && version.get().before(series.until()))
+            .limit(1)
+            .flatMap(
+                series -> editions.stream().filter(one -> one.series().contains(series.name())))
+            .map(EngineEdition::name)
+            .findFirst();
+    return RestoreManifest.withEdition(
+        given, editions.stream().map(EngineEdition::name).toList(), ofBackup);
   }
 
   private ObjectNode givenFields(SetBackups backups, Optional<String> store) {

@@ -1,12 +1,13 @@
 package io.upm.hub.fleet;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.upm.api.EngineEdition;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
 import io.upm.api.Unit;
 import io.upm.hub.api.ApiCall;
@@ -41,9 +42,11 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
       @Nullable Instant tokenExpires,
       @Nullable String linkVersion) {}
 
-  private record EngineItem(@JsonUnwrapped EngineSpec spec, List<EngineEdition> editions) {}
+  private record EngineItem(
+      @JsonUnwrapped EngineSpec spec,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EngineEdition> editions) {}
 
-private record NodeItem(
+  private record NodeItem(
       String name,
       boolean ready,
       boolean schedulable,
@@ -185,7 +188,8 @@ private record NodeItem(
             .toList());
   }
 
-  private ApiReply listEngines(ApiCall call) { UserCluster cluster = fleet.of(call);
+  private ApiReply listEngines(ApiCall call) {
+    UserCluster cluster = fleet.of(call);
     return ApiReply.items(
         engines.active(cluster).stream()
             .map(one ->
@@ -202,14 +206,17 @@ private record NodeItem(
                     one.topologies(),
                     /* parameters= */ List.of(),
                     one.databases(),
-                    one.users())).map(one -> new EngineItem(one, engines.editions(cluster, one)))
+                    one.users()))
+            .map(one -> new EngineItem(one, engines.editions(cluster, one)))
             .toList());
   }
 
-  private ApiReply engine(ApiCall call) { UserCluster cluster = fleet.of(call);
+  private ApiReply engine(ApiCall call) {
+    UserCluster cluster = fleet.of(call);
     return ApiReply.ok(
         engines
-            .find(cluster, call.path("engine"), call.query("pluginVersion").orElse("")).map(one -> new EngineItem(one, engines.editions(cluster, one)))
+            .find(cluster, call.path("engine"), call.query("pluginVersion").orElse(""))
+            .map(one -> new EngineItem(one, engines.editions(cluster, one)))
             .orElseThrow(() -> ApiProblem.notFound("Engine", call.path("engine"))));
   }
 }

@@ -1,18 +1,18 @@
 package io.upm.runtime.unitset;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.LocalDate;
-import java.time.Duration;
-import java.time.ZoneOffset;
-import io.upm.api.EngineContainer;
-import io.upm.api.SyncState;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.Conditions;
+import io.upm.api.EngineContainer;
+import io.upm.api.SyncState;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EditionsAndEndOfLifeTest {
   private static final String TWIN = "spec/edition=twin";
@@ -26,21 +26,37 @@ class EditionsAndEndOfLifeTest {
 
   @Test
   void anEditionGetsItsOwnDefaultVersionAndItsUnitsKnowTheEdition() {
-    SetWorld world = running("spec={type: acme, units: 1, storageSize: 5Gi, image: 'r.example.com/twin:{version}'}", TWIN);
+    SetWorld world =
+        running(
+            "spec={type: acme, units: 1, storageSize: 5Gi, image: 'r.example.com/twin:{version}'}",
+            TWIN);
 
     assertThat(world.set.effectiveSpec().version()).isEqualTo("3.1.0");
     assertThat(UnitObjects.version(world.unit(0))).isEqualTo("3.1.0+twin");
-    assertThat(EngineContainer.of(world.unit(0)).orElseThrow().container().getImage()).isEqualTo("r.example.com/twin:3.1.0");
-    assertThat(world.set.getStatus().imageSyncStatus()).isEqualTo(SyncState.SYNCED);
+    assertThat(EngineContainer.of(world.unit(0)).orElseThrow().container().getImage())
+        .isEqualTo("r.example.com/twin:3.1.0");
+    assertThat(world.set.getStatus().unitImageSynced()).isEqualTo(SyncState.SYNCED);
   }
 
   @ParameterizedTest
-  @CsvSource({"community, 2.1, twin, 2.1", "community, 2.1, twin, 3.0", "twin, 2.1, community, 2.5"})
-  void anUnsafeEditionChangeTouchesNoUnitAndRevertingHeals(String edition, String version, String newEdition, String newVersion) {
+  @CsvSource({
+    "community, 2.1, twin, 2.1",
+    "community, 2.1, twin, 3.0",
+    "twin, 2.1, community, 2.5"
+  })
+  void anUnsafeEditionChangeTouchesNoUnitAndRevertingHeals(
+      String edition, String version, String newEdition, String newVersion) {
     String[] original = {"spec/edition=" + edition, "spec/version='%s'".formatted(version)};
     SetWorld world = running(original);
 
-    assertThat(world.edit("spec/edition=" + newEdition, "spec/version='%s'".formatted(newVersion)).step().problems()).singleElement().asString().contains("spec.edition", "the current edition");
+    assertThat(
+            world
+                .edit("spec/edition=" + newEdition, "spec/version='%s'".formatted(newVersion))
+                .step()
+                .problems())
+        .singleElement()
+        .asString()
+        .contains("spec.edition", "the current edition");
     assertThat(world.changing()).isEmpty();
     assertThat(world.edit(original).step().problems()).isEmpty();
   }
@@ -57,7 +73,9 @@ class EditionsAndEndOfLifeTest {
   @ParameterizedTest
   @CsvSource({"1.5", "2.1"})
   void aSetThatRanAnEditionFromItsOwnImageIsUnchangedOnceThePluginDeclaresIt(String version) {
-    var world = new SetWorld(TWIN, "spec/version='%s'".formatted(version), "spec/image=r.example.com/twin:1");
+    var world =
+        new SetWorld(
+            TWIN, "spec/version='%s'".formatted(version), "spec/image=r.example.com/twin:1");
     world.run();
     world.engine.withTwinEdition();
 
@@ -67,7 +85,10 @@ class EditionsAndEndOfLifeTest {
 
   @Test
   void aVersionWithoutItsEditionIsRefusedWithTheEditionsName() {
-    assertThat(running("spec/version='3.0'").step().problems()).singleElement().asString().contains("from 2.0 to before 4.0, with spec.edition twin");
+    assertThat(running("spec/version='3.0'").step().problems())
+        .singleElement()
+        .asString()
+        .contains("from 2.0 to before 4.0, with spec.edition twin");
   }
 
   @Test
@@ -77,7 +98,8 @@ class EditionsAndEndOfLifeTest {
     assertThat(endOfLifeWarning(world)).isEmpty();
 
     world.now = world.now.plus(Duration.ofDays(1));
-    assertThat(endOfLifeWarning(world).orElseThrow()).contains("ACME 1.5", "end of life on 2026-11-21");
+    assertThat(endOfLifeWarning(world).orElseThrow())
+        .contains("ACME 1.5", "end of life on 2026-11-21");
     assertThat(Conditions.isTrue(world.set.getStatus().conditions(), "Ready")).isTrue();
 
     assertThat(endOfLifeWarning(world.edit("spec/version='2.1'"))).isEmpty();
@@ -85,6 +107,7 @@ class EditionsAndEndOfLifeTest {
 
   private static Optional<String> endOfLifeWarning(SetWorld world) {
     world.run();
-    return Conditions.find(world.set.getStatus().conditions(), "EndOfLife").map(Condition::getMessage);
+    return Conditions.find(world.set.getStatus().conditions(), "EndOfLife")
+        .map(Condition::getMessage);
   }
 }

@@ -7,6 +7,7 @@ import io.upm.api.Names;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.view.ViewException;
 import java.util.List;
+import java.util.Optional;
 
 /** Builds the manifest of a UnitSet that starts from a backup. Has no side effects. */
 public final class RestoreManifest {
@@ -64,11 +65,13 @@ public final class RestoreManifest {
             .put("kind", "UnitSet");
     manifest.set("metadata", metadata);
     ObjectNode spec = manifest.putObject("spec").put("type", type);
-// A backup's version ends in its edition if the engine's editions share version numbers.
-String[] versionAndEdition = base.version().split("\\+(?=[a-z][a-z0-9-]*$)", 2);
-spec.put("version", versionAndEdition[0]);
-if (versionAndEdition.length > 1) { spec.put("edition", versionAndEdition[1]); }
-spec.put("units", 1);
+    // A backup's version ends in its edition if the engine's editions share version numbers.
+    String[] versionAndEdition = base.version().split("\\+(?=[a-z][a-z0-9-]*$)", 2);
+    spec.put("version", versionAndEdition[0]);
+    if (versionAndEdition.length > 1) {
+      spec.put("edition", versionAndEdition[1]);
+    }
+    spec.put("units", 1);
     if (!given.has("storages")) {
       spec.put("storageSize", volumeSize(source, base));
     }
@@ -82,6 +85,23 @@ spec.put("units", 1);
       parameters.put("until", choice.until());
     }
     return manifest;
+  }
+
+  /**
+   * Gives a spec the edition that wrote the backup. The source set may be gone, or have changed its
+   * edition since.
+   *
+   * @param declared the engine's editions that have their own versions
+   * @param ofBackup the one that the backup's version belongs to; empty for the standard edition
+   */
+  public static ObjectNode withEdition(
+      ObjectNode inherited, List<String> declared, Optional<String> ofBackup) {
+    ObjectNode spec = inherited.deepCopy();
+    if (declared.contains(spec.path("edition").asText())) {
+      spec.remove("edition");
+    }
+    ofBackup.ifPresent(edition -> spec.put("edition", edition));
+    return spec;
   }
 
   /** An incremental backup is small, so the size is that of the largest backup up to it. */

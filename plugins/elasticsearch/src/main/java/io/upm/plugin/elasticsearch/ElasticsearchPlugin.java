@@ -20,6 +20,7 @@ import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.ConnectionRequest;
+import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
@@ -51,6 +52,11 @@ public final class ElasticsearchPlugin implements EnginePlugin {
     return Optional.of(Distribution.of(version))
         .filter(Distribution.OPENSEARCH::equals)
         .map(Distribution::program);
+  }
+
+  @Override
+  public List<Edition> editions() {
+    return List.of(new Edition(Distribution.OPENSEARCH.program(), "OpenSearch", "3.8.0"));
   }
 
   @Override
