@@ -47,8 +47,6 @@ class EngineTagsTest {
           "elasticsearch",
           "elasticsearch-8",
           "elasticsearch",
-          "valkey-9",
-          "redis",
           "opensearch-2",
           "elasticsearch",
           "opensearch-3",

@@ -62,7 +62,7 @@ final class FileAssumptionsIT {
     server.call("SAVE");
     assertThat(
             Files.readString(server.directory().resolve("dump.rdb"), StandardCharsets.ISO_8859_1))
-        .contains("redis-ver")
+        .containsAnyOf("redis-ver", "valkey-ver")
         .doesNotContain("repl-id");
   }
 

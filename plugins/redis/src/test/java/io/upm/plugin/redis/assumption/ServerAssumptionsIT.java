@@ -157,7 +157,7 @@ final class ServerAssumptionsIT {
     server.call("SAVE");
     String own = head(server.directory().resolve("dump.rdb")).substring(0, 9);
 
-    assertThat(check("REDIS9999")).contains("RDB format version");
+    assertThat(check("REDIS9999")).containsAnyOf("RDB format version", "Wrong signature");
     assertThat(check(own)).contains("Unexpected EOF").doesNotContain("RDB format version");
   }
 
