@@ -17,6 +17,7 @@ import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.engine.AccountScript;
 import io.upm.plugin.mysql.engine.DataReplacement;
 import io.upm.plugin.mysql.event.DisabledEvents;
+import io.upm.plugin.mysql.event.EventStates;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
@@ -41,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * server has shut down cleanly. Nothing is changed before that, and nothing is deleted afterwards.
  */
 public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> {
+  public static final String NAME = "restore";
+
   private final InstantSource clock;
 
   /**
@@ -84,7 +87,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
 
   @Override
   public ActionDescriptor<Parameters> descriptor() {
-    return new ActionDescriptor<>("restore", Parameters.class, true, Engine.STOPPED, true);
+    return new ActionDescriptor<>(NAME, Parameters.class, true, Engine.STOPPED, true);
   }
 
   @Override
@@ -101,7 +104,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
   public ActionResult run(Parameters parameters, ActionContext context) {
     return MysqlDataLayout.of(context.instance())
         .exchange()
-        .resume("restore", parameters.overwrite())
+        .resume(NAME, parameters.overwrite())
         .orElseGet(() -> restore(plan(parameters, context), context));
   }
 
@@ -169,17 +172,18 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
       if (ArchivedBackup.of(source).isPhysical()) {
         position = Map.of(LogicalBackup.GTID_SET, server.executed().toString());
       }
+      EventStates events =
+          RestoredEvents.read(server, DisabledEvents.fromPosition(source.manifest().position()));
       if (plan.history().isPresent()) {
         LongConsumer replayed =
             bytes -> context.progress(plan.progress(source.bytes() + bytes, "replays"));
-        GtidSet reached = new BinlogReplay(server, staging, replayed).run(plan.history().get());
+        GtidSet reached = new BinlogReplay(server, events, replayed, context::cancelled).run(plan.history().get());
         position = Map.of(LogicalBackup.GTID_SET, reached.toString());
       }
-      List<String> enabled =
-          RestoredEvents.enable(server, DisabledEvents.fromPosition(source.manifest().position()));
+      List<String> enabled = RestoredEvents.enable(server, events);
       if (!enabled.isEmpty()) {
         context.log(
-            "these events, which were disabled on the replica, are enabled again: "
+            "these events, which replication had disabled, are enabled again: "
                 + String.join(", ", enabled));
       }
       context.progress(plan.progress(plan.bytes(), "shuts down cleanly"));

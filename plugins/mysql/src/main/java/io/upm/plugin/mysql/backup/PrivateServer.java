@@ -24,7 +24,7 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * A temporary server on a data directory that is not in use yet. It is reachable only through its
- * own socket, and runs without networking, grant tables, events, replication and binary log. If
+ * own socket, and runs without networking, grant tables, events and binary log. If
  * anything fails, its directory is discarded.
  */
 public final class PrivateServer implements AutoCloseable {
@@ -36,6 +36,7 @@ public final class PrivateServer implements AutoCloseable {
   private static final String SYNTAX_ERROR = "ERROR 1064 ";
 
   private static final String ROW_PREFIX = "upm: ";
+  private static final String RELAY_LOG = "relay";
 
   private static final String USER = "upm.restore";
   private static final String ACCOUNT = "'%s'@'localhost'".formatted(USER);
@@ -95,7 +96,11 @@ public final class PrivateServer implements AutoCloseable {
                 "--skip-replica-start",
                 // A replica's data refers to relay logs, which this server would otherwise use or
                 // delete.
-                "--relay-log=" + directory.resolve("relay"),
+                "--relay-log=" + directory.resolve(RELAY_LOG),
+                // Archived logs may have been written with this server's id.
+                "--replicate-same-server-id",
+                "--replica-max-allowed-packet=1G",
+                "--replica-sql-verify-checksum=ON",
                 // A large value is longer in a statement than in a table.
                 "--max-allowed-packet=1G",
                 // The data is discarded after a crash, and a clean shutdown flushes everything.
@@ -142,6 +147,11 @@ public final class PrivateServer implements AutoCloseable {
             .formatted(ACCOUNT),
         "the grant tables can't be loaded");
     user = USER;
+  }
+
+  /** Returns the path of a replication channel's relay log or index. */
+  public Path relayLog(String channel, String extension) {
+    return directory.resolve("%s-%s.%s".formatted(RELAY_LOG, channel, extension));
   }
 
   /** Returns the server's executed GTID set. */

@@ -40,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * another name first.
  */
 public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parameters> {
+  public static final String NAME = "restore-database";
+
   private static final String CHARSET_NAME = "[a-z0-9_]{1,64}";
 
   /** Lists the objects that a restore would conflict with. */
@@ -78,7 +80,7 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
   @Override
   public ActionDescriptor<Parameters> descriptor() {
     return new ActionDescriptor<>(
-        "restore-database", Parameters.class, false, Engine.RUNNING, true);
+        NAME, Parameters.class, false, Engine.RUNNING, true);
   }
 
   @Override

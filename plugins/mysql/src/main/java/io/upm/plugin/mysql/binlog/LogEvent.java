@@ -18,8 +18,8 @@ public record LogEvent(int type, long at, int size) {
   /** The first event of a transaction with a tagged GTID. */
   public static final int TAGGED = 42;
 
-  static final int QUERY = 2;
-  static final int FORMAT = 15;
+  public static final int QUERY = 2;
+  public static final int FORMAT = 15;
   static final int XID = 16;
   static final int TABLE = 19;
   static final int ROWS_QUERY = 29;

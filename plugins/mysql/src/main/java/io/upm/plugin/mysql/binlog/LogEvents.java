@@ -19,6 +19,7 @@ public final class LogEvents {
   private static final int HEADER = 19;
   private static final int TYPE_AT = 4;
   private static final int SIZE_AT = 9;
+  private static final int CHECKSUM_BYTES = 4;
 
   // These are offsets in the body of a GTID event.
   private static final int SERVER_AT = 1;
@@ -103,6 +104,16 @@ public final class LogEvents {
     return new Gtid(
         new UUID(uuid.getLong(SERVER_AT), uuid.getLong(SERVER_AT + Long.BYTES)).toString(),
         littleEndian(body).getLong(NUMBER_AT));
+  }
+
+  /**
+   * Returns the size of the checksum at the end of each event of a file.
+   *
+   * @param body the body of its {@link LogEvent#FORMAT} event, which ends with the checksum
+   *     algorithm and its own checksum
+   */
+  public static int parseChecksumBytes(byte[] body) {
+    return body[body.length - CHECKSUM_BYTES - 1] == 0 ? 0 : CHECKSUM_BYTES;
   }
 
   /** A GTID: the UUID of the originating server, and the transaction's number there. */

@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
@@ -11,12 +12,13 @@ import java.util.Map;
  * A statement in the binary log. The format is that of {@code Query_event} in MySQL's source.
  *
  * @param database the database that it names or runs in
- * @param text its text, with one character per byte
+ * @param text its text
  * @param inEngine whether the event carries the XID of a prepared InnoDB transaction, as atomic DDL
  *     does
  */
-record LoggedStatement(String database, String text, boolean inEngine) {
+public record LoggedStatement(String database, String text, boolean inEngine) {
   private static final int STARTED_BYTES = 2 * Integer.BYTES;
+  private static final int ERROR_CODE_BYTES = 2;
 
   /** The lengths of the status variables that have a fixed size, by code. */
   private static final Map<Integer, Integer> FIXED_LENGTHS =
@@ -44,7 +46,7 @@ record LoggedStatement(String database, String text, boolean inEngine) {
   private static final int TOO_MANY = 254;
 
   /**
-   * Parses a statement.
+   * Parses a statement. Its text has one character per byte.
    *
    * @param body the event's body without its checksum
    * @throws IOException if it has an unknown status variable, or the statement failed halfway
@@ -70,6 +72,28 @@ record LoggedStatement(String database, String text, boolean inEngine) {
     } catch (BufferUnderflowException | IllegalArgumentException e) {
       throw new EOFException("it ends within a statement");
     }
+  }
+
+  /**
+   * Parses only the database and the text, so it accepts any status variables. The text is read as
+   * UTF-8, or as Latin-1 if it isn't valid.
+   *
+   * @param body the event's body without its checksum, or the start of it
+   */
+  public static LoggedStatement parseText(byte[] body) {
+    ByteBuffer event = LogEvents.littleEndian(body).position(STARTED_BYTES);
+    int databaseBytes = event.get() & 0xff;
+    event.position(event.position() + ERROR_CODE_BYTES);
+    int databaseAt = Short.toUnsignedInt(event.getShort()) + event.position();
+    int textAt = databaseAt + databaseBytes + 1;
+    String text;
+    try {
+      text = StandardCharsets.UTF_8.newDecoder().decode(event.position(textAt)).toString();
+    } catch (CharacterCodingException _) {
+      text = text(event.position(textAt), body.length - textAt);
+    }
+    String database = new String(body, databaseAt, databaseBytes, StandardCharsets.UTF_8);
+    return new LoggedStatement(database, text, /* inEngine= */ false);
   }
 
   private static void skip(ByteBuffer event, int variable) throws IOException {

@@ -26,11 +26,6 @@ public record UnreplicatedTail(long begin, long at, GtidSet transactions, List<S
   /** A longer statement is not inspected, and prevents the truncation. */
   private static final int MAX_STATEMENT_BYTES = 1 << 20;
 
-  private static final int CHECKSUM = 4;
-
-  /** The format description ends with the checksum algorithm and its own checksum. */
-  private static final int CHECKED_FROM_END = 1 + CHECKSUM;
-
   private static final int GTID_BYTES = 25;
 
   private static final String SPACE = "(?:\\s++|/\\*(?!!).*?\\*/|(?:--\\s|#)[^\\n]*\\n)";
@@ -94,10 +89,7 @@ public record UnreplicatedTail(long begin, long at, GtidSet transactions, List<S
 
     private void visit(LogEvent event) throws IOException {
       switch (event.type()) {
-        case LogEvent.FORMAT -> {
-          byte[] body = events.body(event.size());
-          checksum = body[body.length - CHECKED_FROM_END] == 0 ? 0 : CHECKSUM;
-        }
+        case LogEvent.FORMAT -> checksum = LogEvents.parseChecksumBytes(events.body(event.size()));
         case LogEvent.GTID -> startTransaction(event);
         case LogEvent.ANONYMOUS, LogEvent.TAGGED ->
             throw new IOException("it holds transactions without a plain GTID");

@@ -64,15 +64,12 @@ public record ScheduledEvent(String database, String name, String session, Strin
           + ALTERING
           + " AS statement FROM information_schema.events WHERE ";
 
-  /**
-   * Returns an expression for the statements that alter an event, for a command-line client.
-   *
-   * @param verb an expression that gives {@code ENABLE} or {@code DISABLE}
-   */
-  public static String alterExpression(String verb) {
-    return "CONCAT(%s, ';\\n', %s, %s, ';\\n%s;\\n')"
-        .formatted(EVENT_SESSION_SETTINGS, ALTERING, verb, RESET_SESSION.replace("'", "''"));
-  }
+  /** An expression for a client's script that alters an event, up to ENABLE or DISABLE. */
+  public static final String ALTER_SCRIPT_START =
+      "CONCAT(%s, ';\\n', %s)".formatted(EVENT_SESSION_SETTINGS, ALTERING);
+
+  /** The rest of that script. */
+  public static final String ALTER_SCRIPT_END = ";\n" + RESET_SESSION + ";\n";
 
   /**
    * Finds the matching events of one database.

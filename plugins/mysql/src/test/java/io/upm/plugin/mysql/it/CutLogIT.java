@@ -19,6 +19,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import io.upm.plugin.mysql.binlog.LogEvent;
+import io.upm.plugin.mysql.binlog.LogEvents;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
@@ -57,7 +63,7 @@ class CutLogIT {
 
   @ParameterizedTest
   @MethodSource("images")
-  void aKilledSourceForgetsWhatNobodyElseHas(String image) throws SQLException {
+  void aKilledSourceForgetsWhatNobodyElseHas(String image) throws Exception {
     var plan =
         MysqlUnit.Plan.of(image, MysqlEngine.SEMI_SYNC, 0)
             .withAccounts(Map.of(), Map.of("root", SECRET, "replication", SECRET));
@@ -81,7 +87,7 @@ class CutLogIT {
       assertThat(said)
           .startsWith(
               "unreplicated transactions were truncated from the binary log, and are kept in cut-");
-      assertThat(mysqlbinlog(source)).contains("nobody was told", "CREATE USER 'late'");
+      assertThat(readSavedTail(source)).contains("nobody was told", "CREATE USER 'late'");
       Path folder = MysqlDataLayout.of(source.instance()).server().resolve("late");
       assertThat(folder).doesNotExist();
       source.start();
@@ -206,15 +212,18 @@ class CutLogIT {
         .message();
   }
 
-  private static String mysqlbinlog(MysqlUnit unit) {
-    return unit.box()
-        .exec(
-            "0:0",
-            List.of(
-                "sh",
-                "-c",
-                "mysqlbinlog --no-defaults -v %s/cut-*/binlog/*".formatted(unit.data())))
-        .getStdout();
+  /** Returns the bodies of the saved events. It fails unless they form a binary log. */
+  private static String readSavedTail(MysqlUnit unit) throws IOException {
+    File folder = unit.data().toFile().listFiles((_, name) -> name.startsWith("cut-"))[0];
+    var bodies = new StringBuilder();
+    try (var in = new FileInputStream(new File(folder, "binlog").listFiles()[0])) {
+      var events = new LogEvents(in);
+      assertThat(events.next().map(LogEvent::type)).contains(LogEvent.FORMAT);
+      while (events.next().isPresent()) {
+        bodies.append(new String(events.body(Integer.MAX_VALUE), StandardCharsets.ISO_8859_1));
+      }
+    }
+    return bodies.toString();
   }
 
   private static void follow(MysqlUnit replica, MysqlUnit source) {

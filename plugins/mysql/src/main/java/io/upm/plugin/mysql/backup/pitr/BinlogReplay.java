@@ -3,37 +3,40 @@ package io.upm.plugin.mysql.backup.pitr;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.mysql.backup.PrivateServer;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.event.EventStates;
 import io.upm.spi.PluginException;
-import io.upm.spi.instance.ProcessSpec;
-import io.upm.spi.store.Feed;
 import io.upm.spi.store.StoredObject;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.DoubleConsumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /**
- * Replays archived binary logs into a private server after a full backup. The logs are streamed
- * through {@code mysqlbinlog} and {@code mysql}. Only files that may contain the target are
- * downloaded first, and scanned for the transactions to include.
+ * Replays archived binary logs into a private server after a full backup. Each file is downloaded,
+ * verified, applied as a relay log and deleted, so only one is on the volume at a time.
  */
 public final class BinlogReplay {
   private final PrivateServer server;
-  private final Path directory;
+  private final RelayLogApplier applier;
+  private final EventStates events;
   private final LongConsumer progress;
+  private final BooleanSupplier cancelled;
+  private GtidSet executed = GtidSet.EMPTY;
   private long replayedBytes;
 
   /**
-   * @param directory the directory for temporary files
+   * @param events follows the replayed statements
    * @param progress receives the number of bytes replayed so far
    */
-  public BinlogReplay(PrivateServer server, Path directory, LongConsumer progress) {
+  public BinlogReplay(
+      PrivateServer server, EventStates events, LongConsumer progress, BooleanSupplier cancelled) {
     this.server = server;
-    this.directory = directory;
+    this.applier = new RelayLogApplier(server);
+    this.events = events;
     this.progress = progress;
+    this.cancelled = cancelled;
   }
 
   /**
@@ -43,9 +46,10 @@ public final class BinlogReplay {
    */
   public GtidSet run(PointInTimePlan history) throws IOException {
     server.loadGrantTables();
+    executed = server.executed();
     for (FoundBackup backup : history.whole()) {
       for (StoredObject object : backup.manifest().objects()) {
-        replay(backup, object, List.of());
+        replay(backup, object, _ -> true);
       }
     }
     GtidSet expected = history.route().gtidsBeforePartial();
@@ -61,42 +65,42 @@ public final class BinlogReplay {
     return found;
   }
 
+  /** Returns the transactions that the server must have afterwards. */
   private GtidSet replayUpToTarget(FoundBackup backup, BinlogRecoveryTarget until, GtidSet before)
       throws IOException {
-    GtidSet restored = before;
+    var stop = new RecoveryStopPoint(until, before);
     for (StoredObject object : backup.manifest().objects()) {
-      var cut = new RecoveryStopPoint(until, restored);
-      scan(backup, object, cut);
-      GtidSet expected = cut.included();
-      if (!expected.isEmpty()) {
-        replay(backup, object, List.of("--include-gtids=" + expected));
-      }
-      restored = restored.plus(expected);
-      if (cut.ended()) {
-        break;
+      replay(backup, object, stop);
+      if (stop.ended()) {
+        return before.plus(stop.included());
       }
     }
-    return restored;
+    return ArchivedBackup.of(backup).gtids();
   }
 
-  private void scan(FoundBackup backup, StoredObject object, RecoveryStopPoint cut)
+  private void replay(
+      FoundBackup backup, StoredObject object, Predicate<CommittedTransaction> withinTarget)
       throws IOException {
-    Path file = directory.resolve("binlog");
-    backup.getFile(object.key(), file, bytes -> {});
-    LogScan.read(file, cut);
-    Files.delete(file);
+    // The download counts as the first half of a file's progress.
+    long before = replayedBytes;
+    backup.getFile(object.key(), applier.file(), bytes -> progress.accept(before + bytes / 2));
+    DoubleConsumer applied =
+        fraction -> reportUnlessCancelled(before + (long) (object.bytes() * (1 + fraction) / 2));
+    applied.accept(0);
+    ReplayRange range = ReplayRange.find(applier.file(), executed, withinTarget, events::follow);
+    if (!range.transactions().isEmpty()) {
+      applier.apply(backup.place() + object.key(), range, applied);
+      executed = executed.plus(range.transactions());
+    }
+    Files.deleteIfExists(applier.file());
+    applied.accept(1);
+    replayedBytes += object.bytes();
   }
 
-  private void replay(FoundBackup backup, StoredObject object, List<String> filter) {
-    var command =
-        new ArrayList<>(List.of("mysqlbinlog", "--no-defaults", "--verify-binlog-checksum"));
-    command.addAll(filter);
-    command.add("-");
-    long before = replayedBytes;
-    backup.get(
-        object.key(),
-        Feed.through(new ProcessSpec(command, Map.of(), directory), server.client()),
-        bytes -> progress.accept(before + bytes));
-    replayedBytes += object.bytes();
+  private void reportUnlessCancelled(long bytes) {
+    if (cancelled.getAsBoolean()) {
+      throw PluginException.retryable("the restore was cancelled", null);
+    }
+    progress.accept(bytes);
   }
 }

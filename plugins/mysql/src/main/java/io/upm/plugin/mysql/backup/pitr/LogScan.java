@@ -61,10 +61,8 @@ final class LogScan {
     };
   }
 
-  private static CommittedTransaction transaction(byte[] start) throws IOException {
-    if (start.length < GTID_BYTES) {
-      throw new EOFException("it ends within an event");
-    }
+  /** Parses the start of a GTID event's body. */
+  static CommittedTransaction transaction(byte[] start) throws IOException {
     long time = time(start, TIMES_AT);
     if ((time & ORIGINAL_FOLLOWS) != 0) {
       time = time(start, TIMES_AT + TIME_BYTES);
@@ -73,11 +71,32 @@ final class LogScan {
         LogEvents.parseGtid(start).toString(), Instant.EPOCH.plus(time, ChronoUnit.MICROS));
   }
 
-  private static long time(byte[] bytes, int at) {
-    long time = 0;
-    for (int index = TIME_BYTES - 1; index >= 0; index--) {
-      time = time << 8 | bytes[at + index] & 0xff;
+  /** Returns a transaction's size, including its GTID event, from that event's body. */
+  static long transactionBytes(byte[] body) throws EOFException {
+    boolean hasTwoTimes = (time(body, TIMES_AT) & ORIGINAL_FOLLOWS) != 0;
+    int at = TIMES_AT + (hasTwoTimes ? 2 : 1) * TIME_BYTES;
+    // It is a length-encoded integer, whose first byte is the value or selects its size.
+    int first = (int) littleEndian(body, at, 1);
+    return switch (first) {
+      case 0xfc -> littleEndian(body, at + 1, 2);
+      case 0xfd -> littleEndian(body, at + 1, 3);
+      case 0xfe -> littleEndian(body, at + 1, 8);
+      default -> first;
+    };
+  }
+
+  private static long time(byte[] bytes, int at) throws EOFException {
+    return littleEndian(bytes, at, TIME_BYTES);
+  }
+
+  private static long littleEndian(byte[] bytes, int at, int length) throws EOFException {
+    if (bytes.length < at + length) {
+      throw new EOFException("it ends within an event");
     }
-    return time;
+    long value = 0;
+    for (int index = length - 1; index >= 0; index--) {
+      value = value << 8 | bytes[at + index] & 0xff;
+    }
+    return value;
   }
 }

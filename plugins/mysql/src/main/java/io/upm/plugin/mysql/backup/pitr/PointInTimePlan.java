@@ -47,10 +47,10 @@ public record PointInTimePlan(
     return links.stream().mapToLong(FoundBackup::bytes).sum();
   }
 
-  /** Returns the size of the largest file that must be downloaded and scanned for the target. */
+  /** Returns the size of the largest file. The files are downloaded one at a time. */
   public long stagingBytes() {
-    return route.cut().stream()
-        .flatMap(cut -> cut.manifest().objects().stream())
+    return links.stream()
+        .flatMap(link -> link.manifest().objects().stream())
         .mapToLong(StoredObject::bytes)
         .max()
         .orElse(0);

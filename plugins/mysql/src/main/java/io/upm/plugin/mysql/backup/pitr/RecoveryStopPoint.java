@@ -4,7 +4,7 @@ import io.upm.plugin.mysql.client.GtidSet;
 import java.util.function.Predicate;
 
 /**
- * Finds where a point-in-time recovery stops, given a file's transactions in order. It stops before
+ * Finds where a point-in-time recovery stops, given the transactions in order. It stops before
  * the first commit after the target time, or after the target transaction. Not thread-safe.
  */
 final class RecoveryStopPoint implements Predicate<CommittedTransaction> {
@@ -21,8 +21,12 @@ final class RecoveryStopPoint implements Predicate<CommittedTransaction> {
     this.before = before;
   }
 
+  /** Whether the next transaction belongs to the restored data. */
   @Override
   public boolean test(CommittedTransaction next) {
+    if (ended) {
+      return false;
+    }
     GtidSet gtid = GtidSet.parse(next.gtid());
     if (before.contains(gtid)) {
       return true;
@@ -31,13 +35,14 @@ final class RecoveryStopPoint implements Predicate<CommittedTransaction> {
       case BinlogRecoveryTarget.Time(var time) -> ended = next.time().isAfter(time);
       case BinlogRecoveryTarget.Transaction(var last) -> ended = last.equals(gtid);
     }
-    if (!ended || until instanceof BinlogRecoveryTarget.Transaction) {
-      included.add(next.gtid());
+    if (ended && until instanceof BinlogRecoveryTarget.Time) {
+      return false;
     }
-    return !ended;
+    included.add(next.gtid());
+    return true;
   }
 
-  /** Returns the file's transactions that must be replayed. */
+  /** Returns the transactions that must be replayed. */
   GtidSet included() {
     return included.toSet();
   }

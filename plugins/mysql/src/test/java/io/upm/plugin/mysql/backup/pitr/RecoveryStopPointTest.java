@@ -35,7 +35,8 @@ class RecoveryStopPointTest {
         new RecoveryStopPoint(new BinlogRecoveryTarget.Transaction(GtidSet.parse(A + ":5")), THERE);
 
     assertThat(cut.test(at(4, 4))).isTrue();
-    assertThat(cut.test(at(5, 5))).isFalse();
+    assertThat(cut.test(at(5, 5))).isTrue();
+    assertThat(cut.test(at(6, 5))).isFalse();
 
     assertThat(cut.included()).hasToString(A + ":4-5");
     assertThat(cut.ended()).isTrue();

@@ -1,0 +1,62 @@
+package io.upm.plugin.mysql.event;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the tokens of a statement that a server has accepted, without its comments. */
+final class SqlTokens {
+  /** The server executes the contents of a version comment, so only its delimiters are skipped. */
+  private static final String SKIPPED = "\\s++|/\\*!\\d*+|\\*/|/\\*.*?\\*/|(?:--\\s|#)[^\\n]*+";
+
+  private static final String QUOTED =
+      "`(?:[^`]++|``)*+`|\"(?:[^\"]++|\"\")*+\"|'(?:[^'\\\\]++|\\\\.|'')*+'";
+
+  private static final Pattern TOKEN =
+      Pattern.compile(
+          "\\G(?:%s)*+(%s|@[\\w.$]*+|[\\w$\\P{ASCII}]++|.)".formatted(SKIPPED, QUOTED),
+          Pattern.DOTALL);
+
+  private final Matcher matcher;
+  private boolean hasNext;
+
+  SqlTokens(String statement) {
+    matcher = TOKEN.matcher(statement);
+    hasNext = matcher.find();
+  }
+
+  boolean hasNext() {
+    return hasNext;
+  }
+
+  /** Consumes the next token if it is this keyword or symbol. */
+  boolean accept(String keyword) {
+    boolean matches = hasNext && matcher.group(1).equalsIgnoreCase(keyword);
+    if (matches) {
+      next();
+    }
+    return matches;
+  }
+
+  /** Consumes the next token, and returns it without an identifier's quotes; empty at the end. */
+  String next() {
+    if (!hasNext) {
+      return "";
+    }
+    String token = matcher.group(1);
+    hasNext = matcher.find();
+    String quote = token.substring(0, 1);
+    return token.length() > 1 && "`\"".contains(quote)
+        ? token.substring(1, token.length() - 1).replace(quote + quote, quote)
+        : token;
+  }
+
+  /** Consumes the rest of a {@code DEFINER} clause. */
+  void skipDefiner() {
+    accept("=");
+    next();
+    // A quoted host, the parentheses of CURRENT_USER(), or an unquoted host may follow.
+    if (accept("@") || accept("(") || (hasNext && matcher.group(1).startsWith("@"))) {
+      next();
+    }
+  }
+}
