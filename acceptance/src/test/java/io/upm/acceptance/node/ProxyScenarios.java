@@ -37,9 +37,14 @@ abstract class ProxyScenarios {
   /** Returns the parameter that limits client connections. */
   abstract String clientLimit();
 
+  /** Returns the example's manifest with what the proxy's own tests need. */
+  String adaptExample(String manifest) {
+    return manifest;
+  }
+
   @BeforeAll
   void create() throws Exception {
-    set = ProxiedSet.create(kind(), "scenarios");
+    set = ProxiedSet.create(kind(), "scenarios", this::adaptExample);
     cluster = set.cluster;
   }
 

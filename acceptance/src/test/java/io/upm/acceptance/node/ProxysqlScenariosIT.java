@@ -40,6 +40,12 @@ class ProxysqlScenariosIT extends ProxyScenarios {
     return ProxiedSet.Kind.PROXYSQL;
   }
 
+  /** One test needs this authentication plugin, which is off by default in MySQL 8.4. */
+  @Override
+  String adaptExample(String manifest) {
+    return manifest.replace("  proxy:", "  parameters: {mysql_native_password: true}\n  proxy:");
+  }
+
   @Override
   String clientLimit() {
     return "mysql-max_connections";

@@ -153,10 +153,11 @@ public final class UnsupportedOptions {
 
   /** {@code mysql_native_password} is disabled by default in 8.4, and removed in 9. */
   private static String authenticationAdvice(EngineVersion version) {
-    return version.before("8.4")
-        ? "leave it out; for a client that doesn't support caching_sha2_password,"
-            + " change only its user: ALTER USER … IDENTIFIED WITH mysql_native_password"
-            + " BY …"
-        : "leave it out; clients must support caching_sha2_password";
+    if (version.atLeast("9.0")) {
+      return "leave it out; clients must support caching_sha2_password";
+    }
+    return "leave it out; for a client that doesn't support caching_sha2_password,"
+        + (version.atLeast("8.4") ? " set the parameter mysql_native_password to ON, restart, and" : "")
+        + " change only its user: ALTER USER … IDENTIFIED WITH mysql_native_password BY …";
   }
 }
