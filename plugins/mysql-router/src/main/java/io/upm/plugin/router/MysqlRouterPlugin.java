@@ -15,6 +15,8 @@ import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.Volume;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
+import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.Map;
 import java.util.Optional;
 
@@ -54,10 +56,23 @@ public final class MysqlRouterPlugin implements EnginePlugin {
     return RouterConfig.PARAMETERS;
   }
 
+  /** The router follows the server's releases, of which 9.0 to 9.6 lasted a quarter each. */
+  @Override
+  public Optional<LocalDate> endOfLife(EngineVersion version) {
+    YearMonth last =
+        switch (version.at(0) + "." + version.at(1)) {
+          case "8.0" -> YearMonth.of(2026, 4);
+          case "8.4" -> YearMonth.of(2032, 4);
+          case "9.7" -> YearMonth.of(2034, 4);
+          default -> YearMonth.of(2024, 10).plusMonths(3L * version.at(1));
+        };
+    return Optional.of(last.atEndOfMonth());
+  }
+
   /** The router passes TLS through to MySQL, so it needs no certificate. */
   @Override
   public Optional<SetDefaults> unitSetDefaults() {
-    return Optional.of(new SetDefaults("8.4.5", "", "", MINIMUM, /* tls= */ false));
+    return Optional.of(new SetDefaults("8.4.10", "", "", MINIMUM, /* tls= */ false));
   }
 
   @Override
@@ -88,6 +103,6 @@ public final class MysqlRouterPlugin implements EnginePlugin {
 
   @Override
   public EngineLifecycle lifecycle(AgentContext context) {
-    return new RouterLifecycle(RouterLifecycle::lookUp);
+    return new RouterLifecycle(RouterLifecycle::lookUp, new RouterVersion(context.processes()));
   }
 }

@@ -3,6 +3,7 @@ package io.upm.plugin.router;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.instance.StopRequest;
@@ -28,17 +29,21 @@ import org.jspecify.annotations.Nullable;
  * first.
  */
 final class RouterLifecycle implements EngineLifecycle {
+  static final String PROGRAM = "mysqlrouter";
+
   /** What {@link #awaits} resolved for the following start. */
   private record Destination(String topology, boolean ipv6) {}
 
   private final Function<String, Optional<InetAddress>> resolver;
+  private final RouterVersion version;
   private volatile @Nullable Destination destination;
 
   /**
    * @param resolver resolves a host name; empty if it has no address
    */
-  RouterLifecycle(Function<String, Optional<InetAddress>> resolver) {
+  RouterLifecycle(Function<String, Optional<InetAddress>> resolver, RouterVersion version) {
     this.resolver = resolver;
+    this.version = version;
   }
 
   static Optional<InetAddress> lookUp(String host) {
@@ -65,6 +70,11 @@ final class RouterLifecycle implements EngineLifecycle {
   }
 
   @Override
+  public List<ImageRequirement> imageRequirements(Instance instance) {
+    return List.of(ImageRequirement.program(PROGRAM));
+  }
+
+  @Override
   public Optional<Health> awaits(Instance instance) {
     RoutedSet set = RoutedSet.of(instance);
     for (String topology : set.topologies()) {
@@ -83,7 +93,7 @@ final class RouterLifecycle implements EngineLifecycle {
     Destination to =
         Optional.ofNullable(destination).orElseGet(() -> new Destination(set.name(), false));
     Path file = instance.layout().config().resolve(RouterConfig.FILE);
-    var command = new ArrayList<>(List.of("mysqlrouter", "--config", file.toString()));
+    var command = new ArrayList<>(List.of(PROGRAM, "--config", file.toString()));
     for (RouterRoute route : RouterRoute.values()) {
       String option = "--" + route.section();
       command.add(option + ".destinations=" + set.destination(route, to.topology()));
@@ -99,7 +109,7 @@ final class RouterLifecycle implements EngineLifecycle {
 
   @Override
   public Health probe(Instance instance) {
-    return RouterProbe.read(instance, RouterConfig.PROBE_PORT);
+    return version.addTo(RouterProbe.read(instance, RouterConfig.PROBE_PORT), instance);
   }
 
   private static Path marker(Instance instance) {

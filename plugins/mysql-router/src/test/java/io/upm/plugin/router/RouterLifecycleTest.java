@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.ProcessRunner.Result;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,15 @@ class RouterLifecycleTest {
   private static final String OWN = "orders-readwrite.shop.svc";
   private static final String BY_CONVENTION = "orders-replication-readwrite.shop.svc";
   private static final Instance ROUTER = RouterInstances.with(RouterInstances.USUAL);
+  private static final RouterVersion VERSION =
+      new RouterVersion((_, _, _) -> new Result(0, "MySQL Router  Ver 9.7.4-1 for Linux on x86_64"));
+
+  @Test
+  void reportsTheVersionOnlyWhileTheRouterRuns() {
+    assertThat(VERSION.addTo(Health.notReady("no route"), ROUTER).facts())
+        .containsEntry(Health.RUNNING_VERSION, "9.7.4");
+    assertThat(VERSION.addTo(Health.down("stopped"), ROUTER).facts()).isEmpty();
+  }
 
   @Test
   void waitsForAServiceAndNamesThoseThatWouldDo() {
@@ -58,6 +68,6 @@ class RouterLifecycleTest {
 
   private static RouterLifecycle knowing(Map<String, String> addresses) {
     return new RouterLifecycle(
-        host -> Optional.ofNullable(addresses.get(host)).map(InetAddress::ofLiteral));
+        host -> Optional.ofNullable(addresses.get(host)).map(InetAddress::ofLiteral), VERSION);
   }
 }

@@ -50,6 +50,8 @@ import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
+import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +82,25 @@ public final class MysqlPlugin implements EnginePlugin {
     return VersionPath.obstacle(from, to);
   }
 
+  /**
+   * Oracle maintains an LTS series for eight years, and an innovation release until the next
+   * quarter's release (manual, 1.3).
+   */
+  @Override
+  public Optional<LocalDate> endOfLife(EngineVersion version) {
+    YearMonth last;
+    if (version.before("8.4")) {
+      last = YearMonth.of(2026, 4);
+    } else if (version.before("9.0")) {
+      last = YearMonth.of(2032, 4);
+    } else if (version.before("9.7")) {
+      last = YearMonth.of(2024, 10).plusMonths(3L * version.at(1));
+    } else {
+      last = YearMonth.of(2034, 4);
+    }
+    return Optional.of(last.atEndOfMonth());
+  }
+
   @Override
   public Optional<BackupProfile> backupProfile(String mode) {
     return Optional.of(new BackupProfile(LogicalBackup.NAME, BinlogBackup.NAME, Map.of()));
@@ -89,7 +110,7 @@ public final class MysqlPlugin implements EnginePlugin {
   public Optional<SetDefaults> unitSetDefaults() {
     return Optional.of(
         new SetDefaults(
-            "8.0.33",
+            "8.4.11",
             MysqlEngine.ASYNC,
             MysqlEngine.SEMI_SYNC,
             new Limits(1L << 30, 100),

@@ -3,6 +3,7 @@ package io.upm.plugin.mysql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.spi.engine.EngineVersion;
+import java.time.LocalDate;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,12 @@ class VersionPathTest {
   })
   void isClosed(String from, String to, String allowed) {
     assertThat(obstacle(from, to)).get().asString().startsWith(allowed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8.0.46, 2026-04-30", "8.4.11, 2032-04-30", "9.6.0, 2026-04-30", "9.7.4, 2034-04-30"})
+  void onlyLtsSeriesAreMaintainedForYears(String version, LocalDate end) {
+    assertThat(new MysqlPlugin().endOfLife(EngineVersion.parse(version))).contains(end);
   }
 
   private static Optional<String> obstacle(String from, String to) {

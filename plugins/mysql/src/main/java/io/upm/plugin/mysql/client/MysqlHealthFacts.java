@@ -48,6 +48,7 @@ public final class MysqlHealthFacts {
     facts.put(SUPER_READ_ONLY, String.valueOf(state.superReadOnly()));
     facts.put(SERVER_UUID, state.identity().uuid());
     facts.put(VERSION, state.identity().version());
+    facts.put(Health.RUNNING_VERSION, state.identity().version());
     if (state.semiSync().loaded()) {
       facts.put(SEMI_SYNC_SOURCE, onOff(state.semiSync().sourceActive()));
       facts.put(SEMI_SYNC_REPLICA, onOff(state.semiSync().replicaActive()));

@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.engine;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.config.UnlistedSettings;
 import io.upm.plugin.mysql.MysqlDataLayout;
+import io.upm.plugin.mysql.MysqlPrograms;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.account.LoginWatch;
 import io.upm.plugin.mysql.account.MysqlLivePasswords;
@@ -20,6 +21,7 @@ import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
@@ -90,6 +92,11 @@ public final class MysqlLifecycle implements EngineLifecycle {
                 "--validate-config"),
             Map.of(),
             candidate));
+  }
+
+  @Override
+  public List<ImageRequirement> imageRequirements(Instance instance) {
+    return MysqlPrograms.required();
   }
 
   @Override

@@ -102,6 +102,7 @@ record InitializationIT(String image) {
       assertThat(unit.probe().ready()).isTrue();
       assertThat(unit.probe().facts())
           .containsEntry("readOnly", "false")
+          .containsEntry("runningVersion", unit.value("SELECT VERSION()"))
           .containsEntry("version", unit.value("SELECT VERSION()"));
       assertThat(
               unit.value("SELECT COUNT(*) FROM mysql.user WHERE user IN ('monitor', 'provision')"))

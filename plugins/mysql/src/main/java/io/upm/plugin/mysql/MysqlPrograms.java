@@ -1,0 +1,28 @@
+package io.upm.plugin.mysql;
+
+import static io.upm.spi.instance.ImageRequirement.program;
+
+import io.upm.plugin.mysql.backup.CloneUnit;
+import io.upm.plugin.mysql.backup.LogicalBackup;
+import io.upm.plugin.mysql.backup.MysqlRestore;
+import io.upm.plugin.mysql.backup.RestoreDatabase;
+import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
+import io.upm.spi.instance.ImageRequirement;
+import java.util.List;
+
+/** Lists the programs that the plugin runs in MySQL's image. The official image has all of them. */
+public final class MysqlPrograms {
+  private static final String IMPORT = "import-start";
+
+  private MysqlPrograms() {}
+
+  public static List<ImageRequirement> required() {
+    return List.of(
+        program("mysqld"),
+        program("mysql").forActions(MysqlRestore.NAME, RestoreDatabase.NAME, CloneUnit.NAME, IMPORT),
+        program("mysqladmin").forActions(MysqlRestore.NAME, CloneUnit.NAME),
+        program("mysqldump").forActions(LogicalBackup.NAME, IMPORT),
+        program("bash").forActions(IMPORT),
+        program("cat").forActions(BinlogBackup.NAME));
+  }
+}
