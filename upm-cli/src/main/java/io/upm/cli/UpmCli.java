@@ -35,6 +35,7 @@ import io.upm.cli.connect.ConnectCommand;
 import io.upm.cli.hub.HubCommand;
 import io.upm.cli.importing.ImportCommand;
 import io.upm.cli.report.ReportCommand;
+import io.upm.cli.selftest.SelfTestCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.ProcessTerminal;
@@ -86,6 +87,7 @@ import picocli.CommandLine.Command;
       TicketCommand.class,
       PluginCommand.class,
       AssembleCommand.class,
+      SelfTestCommand.class,
       ReportCommand.class,
       CompletionCommand.class,
       VersionCommand.class,

@@ -11,6 +11,7 @@ import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.ProxyDescriptor;
+import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
 import io.upm.spi.instance.AgentContext;
@@ -203,6 +204,14 @@ public interface EnginePlugin {
    * @throws PluginException if this instance can't have a shell, with what to do instead
    */
   default Optional<ClientShell> shell(ShellRequest request) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the statements that {@code upm selftest} sends to the {@linkplain #shell shell}; empty
+   * if the engine stores no data. The command line tool calls this on the user's machine.
+   */
+  default Optional<SelfTestProfile> selfTest() {
     return Optional.empty();
   }
 

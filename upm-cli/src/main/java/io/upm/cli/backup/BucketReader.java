@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -30,9 +31,9 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * Lists folders and reads small objects in a BackupStore's bucket. The tool does that by itself,
- * because after a disaster no database is left whose agent could. All failures are thrown as {@link
- * CliException}.
+ * Lists and deletes folders, and reads small objects in a BackupStore's bucket. The tool does that
+ * by itself, because after a disaster no database is left whose agent could. All failures are
+ * thrown as {@link CliException}.
  */
 public final class BucketReader implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
@@ -40,6 +41,8 @@ public final class BucketReader implements AutoCloseable {
   private static final int MAX_BODY_BYTES = 8 << 20;
   private static final int ATTEMPTS = 3;
   private static final int OK = 200;
+  private static final int NO_CONTENT = 204;
+  private static final int NOT_FOUND = 404;
   private static final int FIRST_SERVER_ERROR = 500;
 
   private final BackupStoreSpec store;
@@ -83,50 +86,93 @@ public final class BucketReader implements AutoCloseable {
   }
 
   /** Returns the URL of a folder, given its keys' prefix. */
-  String location(String prefix) {
+  public String location(String prefix) {
     return "s3://" + store.bucket() + "/" + prefix;
   }
 
   /** Returns the names of the folders directly below a prefix. */
-  List<String> folders(String prefix) {
-    var folders = new ArrayList<String>();
+  public List<String> folders(String prefix) {
+    return list(prefix, "delimiter=%2F&list-type=2", "Prefix").stream()
+        .filter(one -> one.length() > prefix.length())
+        .map(one -> one.substring(prefix.length(), one.length() - 1))
+        .toList();
+  }
+
+  /** Deletes all objects below a prefix that ends with a slash, and aborts their uploads. */
+  public void deleteFolder(String prefix) {
+    for (String key : list(prefix, "list-type=2", "Key")) {
+      delete(key, pathOf(key));
+    }
+    Document uploads =
+        page(
+            prefix,
+            "prefix=" + RequestSigner.escape(prefix) + "&uploads=",
+            "ListMultipartUploadsResult");
+    List<String> keys = texts(uploads, "Key");
+    List<String> ids = texts(uploads, "UploadId");
+    for (int i = 0; i < keys.size(); i++) {
+      String key = keys.get(i);
+      if (key.startsWith(prefix)) {
+        delete(key, pathOf(key) + "?uploadId=" + RequestSigner.escape(ids.get(i)));
+      }
+    }
+  }
+
+  private void delete(String key, String path) {
+    HttpResponse<byte[]> response = send("DELETE", path);
+    if (!Set.of(OK, NO_CONTENT, NOT_FOUND).contains(response.statusCode())) {
+      throw refusal(key, response);
+    }
+  }
+
+  /** Returns one element's values in all pages of a listing. */
+  private List<String> list(String prefix, String options, String element) {
+    var values = new ArrayList<String>();
     Optional<String> token = Optional.empty();
     do {
       String query =
           token.map(next -> "continuation-token=" + RequestSigner.escape(next) + "&").orElse("")
-              + "delimiter=%2F&list-type=2&prefix="
+              + options
+              + "&prefix="
               + RequestSigner.escape(prefix);
-      HttpResponse<byte[]> response = get("?" + query);
-      Document page =
-          parse(response.body())
-              .filter(
-                  xml -> response.statusCode() == OK && !texts(xml, "ListBucketResult").isEmpty())
-              .orElseThrow(() -> refusal(prefix, response));
-      texts(page, "Prefix").stream()
-          .filter(one -> one.startsWith(prefix) && one.length() > prefix.length())
-          .forEach(one -> folders.add(one.substring(prefix.length(), one.length() - 1)));
+      Document page = page(prefix, query, "ListBucketResult");
+      texts(page, element).stream().filter(one -> one.startsWith(prefix)).forEach(values::add);
       token =
           texts(page, "NextContinuationToken").stream().filter(next -> !next.isEmpty()).findFirst();
     } while (token.isPresent());
-    return folders;
+    return values;
+  }
+
+  private Document page(String prefix, String query, String rootElement) {
+    HttpResponse<byte[]> response = send("GET", "?" + query);
+    return parse(response.body())
+        .filter(xml -> response.statusCode() == OK && !texts(xml, rootElement).isEmpty())
+        .orElseThrow(() -> refusal(prefix, response));
+  }
+
+  private static String pathOf(String key) {
+    return RequestSigner.escape(key).replace("%2F", "/");
   }
 
   /** Returns an object, or empty if it doesn't exist. */
   Optional<byte[]> read(String key) {
-    HttpResponse<byte[]> response = get(RequestSigner.escape(key).replace("%2F", "/"));
+    HttpResponse<byte[]> response = send("GET", pathOf(key));
     return switch (response.statusCode()) {
       case OK -> Optional.of(response.body());
-      case 404 -> Optional.empty();
+      case NOT_FOUND -> Optional.empty();
       default -> throw refusal(key, response);
     };
   }
 
-  private HttpResponse<byte[]> get(String path) {
+  private HttpResponse<byte[]> send(String method, String path) {
     for (int attempt = 1; ; attempt++) {
       String signedFor = region;
       URI uri = uri(bucketUrl(endpoint, store.bucket(), signedFor) + path);
-      var request = HttpRequest.newBuilder(uri).timeout(REQUEST_TIMEOUT);
-      signer.headers(uri, signedFor, Instant.now()).forEach(request::header);
+      var request =
+          HttpRequest.newBuilder(uri)
+              .method(method, HttpRequest.BodyPublishers.noBody())
+              .timeout(REQUEST_TIMEOUT);
+      signer.headers(method, uri, signedFor, Instant.now()).forEach(request::header);
       try {
         HttpResponse<byte[]> response =
             http.send(
@@ -208,17 +254,22 @@ public final class BucketReader implements AutoCloseable {
             .flatMap(xml -> texts(xml, "Code").stream().findFirst())
             .filter(text -> text.matches("\\w+"))
             .orElse("");
+    String verb = response.request().method().equals("GET") ? "read" : "delete";
     String advice =
         switch (code) {
           case "NoSuchBucket" -> "Check spec.bucket of the BackupStore.";
           case "" -> "Check that the endpoint is that of an S3 object store.";
           default ->
-              "Check the keys in the store's Secret, and that they may list and read this folder.";
+              "Check the keys in the store's Secret, and that they may list and %s this folder."
+                  .formatted(verb);
         };
     return failure(
-        "the object store refused to read %s (%s). %s"
+        "the object store refused to %s %s (%s). %s"
             .formatted(
-                location(key), code.isEmpty() ? "HTTP " + response.statusCode() : code, advice));
+                verb,
+                location(key),
+                code.isEmpty() ? "HTTP " + response.statusCode() : code,
+                advice));
   }
 
   private static CliException failure(String message) {

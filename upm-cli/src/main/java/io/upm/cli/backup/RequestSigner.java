@@ -19,7 +19,10 @@ import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Signs GET requests to an S3 object store with AWS Signature Version 4. Has no side effects. */
+/**
+ * Signs requests without a body to an S3 object store with AWS Signature Version 4. Has no side
+ * effects.
+ */
 final class RequestSigner {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -45,7 +48,7 @@ final class RequestSigner {
    *
    * @param uri its URL, without a default port, with a sorted query, and escaped by {@link #escape}
    */
-  Map<String, String> headers(URI uri, String region, Instant now) {
+  Map<String, String> headers(String method, URI uri, String region, Instant now) {
     String time = TIME.format(now);
     var headers =
         new TreeMap<>(
@@ -63,7 +66,7 @@ final class RequestSigner {
     String canonicalRequest =
         String.join(
             "\n",
-            "GET",
+            method,
             uri.getRawPath(),
             Objects.requireNonNullElse(uri.getRawQuery(), ""),
             headers.entrySet().stream()

@@ -26,18 +26,16 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of the commands that read a BackupStore's bucket. */
-final class StoreOptions {
+public final class StoreOptions {
+  public static final String ENDPOINT_DESCRIPTION =
+      "URL at which this machine reaches the object store. Default: the store's endpoint.";
   static final String DESCRIPTION =
       "BackupStore. Default: that of the set's spec.backup, or the only one in the namespace.";
 
   @Option(names = "--store", paramLabel = "NAME", description = DESCRIPTION)
   private @Nullable String store;
 
-  @Option(
-      names = "--endpoint",
-      paramLabel = "URL",
-      description =
-          "URL at which this machine reaches the object store. Default: the store's endpoint.")
+  @Option(names = "--endpoint", paramLabel = "URL", description = ENDPOINT_DESCRIPTION)
   private @Nullable String endpoint;
 
   /** Returns the selected store. See {@link #find(KubernetesClient, String, String, Optional)}. */
@@ -50,7 +48,7 @@ final class StoreOptions {
    *
    * @throws CliException if there is none, or several
    */
-  static BackupStore find(
+  public static BackupStore find(
       KubernetesClient client, String namespace, @Nullable String name, Optional<UnitSet> set) {
     if (!new InstalledKinds(client).all().containsKey("BackupStore")) {
       throw new CliException(
@@ -91,12 +89,19 @@ final class StoreOptions {
   List<StoredSet> read(
       KubernetesClient client, BackupStore from, String selector, PrintWriter progress) {
     BackupStoreSpec spec = from.getSpec();
-    String url = endpoint == null ? Objects.requireNonNullElse(spec.endpoint(), "") : endpoint;
     progress.println("reading " + spec.destination());
     progress.flush();
-    try (var bucket = new BucketReader(spec, url, credentials(client, from))) {
+    try (var bucket = open(client, from, endpoint)) {
       return new BackupCatalog(bucket, spec.keyPrefix(), progress).read(selector);
     }
+  }
+
+  /** Opens a store's bucket, at its own endpoint unless another one is given. */
+  public static BucketReader open(
+      KubernetesClient client, BackupStore store, @Nullable String endpoint) {
+    BackupStoreSpec spec = store.getSpec();
+    String url = endpoint == null ? Objects.requireNonNullElse(spec.endpoint(), "") : endpoint;
+    return new BucketReader(spec, url, credentials(client, store));
   }
 
   /** A store without an access key relies on the Pods' role, so the user's own key is taken. */

@@ -1,31 +1,19 @@
 package io.upm.cli.connect;
 
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.upm.api.Unit;
-import io.upm.api.VolumeNames;
 import io.upm.cli.command.LocalPlugins;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
-import io.upm.host.document.InstanceDocument;
-import io.upm.host.document.InstanceDocuments;
-import io.upm.runtime.engine.Engine;
-import io.upm.spi.engine.Account;
-import io.upm.spi.instance.ClientShell;
-import io.upm.spi.instance.Instance;
-import io.upm.spi.instance.ShellRequest;
 import io.upm.view.operation.Target;
 import io.upm.view.operation.TargetReader;
-import java.io.ByteArrayInputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -176,59 +164,27 @@ public final class ConnectCommand implements Callable<Integer> {
     }
   }
 
-  /** A shell, with the request that it answers. */
-  private record Described(ShellRequest request, ClientShell shell) {}
-
   private int runShell(KubernetesClient client, Target target, Destination destination)
       throws InterruptedException, IOException {
-    Unit unit = target.servingUnit();
-    Pod pod = target.pod(unit).orElseThrow();
-    InstanceDocument document = destination.document(unit);
-    Described described =
+    var shell = new UnitShell(client, target, destination);
+    var options =
+        new UnitShell.Options(
+            Optional.ofNullable(database), command == null && LocalTerminal.isPresent(), arguments);
+    ShellSession session =
         plugins
-            .ask(document.engine(), engine -> describe(engine, destination, pod, document))
-            .orElseThrow(() -> plugins.notFound(document.engine()));
-    String podName = pod.getMetadata().getName();
-    if (described.request().terminal()) {
-      note("Connecting to %s as %s.".formatted(podName, described.request().login().user()));
+            .ask(shell.engineType(), engine -> shell.session(engine, options))
+            .orElseThrow(() -> plugins.notFound(shell.engineType()));
+    if (options.terminal()) {
+      note("Connecting to %s as %s.".formatted(shell.podName(), session.user()));
     }
-    var place =
-        new PodProcess.Place(client, target.namespace(), podName, Destination.engine(unit).type());
-    InputStream input =
-        command == null
-            ? System.in
-            : new ByteArrayInputStream((command + "\n").getBytes(StandardCharsets.UTF_8));
-    int exitCode = new ShellSession(place, described.request(), described.shell()).run(input);
+    InputStream input = command == null ? System.in : UnitShell.inputOf(command);
+    // System.out would hide a closed pipe.
+    int exitCode = session.run(input, new FileOutputStream(FileDescriptor.out), System.err);
     if (exitCode == PROGRAM_NOT_FOUND) {
       note(
           "upm: a program was not found in the image of %s. To use a client on this machine, run: upm connect %s -n %s --port 0 --uri"
-              .formatted(podName, name, target.namespace()));
+              .formatted(shell.podName(), name, target.namespace()));
     }
     return exitCode;
-  }
-
-  private Described describe(
-      Engine engine, Destination destination, Pod pod, InstanceDocument document) {
-    Path run = Path.of(VolumeNames.RUN_PATH);
-    Instance instance =
-        InstanceDocuments.toInstance(document, engine.descriptor().dataVolume().name(), run);
-    Account administrator = engine.descriptor().account("admin").orElseThrow(() -> noShell(engine));
-    var request =
-        new ShellRequest(
-            instance,
-            engine.parameters(instance.version()).normalize(document.parameters()),
-            destination.login(
-                pod, document, instance.user(administrator), Optional.ofNullable(database)),
-            run.resolve("connect-" + UUID.randomUUID()),
-            command == null && LocalTerminal.isPresent(),
-            arguments);
-    return new Described(request, engine.shell(request).orElseThrow(() -> noShell(engine)));
-  }
-
-  private CliException noShell(Engine engine) {
-    return new CliException(
-        ExitCodes.FAILURE,
-        "the plugin for %s has no shell. To use a client on this machine, add --port 0"
-            .formatted(engine.descriptor().displayName()));
   }
 }

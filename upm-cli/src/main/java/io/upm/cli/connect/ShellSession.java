@@ -5,10 +5,9 @@ import io.upm.cli.support.ExitCodes;
 import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.ShellRequest;
 import java.io.ByteArrayOutputStream;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -17,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Runs a {@link ClientShell} in a container, connected to this process's standard streams. */
+/** Runs a {@link ClientShell} in a container. */
 final class ShellSession {
   private static final int CHUNK_BYTES = 32 << 10;
   private static final int FIRST_SIGNAL_EXIT_CODE = 129;
@@ -38,8 +37,13 @@ final class ShellSession {
     this.scripts = new ShellScripts(request.directory());
   }
 
+  String user() {
+    return request.login().user();
+  }
+
   /** Returns the client's exit code. */
-  int run(InputStream input) throws InterruptedException, IOException {
+  int run(InputStream input, OutputStream output, OutputStream errors)
+      throws InterruptedException, IOException {
     Optional<LocalTerminal.Size> size =
         request.terminal() ? Optional.of(LocalTerminal.size()) : Optional.empty();
     Optional<LocalTerminal> terminal = size.map(_ -> LocalTerminal.enterRawMode());
@@ -47,12 +51,12 @@ final class ShellSession {
     Runtime.getRuntime().addShutdownHook(onSignal);
     try {
       runScript(scripts.prepare(shell, size))
-          .ifPresent(errors -> {
+          .ifPresent(cause -> {
             throw new CliException(
                 ExitCodes.FAILURE,
-                "the shell can't be prepared in %s: %s".formatted(place.pod(), errors));
+                "the shell can't be prepared in %s: %s".formatted(place.pod(), cause));
           });
-      int exitCode = runClient(input);
+      int exitCode = runClient(input, output, errors);
       if (exitCode < FIRST_SIGNAL_EXIT_CODE) {
         // The session has deleted its own files.
         cleanedUp.set(true);
@@ -63,20 +67,20 @@ final class ShellSession {
     }
   }
 
-  private int runClient(InputStream input) throws InterruptedException, IOException {
+  private int runClient(InputStream input, OutputStream output, OutputStream errors)
+      throws InterruptedException, IOException {
     var started = new CompletableFuture<PodProcess>();
     byte[] answer = (request.login().password().reveal() + "\r").getBytes(StandardCharsets.UTF_8);
-    // System.out would hide a closed pipe.
     try (var prompt =
             new PasswordPrompt(
                 shell.passwordPrompt(),
                 () -> Thread.startVirtualThread(() -> started.join().write(answer)),
-                new FileOutputStream(FileDescriptor.out));
+                output);
         PodProcess process =
             PodProcess.start(
                 place,
                 scripts.command(request.arguments()),
-                new PodProcess.Streams(prompt, System.err, request.terminal()))) {
+                new PodProcess.Streams(prompt, errors, request.terminal()))) {
       started.complete(process);
       Thread.ofPlatform().daemon().start(() -> forward(input, prompt, process));
       return process.awaitExit();

@@ -15,6 +15,10 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -87,6 +91,25 @@ class BackupCatalogIT {
   }
 
   @Test
+  void deletesAFolderWithItsUploadsButNotItsNeighbor() throws Exception {
+    put("test/set/a b+c", "");
+    put("test-2/set/data", "");
+    HttpResponse<String> started =
+        request(
+            "POST",
+            RequestSigner.escape(PREFIX).replace("%2F", "/") + "test/set/unfinished?uploads=");
+    assertThat(request("GET", "?uploads=").body()).as(started.body()).contains("unfinished");
+
+    var store = new BackupStoreSpec("backups", PREFIX, endpoint(), null, null, null, null);
+    try (var bucket = new BucketReader(store, endpoint(), S3Server.KEYS)) {
+      bucket.deleteFolder(PREFIX + "test/");
+      assertThat(bucket.read(PREFIX + "test/set/a b+c")).isEmpty();
+      assertThat(bucket.read(PREFIX + "test-2/set/data")).isPresent();
+    }
+    assertThat(request("GET", "?uploads=").body()).doesNotContain("unfinished");
+  }
+
+  @Test
   void eachFailureNamesItsCause() throws IOException {
     int unused;
     try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -116,6 +139,17 @@ class BackupCatalogIT {
   })
   void addressesTheBucketAsTheAgentsDo(String endpoint, String url) {
     assertThat(BucketReader.bucketUrl(endpoint, "b-1", "eu-west-1")).isEqualTo(url);
+  }
+
+  private HttpResponse<String> request(String method, String path) throws Exception {
+    URI uri = URI.create(endpoint() + "/backups/" + path);
+    var request = HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.noBody());
+    new RequestSigner("backups", S3Server.KEYS.getOrDefault("secretKey", ""), "")
+        .headers(method, uri, "us-east-1", Instant.now())
+        .forEach(request::header);
+    try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
   }
 
   private String endpoint() {

@@ -15,6 +15,7 @@ import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.ProxyDescriptor;
+import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
 import io.upm.spi.instance.ClientShell;
@@ -99,6 +100,11 @@ public interface Engine {
 
   /** See {@link io.upm.spi.EnginePlugin#shell}. */
   default Optional<ClientShell> shell(ShellRequest request) {
+    return Optional.empty();
+  }
+
+  /** See {@link io.upm.spi.EnginePlugin#selfTest}. */
+  default Optional<SelfTestProfile> selfTest() {
     return Optional.empty();
   }
 

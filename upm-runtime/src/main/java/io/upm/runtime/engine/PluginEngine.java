@@ -23,6 +23,7 @@ import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.ProxyDescriptor;
+import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
 import io.upm.spi.instance.ClientShell;
@@ -172,6 +173,11 @@ public final class PluginEngine implements Engine {
   @Override
   public Optional<ClientShell> shell(ShellRequest request) {
     return callPlugin("shell", plugin -> Objects.requireNonNull(plugin.shell(request)));
+  }
+
+  @Override
+  public Optional<SelfTestProfile> selfTest() {
+    return callPlugin("selfTest", plugin -> Objects.requireNonNull(plugin.selfTest()));
   }
 
   @Override

@@ -24,6 +24,7 @@ import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
+import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
 import io.upm.spi.instance.AgentContext;
@@ -106,6 +107,11 @@ public final class ElasticsearchPlugin implements EnginePlugin {
   @Override
   public Optional<ClientShell> shell(ShellRequest request) {
     return Optional.of(ElasticsearchShell.of(request));
+  }
+
+  @Override
+  public Optional<SelfTestProfile> selfTest() {
+    return Optional.of(ElasticsearchSelfTestStatements.profile());
   }
 
   @Override

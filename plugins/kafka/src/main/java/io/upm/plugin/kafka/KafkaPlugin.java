@@ -21,6 +21,7 @@ import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Ownership;
+import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.ClientShell;
@@ -89,6 +90,11 @@ public final class KafkaPlugin implements EnginePlugin {
   @Override
   public Optional<ClientShell> shell(ShellRequest request) {
     return Optional.of(KafkaShell.of(request));
+  }
+
+  @Override
+  public Optional<SelfTestProfile> selfTest() {
+    return Optional.of(KafkaSelfTestStatements.profile());
   }
 
   @Override

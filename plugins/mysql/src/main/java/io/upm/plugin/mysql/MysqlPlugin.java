@@ -44,6 +44,7 @@ import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Ownership;
+import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.ClientShell;
@@ -130,6 +131,11 @@ public final class MysqlPlugin implements EnginePlugin {
   @Override
   public Optional<ClientShell> shell(ShellRequest request) {
     return Optional.of(MysqlShell.of(request));
+  }
+
+  @Override
+  public Optional<SelfTestProfile> selfTest() {
+    return Optional.of(MysqlSelfTestStatements.profile());
   }
 
   @Override

@@ -42,6 +42,7 @@ import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Ownership;
+import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.ClientShell;
@@ -106,6 +107,11 @@ public final class PostgresPlugin implements EnginePlugin {
   @Override
   public Optional<ClientShell> shell(ShellRequest request) {
     return Optional.of(PostgresShell.of(request));
+  }
+
+  @Override
+  public Optional<SelfTestProfile> selfTest() {
+    return Optional.of(PostgresSelfTestStatements.profile());
   }
 
   @Override

@@ -22,6 +22,7 @@ import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
+import io.upm.spi.engine.SelfTestProfile;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.ClientShell;
@@ -77,6 +78,11 @@ public final class ZookeeperPlugin implements EnginePlugin {
   @Override
   public Optional<ClientShell> shell(ShellRequest request) {
     return Optional.of(ZookeeperShell.of(request));
+  }
+
+  @Override
+  public Optional<SelfTestProfile> selfTest() {
+    return Optional.of(ZookeeperSelfTestStatements.profile());
   }
 
   @Override
