@@ -10,7 +10,7 @@ MYSQL_PREFIX=/usr/local/mysql
 
 build_mysql() {
   local series=$1
-  publish "mysql-$series" "$(fingerprint "$IMAGES"/mysql/{build.sh,Containerfile,my.cnf} "$IMAGES/versions" \
+  publish "mysql-$series" "$(fingerprint "$IMAGES"/mysql/{build.sh,Containerfile,my.cnf,mysqld-utf8mb4} "$IMAGES/versions" \
     "$IMAGES"/lib/{rootfs,image}.sh)" "make_mysql_${series/./}"
 }
 
@@ -36,6 +36,8 @@ make_mysql_84() {
   (cd "$prefix" && rm -rf conda-meta include sbin lib/{*.a,libprotoc.*,pkgconfig,cmake} share/{doc,info,man})
   keep_official_mysql_programs "$prefix"/bin/*
   link_mysql_programs "$root"
+  rm "$root/usr/sbin/mysqld"
+  install "$IMAGES/mysql/mysqld-utf8mb4" "$root/usr/sbin/mysqld"
   finish_mysql "$work" "$MYSQL_84" "$MYSQL_PREFIX/lib/plugin"
 }
 

@@ -222,7 +222,9 @@ final class CatalogueIT {
             .withMemory(1024)
             .withParameters(all);
     try (MysqlUnit other = MysqlUnit.running(plan)) {
-      assertThat(other.box().log()).doesNotContain("unknown variable");
+      // UPM sets this option for builds with NUMA support, and other builds ignore it.
+      assertThat(other.box().log())
+          .doesNotContainPattern("unknown variable '(?!loose_innodb_numa_interleave)");
       assertThat(other.value("SELECT @@global.super_read_only")).isEqualTo("1");
     }
   }
