@@ -190,9 +190,10 @@ show_running() {
 
 prefixed() { if [[ -n $2 ]]; then echo "$1$2"; fi; }
 
-# The last thing that a step's log says about its progress, in the words of the tools that it runs.
+# The last thing that a step's log says about its progress, in the words of the tools that it runs. A logger's lines are no progress.
 how_far() {
   tail -c 20000 "$LOGS/$1.log" 2>/dev/null | sed -n -E \
+    -e '/^[0-9:]{8} (TRACE|DEBUG|INFO|WARN|ERROR) /d' \
     -e 's/^> //p' -e 's/^waiting: //p' \
     -e 's/^[0-9:]{8} //p' \
     -e 's/^\[images\] //p' \

@@ -7,6 +7,8 @@
   </appender>
   <!-- pf4j tells each step of loading at INFO; the host tells the outcome. -->
   <logger name="org.pf4j" level="WARN"/>
+  <!-- It warns about each of UPM's kinds, because their API versions are alpha. -->
+  <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="ERROR"/>
   <root level="INFO">
     <appender-ref ref="console"/>
   </root>
