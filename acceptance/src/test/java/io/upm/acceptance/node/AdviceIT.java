@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("redis")
 @FollowsHints({
   "SERVICE_ACCOUNT",
+  "NAME_TAKEN",
   "REFUSED",
   "PRIORITY",
   "POD_SECURITY",
@@ -97,6 +98,13 @@ class AdviceIT {
 
   private void refused() {
     var set = new SmallRedis(cluster, "refused");
+    cluster.apply(
+        """
+        apiVersion: v1
+        kind: Service
+        metadata: {name: refused-headless-svc}
+        spec: {clusterIP: None}
+        """);
     set.apply(
         """
         serviceAccountName: backups
@@ -108,6 +116,7 @@ class AdviceIT {
         "memory: 20Gi");
     follow(
         set,
+        new Mistake(remedy("NAME_TAKEN", "already exists"), "", ""),
         new Mistake(remedy("SERVICE_ACCOUNT", "\"backups\" not found"), "create", ""),
         new Mistake(remedy("REFUSED", "fieldPath"), "", "s/metadata.nom/metadata.name/"),
         new Mistake(remedy("PRIORITY", "name urgent"), "", "/priorityClassName: urgent/d"),

@@ -13,6 +13,7 @@ import io.upm.view.StatusView.UnitRow;
 import io.upm.view.StatusView.VolumeRow;
 import io.upm.view.advice.Hint;
 import io.upm.view.advice.ProblemFinder;
+import io.upm.view.advice.RepeatedProblems;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -351,10 +352,26 @@ public final class StatusText {
     if (!view.concerns().isEmpty()) {
       lines.add(style.bad("Problems:"));
     }
-    for (Concern concern : view.concerns()) {
-      lines.addAll(wrapped("  ", headline(concern)));
-      lines.addAll(wrapped("    -> ", concern.advice()));
+    List<List<Concern>> groups =
+        options.wide()
+            ? view.concerns().stream().map(List::of).toList()
+            : RepeatedProblems.group(view.concerns());
+    groups.forEach(group -> lines.addAll(problem(group)));
+    return lines;
+  }
+
+  /** Describes a problem once, however many objects have it. */
+  private List<String> problem(List<Concern> alike) {
+    var lines = new ArrayList<>(wrapped("  ", headline(alike.getFirst())));
+    List<String> others = alike.stream().skip(1).map(RepeatedProblems::nameOf).toList();
+    if (!others.isEmpty()) {
+      lines.addAll(
+          wrapped("  ", "The same problem affects %s.".formatted(String.join(", ", others))));
     }
+    alike.stream()
+        .map(Concern::advice)
+        .distinct()
+        .forEach(advice -> lines.addAll(wrapped("    -> ", advice)));
     return lines;
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.cli.Golden;
 import io.upm.view.StatusView;
 import io.upm.view.Views;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,28 @@ class StatusTextTest {
           .anyMatch(line -> line.contains(patch));
       assertThat(String.join(" ", lines)).isEqualTo(advice);
     }
+  }
+
+  @Test
+  void aProblemOfSeveralUnitsIsDescribedOnce() {
+    StatusView view =
+        Views.troubled()
+            .withConcerns(
+                List.of(
+                    problem("db-0", "db-0 can't pull a:1: udp 10.0.0.1:4001->10.0.0.2:53"),
+                    problem("db-1", "db-1 can't pull a:2"),
+                    problem("db-2", "db-2 can't pull a:1: udp 10.0.0.1:4002->10.0.0.2:53")));
+
+    assertThat(draw(view, false, Style.PLAIN))
+        .containsOnlyOnce("can't pull a:1")
+        .containsSubsequence(
+            "Unit db-0", "The same problem affects db-2.\n    -> Fix it.\n  Unit db-1");
+    assertThat(draw(view, true, Style.PLAIN)).contains("db-2 can't pull");
+  }
+
+  private static StatusView.Concern problem(String unit, String message) {
+    return new StatusView.Concern(
+        "Unit " + unit, "Ready=False", "NoPod", message, null, null, "Fix it.");
   }
 
   @Test

@@ -79,6 +79,10 @@ public enum Hint {
       "references non-existent (secret|config) key",
       "Add the missing key to the Secret or ConfigMap, or refer to another key: EDIT"),
 
+  NAME_TAKEN(
+      "(?<kind>\\w+) \"(?<name>[\\w.-]+)\" already exists and doesn't belong to this object",
+      "UPM needs that name, and changes no object of another owner. Check what it is: WHERE describe KIND NAME. Only if nothing needs it, delete it: WHERE delete KIND NAME"),
+
   // The hints below are selected by a condition and its reason.
   SPEC("Correct the field named above: EDIT"),
   REFUSED("UPM keeps retrying. If the spec causes the error, fix it: EDIT"),

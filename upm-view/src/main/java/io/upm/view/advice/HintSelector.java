@@ -40,7 +40,7 @@ final class HintSelector {
     }
     Hint hint = reason.equals("PluginMissing") ? Hint.INSTALL : select(condition, reason);
     return switch (hint) {
-      case LOGS, POD, REFUSED, REVERT ->
+      case LOGS, POD, REFUSED, REVERT, WAIT ->
           Hint.forMessage(subject, message).orElseGet(() -> hint.render(subject));
       case RESTART_SET -> (subject.isOwned() ? hint : Hint.RESTART).render(subject);
       case PASSWORDS ->

@@ -90,6 +90,9 @@ class HintSelectorTest {
       Degraded            | ScaleInRefused     |                    | --to orders-1-0
       Degraded            | CertManagerMissing |                    | Install cert-manager
       Degraded            | PluginFault        | plugin acme@1.0 failed | upm plugin rollback acme
+      ResourceReady       | SyncResourceFailed | Service "a" already exists and doesn't belong to this object | kubectl -n shop delete service a
+      ResourceReady       | SyncResourceFailed | exceeded quota: q, | edit resourcequota q
+      Ready               | TopologyNotReady   | Service "a" already exists and doesn't belong to this object | kubectl -n shop describe service a
       LastBackupSucceeded | Failed             |                    | get backups
       ResourceReady       | SyncResourceFailed |                    | Wait a moment
       """;
