@@ -9,7 +9,7 @@ declare -A IT_GOALS=([runtime]="failsafe:integration-test@default failsafe:integ
 # everything at once. Tests on nodes that run side by side need the whole machine, so they start when the short suites have ended, and the long
 # ones start after them.
 declare_tests() {
-  local engine short_suites on_nodes="$INSTALLED servers" for_hub="java programs" for_second=
+  local engine short_suites on_nodes="$INSTALLED servers" for_hub="java programs" for_second= for_cli="java programs servers"
   if any_due needs_hub; then HUB=1; else HUB=0; fi
   declare_up do_java_tests
   # Even an idle cluster slows down the other steps, so it starts when the short suites are half done.
@@ -20,6 +20,8 @@ declare_tests() {
   step dex "identity provider for tests" go java
   step schemathesis "API fuzzer for tests" packages java
   step hub_mysql "MySQL for the hub's tests" packages java
+  step released_tool "tool of 0.2.0 for tests" packages java
+  if is_due cli/ReleasedToolIT; then for_cli+=" released_tool"; fi
   if any_due needs_hub_mysql; then for_hub+=" hub_mysql"; fi
   if any_due needs_browser; then for_hub+=" browser"; fi
   if any_due needs_browser && ((HUB)); then on_nodes+=" browser"; fi
@@ -71,7 +73,7 @@ declare_tests() {
   suite release "java programs agent runtime $(if ((HUB)); then echo hub; fi)" "release"
   suite cluster programs "cluster"
   if ! has_only_quick runtime; then suite runtime "java programs servers" "runtime"; fi
-  if ! has_only_quick cli; then suite cli "java programs servers" "command line tool"; fi
+  if ! has_only_quick cli; then suite cli "$for_cli" "command line tool"; fi
   if ! has_only_quick hub; then suite hub "$for_hub" "hub"; fi
 
   LANE=$after_nodes
@@ -221,6 +223,7 @@ test_maven() {
     . "$LOGS/containers.env"
   fi
   if [[ $SUITE == hub ]] || ((HUB)); then use_hub_test_tools; fi
+  if [[ $SUITE == cli ]]; then use_cli_test_tools; fi
   export_image_version UPM_MYSQL_NEWEST mysql-9.7
   export_image_version UPM_POSTGRESQL_DEBIAN postgresql-debian
   if ((!FOREIGN)); then export UPM_SECOND_KUBECONFIG; UPM_SECOND_KUBECONFIG=$(second_node kubeconfig 2>/dev/null) || true; fi

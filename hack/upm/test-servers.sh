@@ -1,11 +1,12 @@
 # shellcheck shell=bash
-# The programs that tests need: a linter for workflows, a browser, an OIDC provider, an API fuzzer and a MySQL server.
+# The programs that tests need: a linter for workflows, a browser, an OIDC provider, an API fuzzer, a MySQL server and the tool of 0.2.0.
 
 SCHEMATHESIS_VERSION=4.32.5
 SCHEMATHESIS_DIR=$UPM_CACHE/bin/schemathesis-$SCHEMATHESIS_VERSION
 HUB_MYSQL_VERSION=8.0.33
 HUB_MYSQL_DIR=$UPM_CACHE/bin/mysql-server-$HUB_MYSQL_VERSION
 ACTIONLINT_VERSION=1.7.12
+RELEASED_TOOL_DIR=$UPM_CACHE/bin/upm-0.2.0
 
 do_browser() {
   lower_priority
@@ -44,6 +45,16 @@ do_hub_mysql() {
 use_actionlint() {
   conda_package "$UPM_CACHE/bin/actionlint-$ACTIONLINT_VERSION" "actionlint=$ACTIONLINT_VERSION"
   PATH+=:$UPM_CACHE/bin/actionlint-$ACTIONLINT_VERSION/bin
+}
+
+do_released_tool() {
+  lower_priority
+  "$REPO/hack/upm/released-tool" "$RELEASED_TOOL_DIR"
+}
+
+use_cli_test_tools() {
+  PATH=$KUBERNETES_DIR:$PATH
+  if [[ -d $RELEASED_TOOL_DIR ]]; then export UPM_RELEASED_TOOL=$RELEASED_TOOL_DIR; fi
 }
 
 # Every statement must work on both stores, so the hub's unit tests run a second time. A failure counts for HubMysqlIT.

@@ -3,7 +3,6 @@ package io.upm.api;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
@@ -57,7 +56,7 @@ import org.jspecify.annotations.Nullable;
         "!(has(oldSelf.spec.discard) && oldSelf.spec.discard)"
             + " || (has(self.spec.discard) && self.spec.discard)",
     message = "spec.discard can't be unset: create another Backup")
-public final class Backup extends CustomResource<BackupSpec, BackupStatus> implements Namespaced {
+public final class Backup extends UpmResource<BackupSpec, BackupStatus> implements Namespaced {
   private static final long serialVersionUID = 1L;
 
   /**

@@ -3,7 +3,6 @@ package io.upm.api;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
@@ -43,7 +42,7 @@ import org.jspecify.annotations.Nullable;
     message =
         "metadata.name must not be longer than 50 characters: names of at most 63"
             + " characters are derived from it")
-public final class BackupSchedule extends CustomResource<BackupScheduleSpec, BackupScheduleStatus>
+public final class BackupSchedule extends UpmResource<BackupScheduleSpec, BackupScheduleStatus>
     implements Namespaced {
   private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,5 @@
 package io.upm.api;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -16,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record BackupStatus(
     @JsonPropertyDescription("Generation of the spec that this status describes.")
         @Nullable Long observedGeneration,
-    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        @JsonPropertyDescription("Pending, Running, Succeeded, Failed or Discarding.")
+    @JsonPropertyDescription("Pending, Running, Succeeded, Failed or Discarding.")
         @Nullable Phase phase,
     @JsonPropertyDescription(
             "The current step, or the result or cause of failure once the backup has ended.")

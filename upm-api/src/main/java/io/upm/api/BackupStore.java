@@ -2,7 +2,6 @@ package io.upm.api;
 
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.kubernetes.api.model.Namespaced;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
     name = "AGE",
     jsonPath = ".metadata.creationTimestamp",
     type = AdditionalPrinterColumn.Type.DATE)
-public final class BackupStore extends CustomResource<BackupStoreSpec, Void> implements Namespaced {
+public final class BackupStore extends UpmResource<BackupStoreSpec, Void> implements Namespaced {
   private static final long serialVersionUID = 1L;
 
   /**

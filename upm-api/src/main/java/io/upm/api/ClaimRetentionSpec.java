@@ -1,6 +1,5 @@
 package io.upm.api;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -11,13 +10,11 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ClaimRetentionSpec(
     @Default("Retain")
-        @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
             "What happens when the UnitSet is deleted: Retain keeps the PVCs and their"
                 + " data, and Delete deletes them.")
         @Nullable Policy whenDeleted,
     @Default("Retain")
-        @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
             "What happens when a scale-in removes a unit: Retain keeps its PVCs for a"
                 + " later scale-out, and Delete deletes them once its Pod is gone.")

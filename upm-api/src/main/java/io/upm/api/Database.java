@@ -3,7 +3,6 @@ package io.upm.api;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
@@ -45,7 +44,7 @@ import org.jspecify.annotations.Nullable;
             + " && (has(self.spec.name) ? self.spec.name : self.metadata.name) =="
             + " (has(oldSelf.spec.name) ? oldSelf.spec.name : self.metadata.name)",
     message = "spec.unitSet and spec.name can't be changed: create another Database")
-public final class Database extends CustomResource<DatabaseSpec, ProvisionStatus>
+public final class Database extends UpmResource<DatabaseSpec, ProvisionStatus>
     implements Namespaced {
   private static final long serialVersionUID = 1L;
 

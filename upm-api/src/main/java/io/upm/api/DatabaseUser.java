@@ -3,7 +3,6 @@ package io.upm.api;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
@@ -49,7 +48,7 @@ import org.jspecify.annotations.Nullable;
             + " (has(oldSelf.spec.host) ? oldSelf.spec.host : '')",
     message =
         "spec.unitSet, spec.name and spec.host can't be changed: create another" + " DatabaseUser")
-public final class DatabaseUser extends CustomResource<DatabaseUserSpec, ProvisionStatus>
+public final class DatabaseUser extends UpmResource<DatabaseUserSpec, ProvisionStatus>
     implements Namespaced {
   private static final long serialVersionUID = 1L;
 

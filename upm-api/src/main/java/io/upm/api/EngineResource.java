@@ -1,7 +1,6 @@
 package io.upm.api;
 
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
     name = "AGE",
     jsonPath = ".metadata.creationTimestamp",
     type = AdditionalPrinterColumn.Type.DATE)
-public final class EngineResource extends CustomResource<EngineSpec, Void> {
+public final class EngineResource extends UpmResource<EngineSpec, Void> {
   private static final long serialVersionUID = 1L;
 
   /**

@@ -2,7 +2,6 @@ package io.upm.api;
 
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.kubernetes.api.model.Namespaced;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
@@ -39,7 +38,7 @@ import org.jspecify.annotations.Nullable;
     jsonPath = ".metadata.creationTimestamp",
     type = AdditionalPrinterColumn.Type.DATE)
 @AdditionalPrinterColumn(name = "MESSAGE", jsonPath = ".spec.message", priority = 1)
-public final class FailoverRecord extends CustomResource<FailoverRecordSpec, Void>
+public final class FailoverRecord extends UpmResource<FailoverRecordSpec, Void>
     implements Namespaced {
   private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,5 @@
 package io.upm.api;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -23,8 +22,7 @@ public record FailoverRecordSpec(
     @JsonPropertyDescription("Why the operation was started.") String reason,
     @JsonPropertyDescription("The previous primary.") String from,
     @JsonPropertyDescription("The new or intended primary.") @Nullable String to,
-    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        @JsonPropertyDescription(
+    @JsonPropertyDescription(
             "UnderWay, Done or Abandoned. After Abandoned, the previous primary accepts"
                 + " writes again.")
         @Nullable Result result,

@@ -2,7 +2,6 @@ package io.upm.api;
 
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.kubernetes.api.model.Namespaced;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Plural;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
     jsonPath = ".metadata.creationTimestamp",
     type = AdditionalPrinterColumn.Type.DATE)
 @AdditionalPrinterColumn(name = "MESSAGE", jsonPath = ".status.message", priority = 1)
-public final class GrpcCall extends CustomResource<GrpcCallSpec, GrpcCallStatus>
+public final class GrpcCall extends UpmResource<GrpcCallSpec, GrpcCallStatus>
     implements Namespaced {
   private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,5 @@
 package io.upm.api;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -15,11 +14,9 @@ import org.jspecify.annotations.Nullable;
 public record GrpcCallStatus(
     @JsonPropertyDescription("Generation of the spec that this status describes.")
         @Nullable Long observedGeneration,
-    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        @JsonPropertyDescription("Pending, Running, Succeeded, Failed or Cancelled.")
+    @JsonPropertyDescription("Pending, Running, Succeeded, Failed or Cancelled.")
         @Nullable Phase phase,
-    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        @JsonPropertyDescription("Success or Failed. Absent until the call has ended.")
+    @JsonPropertyDescription("Success or Failed. Absent until the call has ended.")
         @Nullable Result result,
     @JsonPropertyDescription(
             "The current step, or the result or cause of failure once the call has ended.")

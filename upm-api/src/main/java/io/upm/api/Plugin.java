@@ -2,7 +2,6 @@ package io.upm.api;
 
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
@@ -36,6 +35,6 @@ import io.fabric8.kubernetes.model.annotation.Version;
     message =
         "metadata.name must be the plugin's id: a lower-case letter, then"
             + " lower-case letters, digits and dashes, at most 63 characters in total")
-public final class Plugin extends CustomResource<PluginPackageSpec, PluginPackageStatus> {
+public final class Plugin extends UpmResource<PluginPackageSpec, PluginPackageStatus> {
   private static final long serialVersionUID = 1L;
 }

@@ -1,6 +1,5 @@
 package io.upm.api;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -43,8 +42,7 @@ public record PluginPackageSpec(
             "SHA-256 of the zip, as sha256:<64 hexadecimal digits>. Other content is"
                 + " rejected. Defaults to the digest of the first download.")
         @Nullable String digest,
-    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        @JsonPropertyDescription(
+    @JsonPropertyDescription(
             "Whether the zip must be signed with a key that the runtime trusts:"
                 + " Required, IfPresent (only an existing signature is checked) or None. The"
                 + " runtime's own policy applies by default, and whenever it is stricter.")

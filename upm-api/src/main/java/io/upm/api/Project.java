@@ -2,7 +2,6 @@ package io.upm.api;
 
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
@@ -36,7 +35,7 @@ import org.jspecify.annotations.Nullable;
     value = "!self.metadata.name.startsWith('kube-')",
     message =
         "metadata.name must not begin with kube-: such namespaces are reserved for" + " Kubernetes")
-public final class Project extends CustomResource<ProjectSpec, ProjectStatus> {
+public final class Project extends UpmResource<ProjectSpec, ProjectStatus> {
   private static final long serialVersionUID = 1L;
 
   /**

@@ -1,6 +1,5 @@
 package io.upm.api;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -69,8 +68,7 @@ public record ProjectSpec(
               + " omitted for Ed25519",
       fieldPath = ".size")
   public record KeySpec(
-      @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-          @JsonPropertyDescription("RSA (the default), ECDSA or Ed25519.")
+      @JsonPropertyDescription("RSA (the default), ECDSA or Ed25519.")
           @Nullable Algorithm algorithm,
       @Min(1)
           @Max(16384)

@@ -1,6 +1,5 @@
 package io.upm.api;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -10,12 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** Whether a change to one resource restarts the engine's container. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ResizePolicySpec(
-    @Required
-        @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        @JsonPropertyDescription("The resource: cpu or memory.")
+    @Required @JsonPropertyDescription("The resource: cpu or memory.")
         @Nullable Resource resourceName,
     @Required
-        @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
             "NotRequired: the resource is changed while the container runs."
                 + " RestartContainer: the container is restarted.")

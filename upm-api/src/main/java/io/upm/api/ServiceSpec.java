@@ -1,6 +1,5 @@
 package io.upm.api;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -21,9 +20,7 @@ import org.jspecify.annotations.Nullable;
         "loadBalancerClass can't be changed while the type is LoadBalancer: remove the Service, then"
             + " add it with another class")
 public record ServiceSpec(
-    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        @JsonPropertyDescription("Type of the Service. Defaults to ClusterIP.")
-        @Nullable Type type,
+    @JsonPropertyDescription("Type of the Service. Defaults to ClusterIP.") @Nullable Type type,
     @JsonPropertyDescription("Annotations of the Service, for example for a load balancer.")
         Map<String, String> annotations,
     @Size(min = 1, max = 317)
@@ -40,8 +37,7 @@ public record ServiceSpec(
             "Whether node ports are allocated for the load balancer. Defaults to true."
                 + " Only with type LoadBalancer.")
         @Nullable Boolean allocateLoadBalancerNodePorts,
-    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        @JsonPropertyDescription(
+    @JsonPropertyDescription(
             "Cluster: any node forwards to any unit. Local: a node forwards to its own units"
                 + " only, which preserves the client's address. Only with type NodePort or"
                 + " LoadBalancer.")

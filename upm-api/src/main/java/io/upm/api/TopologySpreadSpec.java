@@ -1,6 +1,5 @@
 package io.upm.api;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -27,7 +26,6 @@ public record TopologySpreadSpec(
             "Key of the node label whose values are the domains, such as topology.kubernetes.io/zone.")
         String topologyKey,
     @Required
-        @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
             "DoNotSchedule: a unit that would violate the constraint stays pending."
                 + " ScheduleAnyway: it is placed where the skew is smallest.")

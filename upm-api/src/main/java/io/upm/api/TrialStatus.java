@@ -1,6 +1,5 @@
 package io.upm.api;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -10,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The status of a backup's test restore. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TrialStatus(
-    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        @JsonPropertyDescription(
+    @JsonPropertyDescription(
             "Pending, Starting, Restoring, Checking, Removing, Succeeded or Failed.")
         @Nullable Phase phase,
     @JsonPropertyDescription(

@@ -3,7 +3,6 @@ package io.upm.api;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
@@ -35,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "size(self.metadata.name) <= 63",
     message = "metadata.name must not be longer than 63 characters: it is a host name")
-public final class Unit extends CustomResource<UnitSpec, UnitStatus> implements Namespaced {
+public final class Unit extends UpmResource<UnitSpec, UnitStatus> implements Namespaced {
   private static final long serialVersionUID = 1L;
 
   /**

@@ -3,7 +3,6 @@ package io.upm.api;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
@@ -56,8 +55,7 @@ import org.jspecify.annotations.Nullable;
             + " (has(o.storageClassName) ? o.storageClassName : '') != (has(s.storageClassName) ?"
             + " s.storageClassName : '')))",
     message = "storageClassName of a storage can't be changed: Kubernetes can't move a volume")
-public final class UnitSet extends CustomResource<UnitSetSpec, UnitSetStatus>
-    implements Namespaced {
+public final class UnitSet extends UpmResource<UnitSetSpec, UnitSetStatus> implements Namespaced {
   private static final long serialVersionUID = 1L;
 
   /**
@@ -79,6 +77,7 @@ public final class UnitSet extends CustomResource<UnitSetSpec, UnitSetStatus>
     copy.setMetadata(getMetadata());
     copy.setSpec(other);
     copy.setStatus(getStatus());
+    copy.preserveAllOf(this);
     return copy;
   }
 

@@ -1,7 +1,6 @@
 package io.upm.api;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -115,8 +114,7 @@ public record UnitSetSpec(
         @Nullable UpdateStrategySpec updateStrategy,
     @JsonPropertyDescription("Labels that a node must have; a node has to satisfy all entries.")
         List<NodeAffinityPresetSpec> nodeAffinityPreset,
-    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        @JsonPropertyDescription(
+    @JsonPropertyDescription(
             "Whether units of this set should (soft) or must (hard) run on different nodes.")
         @Nullable AntiAffinity podAntiAffinityPreset,
     @Size(max = 16)

@@ -1,6 +1,5 @@
 package io.upm.api;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -64,13 +63,11 @@ public record UnitSpec(
     @Size(max = 16) @JsonPropertyDescription("PVCs to create, named <unit>-<name>.")
         List<VolumeClaimTemplate> volumeClaimTemplates,
     @Default("Automatic")
-        @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
             "Automatic: the Pod is replaced when the template changes. OnDelete: it is"
                 + " replaced only when you delete it.")
         @Nullable PodUpdate podUpdatePolicy,
     @Default("Retain")
-        @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
         @JsonPropertyDescription(
             "When the PVCs are deleted. Retain: never. Unit: with this Unit. UnitSet:"
                 + " with the UnitSet that owns it.")

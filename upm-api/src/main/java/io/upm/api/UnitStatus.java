@@ -1,6 +1,5 @@
 package io.upm.api;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -15,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record UnitStatus(
     @JsonPropertyDescription("Generation of the spec that this status describes.")
         @Nullable Long observedGeneration,
-    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        @JsonPropertyDescription(
+    @JsonPropertyDescription(
             "Pending: the Pod is not running yet. Running: the Pod is running. Ready:"
                 + " the engine serves clients. Succeeded, Failed: the Pod has terminated."
                 + " Unknown: its node or agent is unreachable.")

@@ -1,6 +1,5 @@
 package io.upm.api;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
@@ -10,16 +9,14 @@ import org.jspecify.annotations.Nullable;
 /** How a changed Pod template is rolled out to running units. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record UpdateStrategySpec(
-    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        @JsonPropertyDescription(
+    @JsonPropertyDescription(
             "RollingUpdate (the default): units are updated one by one, with the"
                 + " primary last, and the rollout halts at the first unit that doesn't become"
                 + " ready. OnDelete: a unit is updated when its Pod is deleted.")
         @Nullable Type type,
     @JsonPropertyDescription("Settings of RollingUpdate.")
         @Nullable RollingUpdateSpec rollingUpdate,
-    @JsonFormat(with = JsonFormat.Feature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        @JsonPropertyDescription(
+    @JsonPropertyDescription(
             "What happens when changed parameters need a restart. OnRequest (the"
                 + " default): they wait for the next restart, and the Unit's condition"
                 + " ConfigApplied lists them. Automatic: UPM does a rolling restart.")

@@ -1,5 +1,6 @@
 package io.upm.cli;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.cli.author.AssembleCommand;
 import io.upm.cli.change.CreateCommand;
@@ -43,6 +44,7 @@ import io.upm.cli.support.ProtectedProjectRefusal;
 import io.upm.cli.support.UserTerminal;
 import io.upm.cli.ticket.TicketCommand;
 import io.upm.view.ViewException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -195,8 +197,15 @@ public final class UpmCli implements UserTerminal.Source {
           .orElse("the cluster rejected the request: " + e.getStatus().getMessage());
     }
     Throwable cause = e;
-    while (cause.getCause() != null) {
+    while (cause.getCause() != null && !(cause instanceof JsonProcessingException)) {
       cause = cause.getCause();
+    }
+    if (cause instanceof CliException explained) {
+      return String.valueOf(explained.getMessage());
+    }
+    if (cause instanceof JsonProcessingException || cause instanceof YamlEngineException) {
+      return ("the cluster answered, but this tool can't read the answer (%s). Check that the kubeconfig names an API server, and compare the versions: upm version")
+          .formatted(String.valueOf(cause.getMessage()).lines().findFirst().orElse(""));
     }
     String reason =
         cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class UpmCliTest {
@@ -84,6 +86,31 @@ class UpmCliTest {
     } finally {
       System.clearProperty("kubernetes.auth.tryKubeConfig");
       System.clearProperty("kubernetes.master");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{\"items\": [", "<html>Log in</html>", "<p>a: b: c</p>"})
+  void anUnreadableAnswerIsNotAnUnreachableCluster(String answer, @TempDir Path folder)
+      throws IOException {
+    var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(answer.getBytes(StandardCharsets.UTF_8));
+          }
+        });
+    Path file = Kubeconfigs.unreachable(folder);
+    Files.writeString(
+        file, Files.readString(file).replace(":1\"", ":" + server.getAddress().getPort() + "\""));
+    server.start();
+    try {
+      assertThat(execute("status", "x", "--kubeconfig", file.toString())).isEqualTo(4);
+      assertThat(err.toString()).startsWith("upm: the cluster answered, but").hasLineCount(1);
+    } finally {
+      server.stop(0);
     }
   }
 

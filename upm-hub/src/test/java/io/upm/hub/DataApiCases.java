@@ -253,6 +253,45 @@ abstract class DataApiCases extends OnRecordedHub {
   }
 
   @Test
+  void preservesTheFieldsOfANewerVersionAndRefusesATypo() {
+    String users = ORDERS + "/database-users";
+    String reference = "shop/databaseusers/orders-app";
+    String newer = "{'spec':{'grants':[{'database':'shop','privileges':['%s'],'future':'a'}]}}";
+    developer.post(users, Map.of("name", "app")).ok();
+    changeFutureFieldOfGrants("add");
+    try {
+      eventually(() -> {
+        patch(reference, newer.formatted("SELECT"));
+        assertHas(stored(reference), newer.formatted("SELECT"));
+      });
+
+      viewer.get(ORDERS).ok();
+      developer
+          .patch(
+              users + "/orders-app",
+              json("{'grants':[{'database':'shop','privileges':['INSERT']}]}"))
+          .ok();
+
+      assertHas(stored(reference), newer.formatted("INSERT"));
+      assertProblem(owner.patch(ORDERS, json("{'spec':{'unitz':2}}")), Reason.INVALID, "unknown");
+    } finally {
+      changeFutureFieldOfGrants("remove");
+    }
+  }
+
+  private void changeFutureFieldOfGrants(String operation) {
+    String field =
+        "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/grants/items/properties/future";
+    server
+        .send(
+            "PATCH",
+            "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/databaseusers.upm.syntropycloud.io",
+            json("[{'op':'%s','path':'%s','value':{'type':'string'}}]".formatted(operation, field)),
+            List.of("Content-Type", "application/json-patch+json"))
+        .orThrow();
+  }
+
+  @Test
   void createsChangesAndReleasesAUser() {
     String users = ORDERS + "/database-users";
     JsonNode app =

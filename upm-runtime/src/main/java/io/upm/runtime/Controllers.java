@@ -4,15 +4,19 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.processing.Controller;
 import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
 import io.upm.api.Names;
+import io.upm.api.UpmResource;
 import io.upm.runtime.backup.BackupReconciler;
 import io.upm.runtime.backup.ScheduleReconciler;
 import io.upm.runtime.call.GrpcCallReconciler;
+import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.LeanCloner;
 import io.upm.runtime.kube.LeanStore;
 import io.upm.runtime.kube.ServedKinds;
+import io.upm.runtime.kube.UnreadableGuard;
 import io.upm.runtime.kube.UpdateFilters;
 import io.upm.runtime.plugin.InstalledPlugins;
 import io.upm.runtime.plugin.PluginReconciler;
@@ -24,6 +28,8 @@ import io.upm.runtime.unitset.UnitSetReconciler;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,7 +56,8 @@ final class Controllers implements AutoCloseable {
 
   private final Operator operator;
   private final Reconcilers reconcilers;
-  private volatile String livenessFailure = "";
+  private final Events events;
+  private final CompletableFuture<String> informerFailure = new CompletableFuture<>();
   private volatile boolean closing;
 
   /**
@@ -59,6 +66,7 @@ final class Controllers implements AutoCloseable {
    */
   Controllers(KubernetesClient client, Scope scope, Reconcilers reconcilers) {
     this.reconcilers = reconcilers;
+    events = new Events(client, "runtime", scope.instance());
     operator =
         new Operator(config ->
             config
@@ -68,36 +76,44 @@ final class Controllers implements AutoCloseable {
                 .withConcurrentReconciliationThreads(THREADS)
                 .withReconciliationTerminationTimeout(TERMINATION_TIMEOUT)
                 .withInformerStoppedHandler((informer, cause) -> onInformerStopped(cause)));
-    operator.register(reconcilers.unitSets(), settings(scope));
-    operator.register(reconcilers.units(), settings(scope));
+    register(reconcilers.unitSets(), settings(scope));
+    register(reconcilers.units(), settings(scope));
     if (isCrdInstalled(client, Names.VERSION, PROJECTS)) {
       // Projects are cluster-scoped, so the namespace settings don't apply.
-      operator.register(reconcilers.projects(), config -> configureRetryAndFilter(config));
+      register(reconcilers.projects(), config -> configureRetryAndFilter(config));
     }
     if (isCrdInstalled(client, Names.CALL_VERSION, CALLS)) {
-      operator.register(reconcilers.calls(), settings(scope));
+      register(reconcilers.calls(), settings(scope));
       registerCallDependents(client, scope);
     }
     if (InstalledPlugins.isCrdInstalled(client)) {
       reconcilers
           .plugins()
-          .ifPresent(
-              plugins -> operator.register(plugins, config -> configureRetryAndFilter(config)));
+          .ifPresent(plugins -> register(plugins, config -> configureRetryAndFilter(config)));
     }
+  }
+
+  private <R extends UpmResource<?, ?>> void register(
+      Reconciler<R> reconciler, Consumer<ControllerConfigurationOverrider<R>> settings) {
+    var config =
+        ControllerConfigurationOverrider.override(
+            operator.getConfigurationService().getConfigurationFor(reconciler));
+    settings.accept(config);
+    operator.register(new UnreadableGuard<>(reconciler, events), config.build());
   }
 
   private void registerCallDependents(KubernetesClient client, Scope scope) {
     if (isCrdInstalled(client, Names.BACKUP_VERSION, BACKUPS)) {
-      operator.register(reconcilers.backups(), settings(scope));
+      register(reconcilers.backups(), settings(scope));
       if (isCrdInstalled(client, Names.BACKUP_VERSION, SCHEDULES)) {
-        operator.register(reconcilers.schedules(), settings(scope));
+        register(reconcilers.schedules(), settings(scope));
       }
     }
     if (isCrdInstalled(client, Names.PROVISION_VERSION, DATABASES)) {
-      operator.register(reconcilers.databases(), settings(scope));
+      register(reconcilers.databases(), settings(scope));
     }
     if (isCrdInstalled(client, Names.PROVISION_VERSION, USERS)) {
-      operator.register(reconcilers.users(), settings(scope));
+      register(reconcilers.users(), settings(scope));
     }
   }
 
@@ -171,8 +187,12 @@ final class Controllers implements AutoCloseable {
 
   /** Returns why this process should be restarted; empty if it is healthy. */
   Optional<String> livenessFailure() {
-    String cause = livenessFailure;
-    return cause.isEmpty() ? Optional.empty() : Optional.of(cause);
+    return Optional.ofNullable(informerFailure.getNow(null));
+  }
+
+  /** Completes when an informer has stopped. JOSDK can't restart it, so the process must end. */
+  CompletionStage<String> informerFailure() {
+    return informerFailure;
   }
 
   @Override
@@ -217,15 +237,11 @@ final class Controllers implements AutoCloseable {
         .withOnUpdateFilter(UpdateFilters::isMoreThanStatus);
   }
 
-  /**
-   * Fails the liveness probe instead of exiting at once. Another replica takes over during the
-   * restart.
-   */
   private void onInformerStopped(@Nullable Throwable cause) {
     if (closing) {
       return;
     }
-    LOG.error("An informer stopped permanently, so the liveness probe will fail", cause);
-    livenessFailure = "an informer stopped: " + cause;
+    LOG.error("An informer stopped permanently, so the runtime must restart", cause);
+    informerFailure.complete("an informer stopped: " + cause);
   }
 }

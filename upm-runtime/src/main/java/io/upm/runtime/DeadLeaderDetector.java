@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.upm.runtime.kube.Informers;
 import io.upm.runtime.lease.LeaseElection;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +55,7 @@ final class DeadLeaderDetector implements ResourceEventHandler<Pod>, AutoCloseab
           client.pods().inNamespace(scope.namespace()).withName(leader).runnableInformer(0);
       informer.addEventHandler(this);
       currentInformer.set(informer);
-      informer.start();
+      Informers.startInBackground(informer);
     }
   }
 

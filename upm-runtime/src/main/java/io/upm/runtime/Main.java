@@ -157,6 +157,7 @@ public final class Main {
           started = true;
           LOG.info(
               "{} is listening on ports {} and {}", NAME, health.port(), webhook.server().port());
+          controllers.informerFailure().thenRun(Main::exitWithFailure);
           awaitShutdown();
           scheduler.shutdownNow();
         }
@@ -322,6 +323,14 @@ public final class Main {
 
   private Optional<String> notReady() {
     return started && !stopping ? Optional.empty() : Optional.of("starting or stopping");
+  }
+
+  /**
+   * Shuts down in order, so that another replica gets the Lease at once. If that hangs, the
+   * liveness probe fails. The exit blocks, and therefore has its own thread.
+   */
+  private static void exitWithFailure() {
+    Thread.ofPlatform().name("exit").start(() -> System.exit(1));
   }
 
   /** Blocks until the process is asked to stop. The shutdown hook lets work in progress finish. */

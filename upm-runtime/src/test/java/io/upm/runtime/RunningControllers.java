@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
@@ -146,6 +147,10 @@ final class RunningControllers implements AutoCloseable {
 
   SimulatedAgents agents() {
     return agents;
+  }
+
+  CompletionStage<String> informerFailure() {
+    return controllers.informerFailure();
   }
 
   AcmeEngine engine() {

@@ -209,6 +209,8 @@ public final class GetCommand implements Callable<Integer> {
         out.flush();
       }
     }
+    throw new CliException(
+        ExitCodes.NO_CLUSTER, "the cluster ended the watch. To continue, run the command again.");
   }
 
   private String line(GenericKubernetesResource object, boolean deleted) {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.BackupStore;
+import io.upm.api.VersionSkewModule;
 import io.upm.runtime.plan.DryRun;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,7 +25,7 @@ final class PlannedObjects {
       case "ConfigMap" ->
           references.add(Serialization.unmarshal(object.toString(), ConfigMap.class));
       case "BackupStore" ->
-          references.add(Serialization.unmarshal(object.toString(), BackupStore.class));
+          references.add(VersionSkewModule.serialization().convertValue(object, BackupStore.class));
       case "Namespace", "Project" -> namespaces.add(object.path("metadata").path("name").asText());
       default -> {}
     }

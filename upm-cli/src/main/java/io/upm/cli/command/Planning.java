@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.UnitSet;
+import io.upm.api.VersionSkewModule;
 import io.upm.cli.command.ManifestFile.Manifest;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
@@ -200,7 +201,12 @@ public final class Planning {
 
   private ObjectPlan planUnitSet(
       PlanReader reader, PluginDirectory directory, JsonNode after, Change change) {
-    UnitSet desired = Serialization.unmarshal(after.toString(), UnitSet.class);
+    UnitSet desired = VersionSkewModule.serialization().convertValue(after, UnitSet.class);
+    desired
+        .whyUnreadable()
+        .ifPresent(cause -> {
+          throw new CliException(ExitCodes.FAILURE, cause + " To plan it, upgrade this tool.");
+        });
     if (directory.find(desired.getSpec().type()).isEmpty()) {
       throw new CliException(
           ExitCodes.FAILURE,

@@ -1,5 +1,6 @@
 package io.upm.cli.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -263,7 +264,9 @@ public final class RestoreCommand implements Callable<Integer> {
         given
             .map(set -> set.withObjectProperty("spec"))
             .or(() ->
-                original.map(set -> RestoreManifest.inheritedFrom(JSON.valueToTree(set.getSpec()))))
+                original.map(set ->
+                    RestoreManifest.inheritedFrom(
+                        set.unknownSpec().<JsonNode>addTo(JSON.valueToTree(set.getSpec())))))
             .orElseGet(JSON::createObjectNode);
     applyOptions(fields, store.getMetadata().getName());
     return RestoreManifest.build(

@@ -10,9 +10,11 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
+import io.upm.api.VersionSkewModule;
 import io.upm.cli.command.VersionCommand;
 import io.upm.cli.text.StatusText;
 import io.upm.cli.text.Style;
@@ -39,6 +41,8 @@ final class ReportCollector {
   private static final int AGENT_PORT = 2215;
   private static final int RUNTIME_PORT = 8080;
   private static final JsonMapper JSON = new JsonMapper();
+  private static final KubernetesSerialization WITH_UNKNOWN_FIELDS =
+      VersionSkewModule.serialization();
 
   private final KubernetesClient client;
   private final int tail;
@@ -298,7 +302,8 @@ final class ReportCollector {
     for (HasMetadata object : objects) {
       try {
         text.append(
-            Serialization.asYaml(redaction.object(JSON.readTree(Serialization.asJson(object)))));
+            Serialization.asYaml(
+                redaction.object(JSON.readTree(WITH_UNKNOWN_FIELDS.asJson(object)))));
       } catch (JsonProcessingException e) {
         throw new IllegalStateException("an object from the API server can't be serialized", e);
       }

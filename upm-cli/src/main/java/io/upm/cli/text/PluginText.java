@@ -80,8 +80,9 @@ public final class PluginText {
         .orElse("");
   }
 
-  private static String displayName(PluginPackageStatus.Phase phase) {
-    String name = phase.name();
+  /** A phase that only a newer runtime knows is null. */
+  private static String displayName(PluginPackageStatus.@Nullable Phase phase) {
+    String name = phase == null ? "UNKNOWN" : phase.name();
     return name.charAt(0) + name.substring(1).toLowerCase(Locale.ROOT);
   }
 }

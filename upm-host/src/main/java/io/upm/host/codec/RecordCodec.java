@@ -111,6 +111,13 @@ public final class RecordCodec {
     return valid ? retainGivenFields(tree, complete) : tree;
   }
 
+  /** Returns a copy with defaults, and without the fields that the record doesn't have. */
+  public JsonNode withoutUnknownFields(Class<? extends Record> type, JsonNode tree) {
+    JsonNode known = tree.deepCopy();
+    new RecordValidator(mapper).check(type, known, "");
+    return known;
+  }
+
   private static JsonNode retainGivenFields(JsonNode tree, JsonNode complete) {
     JsonNode exact = tree.isContainerNode() ? tree.deepCopy() : complete;
     if (exact instanceof ObjectNode object) {

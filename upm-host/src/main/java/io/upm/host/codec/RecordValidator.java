@@ -40,7 +40,9 @@ final class RecordValidator {
     this.mapper = mapper;
   }
 
-  /** Returns all problems. The tree is modified in place with defaults and coerced values. */
+  /**
+   * Returns all problems. The tree gets defaults and coerced values, and loses its unknown fields.
+   */
   List<Problem> check(Class<? extends Record> type, JsonNode tree, String path) {
     checkRecord(type, tree, path);
     return List.copyOf(problems);
@@ -59,6 +61,7 @@ final class RecordValidator {
     }
     List<RecordField> fields = RecordField.of(type);
     Set<String> misspelt = rejectUnknownFields(fields, object, path);
+    object.retain(fields.stream().map(RecordField::name).toList());
     for (RecordField field : fields) {
       if (!misspelt.contains(field.name())) {
         checkField(field, object, path + "." + field.name());

@@ -78,7 +78,8 @@ record MovedObjects(
 
   /** The target cluster may have other defaults than those that the source was created with. */
   private void pinDefaults(ObjectNode spec) {
-    ObjectNode effective = UserCluster.toJson(set().effectiveSpec());
+    ObjectNode effective =
+        UserCluster.toJson(set().copyWith(set().effectiveSpec())).withObjectProperty("spec");
     Stream.of("version", "resources")
         .filter(effective::has)
         .forEach(field -> spec.set(field, effective.get(field)));
@@ -145,7 +146,7 @@ record MovedObjects(
 
   /** Returns the names of the other Secrets that the Pods need. They are not copied. */
   SortedSet<String> requiredSecrets() {
-    JsonNode spec = UserCluster.toJson(set().getSpec());
+    JsonNode spec = UserCluster.toJson(set()).path("spec");
     var names = new TreeSet<String>();
     Stream.of(
             spec.findValues("secretKeyRef"),

@@ -228,7 +228,9 @@ record ProvisionRoutes(RequestedSet.Finder sets) {
     }
     RequestedSet set = sets.of(call);
     DatabaseUser user = editable(set, DatabaseUser.class, call.path("id"));
-    ObjectNode patch = Patches.specField("grants", grants(fields));
+    // A merge patch replaces the whole list, with the fields that only a newer version knows.
+    ObjectNode spec = HubJson.object().set("grants", grants(fields));
+    ObjectNode patch = Patches.specField("grants", user.unknownSpec().addTo(spec).get("grants"));
     if (fields.has("options")) {
       ObjectNode options = patch.withObject("/spec/options");
       user.getSpec().options().keySet().forEach(options::putNull);

@@ -184,7 +184,8 @@ final class RestoreRequest {
     ObjectNode given =
         backups
             .live()
-            .map(set -> RestoreManifest.inheritedFrom(UserCluster.toJson(set.getSpec())))
+            .map(set ->
+                RestoreManifest.inheritedFrom(UserCluster.toJson(set).withObjectProperty("spec")))
             .orElseGet(HubJson::object);
     fields
         .integer("units", 1, NewSetRequest.MAX_UNITS)

@@ -103,7 +103,7 @@ record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
                 .orElse(row),
             SetStatusReader.writable(snapshot, status),
             status,
-            UserCluster.toJson(set.effectiveSpec()),
+            UserCluster.toJson(set.copyWith(set.effectiveSpec())).withObjectProperty("spec"),
             pinned.isEmpty() ? null : pinned,
             ManifestText.gitOpsTool(json).orElse(null),
             SetEdit.databaseOf(set).orElse(null),

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.client.http.WebSocket;
 import io.fabric8.kubernetes.client.http.WebSocketResponse;
 import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.upm.api.VersionSkewModule;
 import io.upm.link.GatewayResponse;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -34,7 +35,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class GatewayHttpClient
     extends StandardHttpClient<
         GatewayHttpClient, HttpClient.Factory, GatewayHttpClient.ClientBuilder> {
-  static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
+  static final KubernetesSerialization SERIALIZATION = VersionSkewModule.serialization();
 
   /** The address is never used. Without retries, no write is repeated. */
   private static final Config CONFIG =

@@ -141,7 +141,10 @@ public record UserCluster(FleetCluster cluster, Caller caller) {
     try {
       return HubJson.MAPPER.readTree(body);
     } catch (JsonProcessingException e) {
-      throw unavailable("its answer is not JSON");
+      throw new ApiProblem(
+          ApiProblem.Reason.CLUSTER_UNAVAILABLE,
+          "Cluster %s answered, but its answer is not JSON. Check for a proxy in front of its API server."
+              .formatted(name()));
     }
   }
 

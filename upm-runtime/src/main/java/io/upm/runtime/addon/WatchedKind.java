@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.upm.runtime.kube.Indexes;
+import io.upm.runtime.kube.Informers;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +47,7 @@ final class WatchedKind {
 
   /** Starts watching the objects, and waits until the informer has synced or a timeout passes. */
   void startAndAwaitSync() {
-    CompletionStage<Void> synced = createInformer().start();
+    CompletionStage<Void> synced = Informers.startInBackground(createInformer());
     try {
       synced.toCompletableFuture().get(SYNC_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
@@ -70,10 +71,9 @@ final class WatchedKind {
                 .customResourceDefinitions()
                 .withName(kind.crdName())
                 .runnableInformer(0);
-        informer.exceptionHandler((started, failure) -> true);
         informer.addEventHandler(new CrdHandler());
         crdInformer = informer;
-        informer.start();
+        Informers.startInBackground(informer);
       }
     } finally {
       starting.unlock();
@@ -87,10 +87,6 @@ final class WatchedKind {
             .inAnyNamespace()
             .withLabel(listener.label())
             .runnableInformer(0);
-    informer.exceptionHandler((started, failure) -> {
-      LOG.warn("the watch of {} failed and will be retried: {}", kind.kind(), failure.getMessage());
-      return true;
-    });
     informer.addEventHandler(new ObjectHandler());
     objects = informer;
     return informer;
@@ -102,7 +98,7 @@ final class WatchedKind {
     try {
       if (objects == null) {
         LOG.info("the CRD of {} ({}) is installed", kind.kind(), kind.apiVersion());
-        createInformer().start().thenRun(listener.onCrdInstalled());
+        Informers.startInBackground(createInformer()).thenRun(listener.onCrdInstalled());
         if (crdInformer != null) {
           crdInformer.stop();
           crdInformer = null;

@@ -4,17 +4,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.upm.api.Backup;
+import io.upm.api.BackupSchedule;
 import io.upm.api.BackupScheduleSpec;
 import io.upm.api.BackupSpec;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
 import io.upm.api.DefaultsStatus;
+import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.Names;
 import io.upm.api.Plugin;
 import io.upm.api.Project;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.api.UpmResource;
 import io.upm.runtime.backup.BackupRules;
 import io.upm.runtime.backup.ScheduleRules;
 import io.upm.runtime.backup.SetBackupRules;
@@ -67,6 +71,18 @@ public final class AdmissionValidator {
           "storageClassName",
           "parameters",
           "topology");
+
+  private static final List<Class<? extends UpmResource<?, ?>>> KINDS =
+      List.of(
+          UnitSet.class,
+          Unit.class,
+          Project.class,
+          GrpcCall.class,
+          Backup.class,
+          BackupSchedule.class,
+          Database.class,
+          DatabaseUser.class,
+          Plugin.class);
 
   private final KubernetesSerialization serialization;
   private final EngineRegistry engines;
@@ -232,6 +248,10 @@ public final class AdmissionValidator {
       return List.of();
     }
     String kind = request.path("kind").path("kind").asText();
+    List<Problem> unreadable = unreadableValues(kind, object);
+    if (!unreadable.isEmpty()) {
+      return unreadable;
+    }
     return switch (kind) {
       case "UnitSet" -> checkUnitSet(request, object, old);
       case "Unit" -> checkUnit(request, object);
@@ -244,8 +264,39 @@ public final class AdmissionValidator {
           checkProvisioned(request, DatabaseUser.class, old, ProvisionRules::check);
       case "Plugin" ->
           newProblems(object, old, Plugin.class, one -> PluginRules.check(one).stream());
-      default -> topologies.apply(kind, map(object.path("spec"))).orElse(List.of());
+      default -> checkTopology(kind, object.path("spec"), old.path("spec"));
     };
+  }
+
+  /** A newer CRD allows values with which this runtime would not reconcile the object. */
+  private List<Problem> unreadableValues(String kind, JsonNode object) {
+    return KINDS.stream()
+        .filter(type -> HasMetadata.getKind(type).equals(kind))
+        .flatMap(type -> serialization.convertValue(object, type).blockingValues().stream())
+        .filter(value -> value.field().startsWith("spec"))
+        .map(value ->
+            new Problem(
+                value.field(),
+                value.text(),
+                "this version of UPM doesn't know that value: choose another, or upgrade UPM"))
+        .toList();
+  }
+
+  /**
+   * A field that the plugin doesn't know is refused, unless the object has it already, as after the
+   * plugin's rollback. The value of such a problem is the field's name.
+   */
+  private List<Problem> checkTopology(String kind, JsonNode spec, JsonNode oldSpec) {
+    List<Problem> problems = topologies.apply(kind, map(spec)).orElse(List.of());
+    if (problems.isEmpty() || !oldSpec.isObject()) {
+      return problems;
+    }
+    Set<String> storedFields =
+        topologies.apply(kind, map(oldSpec)).orElse(List.of()).stream()
+            .map(Problem::value)
+            .filter(name -> oldSpec.findValue(name) != null)
+            .collect(Collectors.toSet());
+    return problems.stream().filter(problem -> !storedFields.contains(problem.value())).toList();
   }
 
   private static boolean unchanged(JsonNode object, JsonNode old) {
@@ -354,26 +405,24 @@ public final class AdmissionValidator {
 
   /** An existing call can always be cancelled, even if its plugin has changed or is gone. */
   private List<Problem> checkCall(JsonNode object, JsonNode old) {
-    GrpcCallSpec spec = serialization.convertValue(object.path("spec"), GrpcCallSpec.class);
+    GrpcCallSpec spec = serialization.convertValue(object, GrpcCall.class).getSpec();
     return old.isObject()
-        ? CallRules.checkChange(
-            serialization.convertValue(old.path("spec"), GrpcCallSpec.class), spec)
+        ? CallRules.checkChange(serialization.convertValue(old, GrpcCall.class).getSpec(), spec)
         : CallRules.check(spec, engines);
   }
 
   /** An existing backup can always be discarded, even if its plugin has changed or is gone. */
   private List<Problem> checkBackup(JsonNode object, JsonNode old) {
-    BackupSpec spec = serialization.convertValue(object.path("spec"), BackupSpec.class);
+    BackupSpec spec = serialization.convertValue(object, Backup.class).getSpec();
     return old.isObject()
         ? BackupRules.checkChange(
-            serialization.convertValue(old.path("spec"), BackupSpec.class), spec, engines)
+            serialization.convertValue(old, Backup.class).getSpec(), spec, engines)
         : BackupRules.check(spec, engines);
   }
 
   /** An existing schedule can always be suspended, even if its plugin has changed or is gone. */
   private List<Problem> checkSchedule(JsonNode object, JsonNode old) {
-    BackupScheduleSpec spec =
-        serialization.convertValue(object.path("spec"), BackupScheduleSpec.class);
+    BackupScheduleSpec spec = serialization.convertValue(object, BackupSchedule.class).getSpec();
     return object.path("spec").path("backup").equals(old.path("spec").path("backup"))
         ? ScheduleRules.checkTimes(spec, Instant.now())
         : ScheduleRules.check(spec, engines, Instant.now());

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Owners;
+import io.upm.api.UpmResource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -106,6 +107,12 @@ public final class Applier {
       return false;
     }
     setHashAnnotation(desired, hash);
+    if (desired instanceof UpmResource<?, ?> next
+        && live.orElse(null) instanceof UpmResource<?, ?> stored) {
+      // A newer runtime has the same field manager, so an apply without its fields would remove
+      // them.
+      next.preserveSpecOf(stored);
+    }
     client.resource(desired).patch(context());
     return true;
   }

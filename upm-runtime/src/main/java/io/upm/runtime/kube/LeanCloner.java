@@ -2,7 +2,6 @@ package io.upm.runtime.kube;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.javaoperatorsdk.operator.api.config.Cloner;
 import io.upm.api.Database;
@@ -11,6 +10,7 @@ import io.upm.api.Plugin;
 import io.upm.api.Project;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.api.UpmResource;
 import java.util.function.Supplier;
 
 /**
@@ -44,11 +44,12 @@ public final class LeanCloner implements Cloner {
     };
   }
 
-  private static <S, T, R extends CustomResource<S, T>> R copy(R original, Supplier<R> factory) {
+  private static <S, T, R extends UpmResource<S, T>> R copy(R original, Supplier<R> factory) {
     R copy = factory.get();
     copy.setMetadata(new ObjectMetaBuilder(original.getMetadata()).build());
     copy.setSpec(original.getSpec());
     copy.setStatus(original.getStatus());
+    copy.preserveAllOf(original);
     return copy;
   }
 }

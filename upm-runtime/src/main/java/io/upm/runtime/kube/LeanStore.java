@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
+import io.upm.api.UpmResource;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Objects;
@@ -70,7 +71,8 @@ public final class LeanStore<T extends HasMetadata> extends BasicItemStore<T> {
   @SuppressWarnings("unchecked") // of the same class
   private static <T extends HasMetadata> T deduplicate(T item) {
     @Nullable String uid = item.getMetadata().getUid();
-    if (uid == null) {
+    // An older CRD prunes unknown fields without changing the resource version.
+    if (uid == null || (item instanceof UpmResource<?, ?> object && !object.fullyKnown())) {
       return item;
     }
     int slot = Math.floorMod(uid.hashCode(), SLOTS);

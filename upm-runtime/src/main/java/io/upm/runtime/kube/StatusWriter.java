@@ -6,6 +6,7 @@ import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
+import io.upm.api.UpmResource;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -244,6 +245,9 @@ public final class StatusWriter<S, R extends CustomResource<?, S>> {
       patch.getMetadata().setResourceVersion(live.getMetadata().getResourceVersion());
     }
     patch.setStatus(status);
+    if (patch instanceof UpmResource<?, ?> next && live instanceof UpmResource<?, ?> stored) {
+      next.preserveStatusOf(stored);
+    }
     return patch;
   }
 }

@@ -63,6 +63,7 @@ public final class DryRun {
                 new PatchContext.Builder()
                     .withPatchType(PatchType.JSON_MERGE)
                     .withFieldManager(DEFAULT_MANAGER)
+                    .withFieldValidation("Strict")
                     .withDryRun(List.of("All"))
                     .build(),
                 mergePatch(parse(lastApplied), tree(desired)).toString());

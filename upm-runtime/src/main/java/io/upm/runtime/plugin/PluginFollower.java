@@ -11,6 +11,7 @@ import io.upm.host.archive.PluginKey;
 import io.upm.runtime.engine.Canary;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.engine.PluginInstallation;
+import io.upm.runtime.kube.Informers;
 import io.upm.runtime.plugin.source.DesiredBuild;
 import io.upm.runtime.plugin.source.PluginCache;
 import java.time.Duration;
@@ -130,7 +131,9 @@ final class PluginFollower implements AutoCloseable {
     // The mailbox runs in order, so everything downloaded so far is installed before this task.
     post(() -> started = true);
     awaitMailbox();
-    informer = client.resources(Plugin.class).inform(new Handler());
+    informer =
+        Informers.startOrFail(
+            client.resources(Plugin.class).runnableInformer(0).addEventHandler(new Handler()));
   }
 
   /**

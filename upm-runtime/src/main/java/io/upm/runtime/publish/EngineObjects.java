@@ -10,6 +10,7 @@ import io.upm.api.EngineResource;
 import io.upm.api.EngineSpec;
 import io.upm.api.Names;
 import io.upm.runtime.kube.CanonicalJson;
+import io.upm.runtime.kube.Informers;
 import io.upm.runtime.kube.ServedKinds;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
@@ -132,7 +133,12 @@ final class EngineObjects implements AutoCloseable {
         throw new IllegalStateException(
             "the CRD engines.%s is not installed. Only the hub needs it.".formatted(Names.GROUP));
       }
-      informer = client.resources(EngineResource.class).inform(new Handler());
+      informer =
+          Informers.startOrFail(
+              client
+                  .resources(EngineResource.class)
+                  .runnableInformer(0)
+                  .addEventHandler(new Handler()));
     }
     return informer;
   }

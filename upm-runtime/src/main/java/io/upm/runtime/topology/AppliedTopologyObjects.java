@@ -90,8 +90,7 @@ final class AppliedTopologyObjects implements TopologyObjects {
             .findFirst();
     disownOthers(engine, namespace, set.name(), owner.getUid(), serving);
     return serving
-        .map(topology ->
-            applyOwned(topology, namespace, set, ServiceSettings.annotation(service), owner))
+        .map(topology -> applyOwned(topology, namespace, set, service, owner))
         .orElseGet(() ->
             List.of(
                 new Problem(
@@ -160,7 +159,7 @@ final class AppliedTopologyObjects implements TopologyObjects {
       ManagedTopology topology,
       String namespace,
       SetView set,
-      Optional<String> service,
+      Optional<ServiceSpec> service,
       OwnerReference owner) {
     var key = new ObjectKey(namespace, set.name());
     Optional<TopologyResource> cached = cache.find(topology.kind().name(), key);
@@ -189,7 +188,7 @@ final class AppliedTopologyObjects implements TopologyObjects {
   private DesiredSpec desiredSpec(
       ManagedTopology topology,
       SetView set,
-      Optional<String> service,
+      Optional<ServiceSpec> settings,
       Optional<TopologyResource> current) {
     Optional<Record> currentSpec = current.flatMap(object -> topology.read(object.spec()).value());
     Memory memory = current.map(object -> MemoryFields.read(object.status())).orElse(Memory.EMPTY);
@@ -202,6 +201,8 @@ final class AppliedTopologyObjects implements TopologyObjects {
     List<Problem> problems = topology.validate(next);
     Map<String, Object> spec = topology.write(next);
     boolean differs = currentSpec.map(record -> !topology.write(record).equals(spec)).orElse(true);
+    Optional<String> service =
+        ServiceSettings.annotation(settings, current.map(TopologyResource::raw));
     Optional<String> currentService =
         current
             .map(object -> object.raw().getMetadata().getAnnotations())
@@ -230,8 +231,10 @@ final class AppliedTopologyObjects implements TopologyObjects {
     // One write, so that a load balancer never exists without its source ranges.
     var metadata = builder.editMetadata().removeFromAnnotations(Names.ANNOTATION_SERVICE);
     desired.service().ifPresent(json -> metadata.addToAnnotations(Names.ANNOTATION_SERVICE, json));
+    Map<String, Object> spec =
+        live == null ? desired.spec() : topology.withUnknownFields(desired.spec(), live.spec());
     GenericKubernetesResource object =
-        metadata.endMetadata().addToAdditionalProperties("spec", desired.spec()).build();
+        metadata.endMetadata().addToAdditionalProperties("spec", spec).build();
     Resource<GenericKubernetesResource> resource =
         client
             .genericKubernetesResources(TopologyKind.context(topology.kind()))

@@ -16,6 +16,7 @@ import io.upm.api.Owners;
 import io.upm.api.Unit;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.kube.Indexes;
+import io.upm.runtime.kube.Informers;
 import io.upm.runtime.kube.LegacyOperator;
 import io.upm.runtime.kube.ReducedItemStore;
 import io.upm.runtime.topology.history.FailoverRecordWriter;

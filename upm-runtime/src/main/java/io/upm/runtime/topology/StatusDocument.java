@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -38,6 +39,22 @@ final class StatusDocument {
   private static final String POSITION = "position";
   private static final String PORT = "port";
   private static final String DEADLINE = "deadline";
+
+  /** The fields that this version writes. It preserves all others. */
+  private static final Set<String> FIELDS =
+      Set.of(
+          "ready",
+          "message",
+          "observedGeneration",
+          "epoch",
+          "source",
+          "intent",
+          "facts",
+          TOPOLOGY,
+          "readwriteService",
+          "readonlyService",
+          WAITING,
+          "conditions");
 
   private StatusDocument() {}
 
@@ -68,7 +85,27 @@ final class StatusDocument {
     var conditions =
         Conditions.merge(conditions(previous), desired.conditions(), desired.generation(), now);
     status.set("conditions", MAPPER.valueToTree(conditions));
+    preserveUnknownFields(previous, status);
     return normalize(status);
+  }
+
+  /** The entries of nodes are not preserved, because they are the running plugin's observations. */
+  private static void preserveUnknownFields(JsonNode previous, ObjectNode status) {
+    copyMissingFields(previous, status, FIELDS);
+    if (previous.at("/intent/began").equals(status.at("/intent/began"))) {
+      copyMissingFields(previous.path("intent"), status.path("intent"), Set.of());
+    }
+    if (previous.at("/waitingFor/predicate").equals(status.at("/waitingFor/predicate"))) {
+      copyMissingFields(previous.path(WAITING), status.path(WAITING), Set.of(DEADLINE));
+    }
+  }
+
+  private static void copyMissingFields(JsonNode from, JsonNode to, Set<String> except) {
+    if (to instanceof ObjectNode object) {
+      from.propertyStream()
+          .filter(field -> !except.contains(field.getKey()))
+          .forEach(field -> object.putIfAbsent(field.getKey(), field.getValue()));
+    }
   }
 
   static List<Condition> conditions(JsonNode status) {

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.kube.Indexes;
+import io.upm.runtime.kube.Informers;
 import io.upm.runtime.topology.catalog.CrdInstaller;
 import io.upm.runtime.topology.catalog.ManagedTopology;
 import io.upm.runtime.topology.catalog.ObjectKey;

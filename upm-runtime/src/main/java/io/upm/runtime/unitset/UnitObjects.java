@@ -166,7 +166,9 @@ public final class UnitObjects {
       annotations.put(Names.ANNOTATION_PLUGIN_VERSION, plan.spec().pluginVersion());
     }
     if (!plan.defaults().equals(DefaultsStatus.NONE)) {
-      annotations.put(Names.ANNOTATION_DEFAULTS, JsonAnnotations.write(plan.defaults()));
+      annotations.put(
+          Names.ANNOTATION_DEFAULTS,
+          JsonAnnotations.write(plan.defaults(), plan.set().unknownStatus().in("defaults")));
     }
     plan.legacyLabels()
         .mode()

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.TestManifests;
+import io.upm.api.VersionSkewModule;
 import io.upm.runtime.pki.CaFixture;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.testing.AcmeEngine;
@@ -50,13 +51,16 @@ class WebhookTest {
     var certificate = new ServingCertificate(authority, Clock.systemUTC(), "localhost");
     var review =
         new AdmissionValidator(
-            TestManifests.SERIALIZATION,
+            VersionSkewModule.serialization(),
             engine,
             (kind, spec) ->
                 kind.equals("AcmePair")
                     ? Optional.of(
                         spec.containsKey("source")
-                            ? List.of()
+                            ? spec.keySet().stream()
+                                .filter(field -> field.startsWith("future"))
+                                .map(field -> new Problem("spec", field, "there is no such field"))
+                                .toList()
                             : List.of(new Problem("spec.source", "", "a node")))
                     : Optional.empty(),
             () -> catchUp.get(),
@@ -108,6 +112,31 @@ class WebhookTest {
     assertThat(response.path("status").path("message").asText())
         .contains("spec.version: \"9\" is not allowed")
         .contains("spec.storages.data.size: \"10GB\" is not allowed");
+  }
+
+  @Test
+  void allowsAFieldOfANewerCrdButRefusesItsEnumValue() throws Exception {
+    ObjectNode withField = TestManifests.tree(TestManifests.SET, "spec/future=1");
+    ObjectNode withValue =
+        TestManifests.tree(TestManifests.SET, "spec/updateStrategy={parameterRestart: Nightly}");
+
+    assertThat(ask("UnitSet", withField, withValue).path("allowed").asBoolean()).isTrue();
+    assertThat(message("UnitSet", withValue, withField))
+        .contains("spec.updateStrategy.parameterRestart: \"Nightly\" is not allowed");
+  }
+
+  @Test
+  void allowsOnlyThoseUnknownFieldsThatATopologyHasAlready() throws Exception {
+    String stored = "{spec: {source: a, future: 1}}";
+    ObjectNode old = TestManifests.tree(stored);
+
+    assertThat(
+            ask("AcmePair", TestManifests.tree(stored, "spec/source=b"), old)
+                .path("allowed")
+                .asBoolean())
+        .isTrue();
+    assertThat(message("AcmePair", TestManifests.tree(stored, "spec/futures=1"), old))
+        .contains("\"futures\" is not allowed");
   }
 
   @Test
@@ -315,8 +344,12 @@ class WebhookTest {
 
   @Test
   void letsPassWhatCannotBeJudged() throws Exception {
+    catchUp =
+        () -> {
+          throw new IllegalStateException("the API server is unavailable");
+        };
     JsonNode response =
-        ask("UnitSet", TestManifests.tree(TestManifests.SET, "spec/units=three"), null);
+        ask("UnitSet", TestManifests.tree(TestManifests.SET, "spec/type=other"), null);
 
     assertThat(response.path("allowed").asBoolean()).isTrue();
     assertThat(response.path("warnings")).hasSize(1);

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.TestManifests;
 import io.upm.api.UnitSet;
+import io.upm.api.VersionSkewModule;
 import io.upm.runtime.pki.CaFixture;
 import io.upm.runtime.pki.CertificateAuthority;
 import java.io.File;
@@ -89,7 +90,11 @@ public final class TestCluster implements AutoCloseable {
         file.isEmpty(),
         "neither UPM_CONTROL_PLANE nor UPM_KUBECONFIG names a kubeconfig of a cluster for tests");
     Config config = Config.fromKubeconfig(Files.readString(Path.of(file)));
-    KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build();
+    KubernetesClient client =
+        new KubernetesClientBuilder()
+            .withConfig(config)
+            .withKubernetesSerialization(VersionSkewModule.serialization())
+            .build();
     boolean occupied = isRuntimeInstalled(client);
     if (ours.isEmpty()) {
       Assumptions.assumeFalse(occupied, OCCUPIED);

@@ -8,9 +8,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.api.Names;
 import io.upm.api.Owners;
+import io.upm.api.ServiceSpec;
+import io.upm.api.TestManifests;
+import io.upm.runtime.testing.NewerCrd;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.SetView;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -100,6 +107,53 @@ final class TopologyObjectsIT extends TopologyScene {
     await().untilAsserted(() -> assertThat(object("demo").get()).isNull());
     await()
         .untilAsserted(() -> assertThat(objects.state("toy", api.namespace(), "demo")).isEmpty());
+  }
+
+  @Test
+  void preservesTheFieldsOfANewerPlugin() {
+    units("demo-0", "demo-1");
+    OwnerReference owner = Owners.controller(api.client().resource(unitSet("demo")).create());
+    var service = Optional.of(new ServiceSpec(null, Map.of(), null, List.of(), null, null));
+    await()
+        .ignoreExceptions()
+        .until(() ->
+            loops
+                .objects()
+                .applyOwned("toy", api.namespace(), view("demo-0"), service, owner)
+                .isEmpty());
+    awaitReady("demo");
+    try (var _ =
+        new NewerCrd(api.client(), "toyreplications")
+            .withFutureIn("spec.source", "status")
+            .install()) {
+      PatchContext merge =
+          new PatchContext.Builder()
+              .withPatchType(PatchType.JSON_MERGE)
+              .withFieldValidation("Strict")
+              .build();
+      String newer = "{spec: {source: {future: a}}, status: {future: b}}";
+      await()
+          .ignoreExceptions()
+          .untilAsserted(() -> object("demo").patch(merge, TestManifests.tree(newer).toString()));
+      object("demo").subresource("status").patch(merge, TestManifests.tree(newer).toString());
+      annotate("demo", Names.ANNOTATION_SERVICE, "{\"future\":\"c\"}");
+      awaitReady("demo");
+
+      await()
+          .ignoreExceptions()
+          .until(() ->
+              loops
+                  .objects()
+                  .applyOwned("toy", api.namespace(), view("demo-0", "demo-1"), service, owner)
+                  .isEmpty());
+      awaitReady("demo");
+
+      assertThat(node("demo", "demo-1").path("role").asText()).isEqualTo("Replica");
+      assertThat(object("demo").require().<String>get("spec", "source", "future")).isEqualTo("a");
+      assertThat(status("demo").path("future").asText()).isEqualTo("b");
+      assertThat(object("demo").require().getMetadata().getAnnotations())
+          .containsValue("{\"future\":\"c\"}");
+    }
   }
 
   private SetView view(String... units) {

@@ -133,6 +133,7 @@ public final class SetEdit {
                         ? new StorageSpec(chosen, one.mountPath(), size, one.storageClassName())
                         : one)
                 .toList()));
+    spec.set("storages", set.unknownSpec().addTo(spec.deepCopy()).get("storages"));
   }
 
   /** Sets a parameter, and removes its other spellings. */

@@ -10,6 +10,7 @@ import io.upm.api.Names;
 import io.upm.api.ProvisionStatus;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
+import io.upm.api.UpmResource;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
@@ -69,7 +70,7 @@ public final class StatusAssembly {
         CallRows.of(snapshot.related().calls()),
         BackupRows.of(snapshot.related().backups()),
         stoppedState().isEmpty() ? concerns() : concernsWhileStopped(),
-        warnings(),
+        Stream.concat(warnings().stream(), unknownValues()).toList(),
         connectionSecrets(),
         /* proxy= */ null);
   }
@@ -228,6 +229,23 @@ public final class StatusAssembly {
         .set()
         .flatMap(set -> Conditions.find(conditions(set), ConditionTypes.END_OF_LIFE))
         .map(condition -> Fields.text(condition.getMessage()));
+  }
+
+  private Stream<String> unknownValues() {
+    var related = snapshot.related();
+    return Stream.<List<? extends UpmResource<?, ?>>>of(
+            snapshot.set().stream().toList(),
+            snapshot.units(),
+            related.backups(),
+            related.schedules(),
+            related.databases(),
+            related.users(),
+            related.calls())
+        .flatMap(List::stream)
+        .flatMap(object -> object.whyUnreadable().stream())
+        .map(cause ->
+            cause
+                + " This status may be incomplete, and only a newer runtime reconciles that object.");
   }
 
   /** Units are no longer independent once a topology object of the user's own names them. */

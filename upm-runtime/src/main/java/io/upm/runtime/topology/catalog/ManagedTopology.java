@@ -1,5 +1,9 @@
 package io.upm.runtime.topology.catalog;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.upm.api.UnknownFields;
 import io.upm.host.archive.PluginKey;
 import io.upm.host.codec.Conversion;
 import io.upm.host.plugin.LoadedPlugin;
@@ -31,6 +35,8 @@ import java.util.function.Function;
 public final class ManagedTopology {
   /** The parts of a manager's descriptor that the runtime copies. */
   public record Kind(String name, String plural, String labelPrefix) {}
+
+  private static final JsonMapper JSON = new JsonMapper();
 
   private final PluginEngine engine;
   private final PluginObject<List<TopologyManager<?, ?>>> managers;
@@ -72,9 +78,37 @@ public final class ManagedTopology {
     return engine.descriptor().ports().stream().filter(Port::client).toList();
   }
 
+  /**
+   * Reads a stored spec. It may have fields of another version of the plugin, which are ignored.
+   */
   public Conversion<Record> read(Map<String, ?> spec) {
+    Conversion<Record> strict = readStrictly(spec);
+    return strict.value().isPresent() ? strict : readTree(unknownFields(spec).known());
+  }
+
+  /** Reads a spec, and refuses unknown fields. */
+  Conversion<Record> readStrictly(Map<String, ?> spec) {
+    return readTree(JSON.valueToTree(spec));
+  }
+
+  private Conversion<Record> readTree(JsonNode spec) {
     return call(
         "descriptor", manager -> loaded().codec().read(manager.descriptor().spec(), spec, "spec"));
+  }
+
+  /** Returns the next spec with the fields of the stored one that the plugin doesn't know. */
+  public Map<String, Object> withUnknownFields(Map<String, Object> next, Map<String, ?> stored) {
+    JsonNode tree = JSON.valueToTree(next);
+    return JSON.convertValue(unknownFields(stored).addTo(tree), new TypeReference<>() {});
+  }
+
+  private UnknownFields unknownFields(Map<String, ?> spec) {
+    JsonNode stored = JSON.valueToTree(spec);
+    return new UnknownFields(
+        stored,
+        call(
+            "descriptor",
+            manager -> loaded().codec().withoutUnknownFields(manager.descriptor().spec(), stored)));
   }
 
   public Map<String, Object> write(Record spec) {

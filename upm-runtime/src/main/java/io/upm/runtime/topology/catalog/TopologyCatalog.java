@@ -1,6 +1,5 @@
 package io.upm.runtime.topology.catalog;
 
-import io.upm.host.codec.Conversion;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;
 import io.upm.host.plugin.PluginObject;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,8 +85,11 @@ public final class TopologyCatalog {
   }
 
   static List<Problem> check(ManagedTopology topology, Map<String, ?> spec) {
-    Conversion<Record> read = topology.read(spec);
-    return read.value().map(topology::validate).orElse(read.problems());
+    // The rules run in spite of unknown fields, because admission allows those that are stored.
+    return Stream.concat(
+            topology.readStrictly(spec).problems().stream(),
+            topology.read(spec).value().map(topology::validate).orElse(List.of()).stream())
+        .toList();
   }
 
   private void refresh() {

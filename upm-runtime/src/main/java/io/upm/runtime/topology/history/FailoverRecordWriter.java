@@ -12,6 +12,7 @@ import io.upm.api.FailoverRecordSpec;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.runtime.kube.Indexes;
+import io.upm.runtime.kube.Informers;
 import io.upm.runtime.kube.ReducedItemStore;
 import java.time.Duration;
 import java.util.Comparator;
@@ -58,11 +59,7 @@ public final class FailoverRecordWriter implements AutoCloseable {
 
   /** Starts the informer without waiting for it, so topologies work even if this CRD is missing. */
   public void start() {
-    informer.exceptionHandler((started, failure) -> {
-      LOG.warn("the watch of FailoverRecords failed and will be retried: {}", failure.getMessage());
-      return true;
-    });
-    var unused = informer.start();
+    Informers.startInBackground(informer);
   }
 
   boolean hasSynced() {

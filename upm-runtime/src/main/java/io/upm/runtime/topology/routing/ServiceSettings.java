@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.upm.api.Names;
 import io.upm.api.ServiceSpec;
+import io.upm.api.UnknownFields;
 import io.upm.runtime.kube.JsonAnnotations;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +18,23 @@ import java.util.TreeMap;
 public final class ServiceSettings {
   private ServiceSettings() {}
 
-  /** Returns the annotation's value; empty if there is no setting besides the type. */
-  public static Optional<String> annotation(Optional<ServiceSpec> service) {
+  /**
+   * Returns the annotation's value; empty if there is no setting besides the type.
+   *
+   * @param topology the existing object, whose annotation may have settings of a newer version
+   */
+  public static Optional<String> annotation(
+      Optional<ServiceSpec> service, Optional<HasMetadata> topology) {
+    UnknownFields unknown =
+        topology
+            .map(live ->
+                JsonAnnotations.unknownFields(live, Names.ANNOTATION_SERVICE, ServiceSpec.class))
+            .orElse(UnknownFields.NONE);
     return service
-        .filter(
-            one -> !one.equals(new ServiceSpec(one.type(), Map.of(), null, List.of(), null, null)))
-        .map(JsonAnnotations::write);
+        .filter(one ->
+            !unknown.isEmpty()
+                || !one.equals(new ServiceSpec(one.type(), Map.of(), null, List.of(), null, null)))
+        .map(one -> JsonAnnotations.write(one, unknown));
   }
 
   /** Adds the settings in the topology object's annotation to one of its Services. */

@@ -1,0 +1,72 @@
+package io.upm.runtime.kube;
+
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.upm.api.UpmResource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a reconciler from acting on an object that it would misunderstand, and reports that object
+ * with an Event. See {@link UpmResource#whyUnreadable}.
+ */
+public final class UnreadableGuard<R extends UpmResource<?, ?>> implements Reconciler<R> {
+  private static final Logger LOG = LoggerFactory.getLogger(UnreadableGuard.class);
+
+  /** A corrected status triggers no reconciliation. */
+  private static final Duration RECHECK = Duration.ofSeconds(10);
+
+  /** Kubernetes deletes an Event after an hour. */
+  private static final Duration REPORT_INTERVAL = Duration.ofMinutes(30);
+
+  private final Reconciler<R> reconciler;
+  private final Events events;
+  private final Map<String, Instant> reported = new ConcurrentHashMap<>();
+
+  public UnreadableGuard(Reconciler<R> reconciler, Events events) {
+    this.reconciler = reconciler;
+    this.events = events;
+  }
+
+  @Override
+  public UpdateControl<R> reconcile(R object, Context<R> context) throws Exception {
+    Optional<String> cause = object.whyUnreadable();
+    if (cause.isEmpty()) {
+      return reconciler.reconcile(object, context);
+    }
+    report(
+        object, cause.get() + " It is not reconciled until you upgrade UPM or change that value.");
+    return UpdateControl.<R>noUpdate().rescheduleAfter(RECHECK);
+  }
+
+  private void report(R object, String message) {
+    Instant now = Instant.now();
+    reported.values().removeIf(time -> time.plus(REPORT_INTERVAL).isBefore(now));
+    if (reported.putIfAbsent(object.getMetadata().getUid() + message, now) == null) {
+      LOG.atWarn().addKeyValue("namespace", object.getMetadata().getNamespace()).log(message);
+      events.publish(
+          object, List.of(new Events.Note(/* warning= */ true, "UnknownValue", message)), now);
+    }
+  }
+
+  @Override
+  public List<EventSource<?, R>> prepareEventSources(EventSourceContext<R> context) {
+    return reconciler.prepareEventSources(context);
+  }
+
+  @Override
+  public ErrorStatusUpdateControl<R> updateErrorStatus(
+      R object, Context<R> context, Exception failure) {
+    return reconciler.updateErrorStatus(object, context, failure);
+  }
+}
