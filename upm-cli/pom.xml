@@ -20,6 +20,7 @@
     <!-- What "upm plugin init" writes. -->
     <dependency><groupId>io.upm</groupId><artifactId>upm-archetype</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId></dependency>
+    <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-okhttp</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
 
     <dependency><groupId>io.upm</groupId><artifactId>upm-api</artifactId><type>test-jar</type><scope>test</scope></dependency>

@@ -1,17 +1,16 @@
 package io.upm.cli.support;
 
-import io.fabric8.kubernetes.api.model.NamedAuthInfo;
+import io.fabric8.kubernetes.api.model.AuthInfo;
 import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
-import java.io.File;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
+import io.upm.api.VersionSkewModule;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -42,13 +41,27 @@ public final class Connection {
    * @throws CliException if the file or the context doesn't exist
    */
   public KubernetesClient open() {
-    var config =
-        new ConfigBuilder(withImpersonation(config()))
-            .withConnectionTimeout(5_000)
-            .withRequestTimeout(10_000)
-            .withRequestRetryBackoffLimit(1)
-            .build();
-    return new KubernetesClientBuilder().withConfig(config).build();
+    Kubeconfig selected = readKubeconfig();
+    Config config = requireContext(selected.config());
+    impersonate(config, selected.user());
+    config.setConnectionTimeout(5_000);
+    config.setRequestTimeout(10_000);
+    config.setRequestRetryBackoffLimit(1);
+    var transport = new ClusterTransport(config, selected.tlsServerName());
+    Optional<PluginLogin> login =
+        selected.credentialPlugin().map(plugin -> new PluginLogin(plugin, transport));
+    return new KubernetesClientBuilder()
+        .withConfig(config)
+        .withKubernetesSerialization(VersionSkewModule.serialization())
+        .withHttpClientFactory(transport)
+        .withHttpClientBuilderConsumer(http ->
+            login.ifPresent(one -> http.addOrReplaceInterceptor(TokenRefreshInterceptor.NAME, one)))
+        .build();
+  }
+
+  /** Returns a failure to connect that has its own message, of the type that commands expect. */
+  static KubernetesClientException failure(String message) {
+    return new KubernetesClientException(message, new CliException(ExitCodes.NO_CLUSTER, message));
   }
 
   /** Returns the selected namespace. */
@@ -64,39 +77,28 @@ public final class Connection {
     return Optional.ofNullable(namespace);
   }
 
-  private Config config() {
+  private Kubeconfig readKubeconfig() {
     if (kubeconfig == null) {
-      return requireContext(Config.autoConfigure(context));
+      return Kubeconfig.fromEnvironment(context);
     }
     if (!Files.isReadable(kubeconfig)) {
       throw new CliException(
           ExitCodes.USAGE,
           "--kubeconfig: file %s doesn't exist or is not readable".formatted(kubeconfig));
     }
-    return requireContext(Config.fromKubeconfig(context, kubeconfig.toFile()));
+    return Kubeconfig.read(List.of(kubeconfig.toFile()), context);
   }
 
   /**
    * Applies the fields {@code as}, {@code as-groups} and {@code as-user-extra} of the context's
    * user. The client library ignores them, so commands would have more rights than kubectl has.
    */
-  private static Config withImpersonation(Config config) {
-    NamedContext current = config.getCurrentContext();
-    File file = config.getFileWithAuthInfo();
-    if (current == null || current.getContext() == null || file == null) {
-      return config;
+  private static void impersonate(Config config, AuthInfo user) {
+    if (user.getAs() != null) {
+      config.setImpersonateUsername(user.getAs());
+      config.setImpersonateGroups(user.getAsGroups().toArray(String[]::new));
+      config.setImpersonateExtras(user.getAsUserExtra());
     }
-    KubeConfigUtils.parseConfig(file).getUsers().stream()
-        .filter(user -> Objects.equals(user.getName(), current.getContext().getUser()))
-        .map(NamedAuthInfo::getUser)
-        .filter(user -> user != null && user.getAs() != null)
-        .findFirst()
-        .ifPresent(user -> {
-          config.setImpersonateUsername(user.getAs());
-          config.setImpersonateGroups(user.getAsGroups().toArray(String[]::new));
-          config.setImpersonateExtras(user.getAsUserExtra());
-        });
-    return config;
   }
 
   /** Rejects an unknown context, which would otherwise silently select another cluster. */
