@@ -9,6 +9,7 @@ import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
@@ -26,12 +27,18 @@ import java.util.Optional;
 
 /** Runs the read-write pooler as the engine, and the read-only pooler as its companion. */
 final class PgbouncerLifecycle implements EngineLifecycle, LiveAccounts {
+  private static final String PROGRAM = "pgbouncer";
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
   private final PoolerControl control;
 
   PgbouncerLifecycle(AgentContext context) {
     this.control = new PoolerControl(context);
+  }
+
+  @Override
+  public List<ImageRequirement> imageRequirements(Instance instance) {
+    return List.of(ImageRequirement.program(PROGRAM));
   }
 
   @Override
@@ -62,7 +69,7 @@ final class PgbouncerLifecycle implements EngineLifecycle, LiveAccounts {
 
   private ProcessSpec process(Instance instance, Pooler pooler) {
     return new ProcessSpec(
-        List.of("pgbouncer", control.writeConfiguration(instance, pooler).toString()),
+        List.of(PROGRAM, control.writeConfiguration(instance, pooler).toString()),
         Map.of(),
         instance.layout().run());
   }
@@ -88,8 +95,8 @@ final class PgbouncerLifecycle implements EngineLifecycle, LiveAccounts {
     var facts = new HashMap<String, String>();
     for (Pooler pooler : Pooler.values()) {
       try {
-
         control.reconcile(instance, pooler);
+        facts.put(Health.RUNNING_VERSION, control.console(instance, pooler).version());
         if (control.console(instance, pooler).failsToConnect()) {
           facts.put(
               Health.ADVICE + "server",

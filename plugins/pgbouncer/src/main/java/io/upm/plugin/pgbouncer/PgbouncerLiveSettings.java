@@ -25,7 +25,7 @@ record PgbouncerLiveSettings(PoolerControl control) implements LiveParameters {
         PgbouncerConfig.catalog(instance.version()), read(before), read(after));
   }
 
-  /** SET reports a value that PgBouncer can't use, while RELOAD only logs it. */
+  /** SET reports a value that PgBouncer can't use, while RELOAD names it only in the log. */
   @Override
   public void apply(Instance instance, List<ParameterChange> changes) {
     PoolerFiles files = control.files(instance);
@@ -46,10 +46,29 @@ record PgbouncerLiveSettings(PoolerControl control) implements LiveParameters {
     try {
       // RELOAD fails as a whole if the file has a name that PgBouncer doesn't know.
       set(instance, values.stream().filter(one -> !catalog.lists(one.name())).toList(), previous);
-      load(instance, settings);
-      set(instance, values, previous);
+      loadOrRevert(instance, settings, values, previous);
     } catch (IOException e) {
       throw PluginException.retryable("PgBouncer doesn't answer: " + e.getMessage(), e);
+    }
+  }
+
+  /** The lock keeps a probe from reloading settings that are about to be reverted. */
+  private void loadOrRevert(
+      Instance instance,
+      Map<String, String> settings,
+      List<ParameterChange> values,
+      Map<String, String> previous)
+      throws IOException {
+    synchronized (control) {
+      try {
+        load(instance, settings);
+      } catch (ConsoleSession.RefusedException e) {
+        // From 1.25 on, RELOAD fails for a bad value. SET usually finds out which one it is.
+        set(instance, values, previous);
+        load(instance, previous);
+        throw PluginException.user("PgBouncer refuses the new parameters: " + e.getMessage(), e);
+      }
+      set(instance, values, previous);
     }
   }
 

@@ -48,6 +48,11 @@ final class PoolerConsole implements AutoCloseable {
     }
   }
 
+  /** Returns the program's version, such as 1.26.1. */
+  String version() throws IOException {
+    return run("SHOW VERSION").getFirst().getOrDefault("version", "").replace("PgBouncer ", "");
+  }
+
   boolean isPaused() throws IOException {
     return "yes".equals(pairs("SHOW STATE").get("paused"));
   }

@@ -25,9 +25,13 @@ class PgbouncerConfigTest {
   private final PgbouncerConfig config = new PgbouncerConfig();
 
   private static Instance instance(Path root, Map<String, String> environment) {
+    return instance("1.24.1", root, environment);
+  }
+
+  private static Instance instance(String version, Path root, Map<String, String> environment) {
     return new Instance(
         new Instance.Identity("shop", "pool", "pool-0", 0, "pool-0"),
-        EngineVersion.parse("1.24.1"),
+        EngineVersion.parse(version),
         "",
         Limits.NONE,
         new Layout(root, root, root, Map.of()),
@@ -61,6 +65,14 @@ class PgbouncerConfigTest {
   })
   void refusesWhatWouldBreakLogins(String name, String value, String advice) {
     assertThat(config.check(input(name, value))).singleElement().asString().contains(name, advice);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.25.2, true", "1.26.1, false"})
+  void writesSuspendTimeoutOnlyForVersionsThatHaveIt(String version, boolean written) {
+    var input = new ConfigInput(instance(version, Path.of("/data"), Map.of()), Map.of());
+    assertThat(config.render(input).getFirst().content().contains("suspend_timeout"))
+        .isEqualTo(written);
   }
 
   @Test
