@@ -50,6 +50,7 @@ import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +75,18 @@ public final class PostgresPlugin implements EnginePlugin {
   @Override
   public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
     return DataCompatibility.obstacle(from, to);
+  }
+
+  /** A major version's last release is on the second Thursday of November, after five years. */
+  @Override
+  public Optional<LocalDate> endOfLife(EngineVersion version) {
+    return switch (version.at(0)) {
+      case 15 -> Optional.of(LocalDate.of(2027, 11, 11));
+      case 16 -> Optional.of(LocalDate.of(2028, 11, 9));
+      case 17 -> Optional.of(LocalDate.of(2029, 11, 8));
+      case 18 -> Optional.of(LocalDate.of(2030, 11, 14));
+      default -> Optional.empty();
+    };
   }
 
   @Override

@@ -4,7 +4,10 @@ import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.SystemRoles;
+import io.upm.plugin.postgresql.config.MissingLocale;
 import io.upm.plugin.postgresql.config.SettingsFile;
+import io.upm.spi.PluginException;
+import io.upm.spi.Problem;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessRunner;
@@ -33,9 +36,13 @@ public final class Initdb {
             List.of("--pgdata=" + directory, "--username=" + instance.user(PostgresEngine.ADMIN)));
     // The generated pg_hba.conf is never used. If something does use it, it rejects all logins.
     arguments.addAll(List.of("--auth=reject", "--no-sync", "--no-instructions"));
-    arguments.addAll(
-        options(instance, SettingsFile.read(PostgresLayout.of(instance).configuration())));
-    programs.run(processes, "initdb", arguments, "", TIMEOUT);
+    Map<String, String> settings = SettingsFile.read(PostgresLayout.of(instance).configuration());
+    arguments.addAll(options(instance, settings));
+    try {
+      programs.run(processes, "initdb", arguments, "", TIMEOUT);
+    } catch (PluginException e) {
+      throw explainMissingLocale(e, settings);
+    }
     programs.run(
         processes,
         "postgres",
@@ -50,6 +57,18 @@ public final class Initdb {
             "postgres"),
         roles,
         TIMEOUT);
+  }
+
+  /** initdb has one exit code for all errors, so only its output shows this one. */
+  private static PluginException explainMissingLocale(
+      PluginException failure, Map<String, String> settings) {
+    String locale = settings.get("locale");
+    if (locale == null || !String.valueOf(failure.getMessage()).contains("invalid locale name")) {
+      return failure;
+    }
+    String allowed = MissingLocale.alternatives(locale, "locale_provider");
+    return PluginException.user(
+        new Problem("spec.parameters.locale", locale, allowed).sentence(), failure);
   }
 
   private static List<String> options(Instance instance, Map<String, String> settings) {

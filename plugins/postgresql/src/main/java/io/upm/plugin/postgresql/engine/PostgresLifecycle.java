@@ -16,6 +16,7 @@ import io.upm.spi.action.ActionResult;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
@@ -24,6 +25,7 @@ import io.upm.spi.instance.StopRequest;
 import io.upm.spi.metric.EngineMetrics;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -97,6 +99,11 @@ public final class PostgresLifecycle implements EngineLifecycle {
     new DataCompatibility(instance, context, () -> createDataDirectory(instance, Optional.empty()))
         .run();
     return new StandbyStart(instance, context.processes()).prepareStart(server);
+  }
+
+  @Override
+  public List<ImageRequirement> imageRequirements(Instance instance) {
+    return new PostgresImageRequirements(instance).all();
   }
 
   @Override

@@ -90,7 +90,7 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
         CASE WHEN standby AND NOT EXISTS (SELECT FROM pg_stat_wal_receiver) AND %s THEN 'true' END AS blocked,
         CASE WHEN NOT standby AND standing <> '' THEN format('synchronous_commit=%%s fsync=%%s standbys=%%s',
           current_setting('synchronous_commit'), current_setting('fsync'), current_setting('synchronous_standby_names'))
-        END AS commits, standing
+        END AS commits, standing, split_part(current_setting('server_version'), ' ', 1) AS version
       FROM (SELECT pg_is_in_recovery() AS standby, current_setting('%s', true) AS standing) server
       """
           .formatted(IS_STREAMING, REPLAY_CONFLICT, DATA_MARKER);
@@ -161,7 +161,9 @@ public record StandbyStart(Instance instance, ProcessRunner processes) {
             "commits",
             "commits",
             "standing",
-            "standing")
+            "standing",
+            "version",
+            Health.RUNNING_VERSION)
         .forEach((column, fact) -> facts.put(fact, row.getOrDefault(column, "")));
     facts.values().removeIf(String::isEmpty);
     return facts;

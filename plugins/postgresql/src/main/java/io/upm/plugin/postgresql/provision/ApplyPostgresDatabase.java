@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.provision;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.config.MissingLocale;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /** Creates a database, or updates an existing one to its declaration. Nothing in it is dropped. */
 public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDatabase.Parameters> {
   private static final String WORD = "[A-Za-z0-9_.@=;-]{1,100}";
+
+  /** The SQLSTATE of CREATE DATABASE for a locale that the C library can't load. */
+  private static final String INVALID_LOCALE = "42809";
 
   /** The column with the ICU locale was renamed in PostgreSQL 17. */
   private static final String DATABASE_PROPERTIES =
@@ -152,12 +156,24 @@ public final class ApplyPostgresDatabase implements AgentAction<ApplyPostgresDat
     if (options.owner() != null) {
       server.ensureUnprivilegedRole("options.owner", options.owner());
     }
-    server.change(
-        "CREATE DATABASE %s TEMPLATE template0 ALLOW_CONNECTIONS false"
-                .formatted(Quoted.identifier(name))
-            + clause("ENCODING", options.encoding())
-            + clause("LOCALE_PROVIDER", options.localeProvider())
-            + clause(locale, options.locale()));
+    try {
+      server.change(
+          "CREATE DATABASE %s TEMPLATE template0 ALLOW_CONNECTIONS false"
+                  .formatted(Quoted.identifier(name))
+              + clause("ENCODING", options.encoding())
+              + clause("LOCALE_PROVIDER", options.localeProvider())
+              + clause(locale, options.locale()));
+    } catch (SQLException e) {
+      if (options.locale() != null
+          && provider.equals("libc")
+          && INVALID_LOCALE.equals(e.getSQLState())) {
+        throw DeclaredNames.notAllowed(
+            "options.locale",
+            options.locale(),
+            MissingLocale.alternatives(options.locale(), "localeProvider"));
+      }
+      throw e;
+    }
   }
 
   private static String clause(String option, @Nullable String value) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -31,12 +32,23 @@ record CollationVersions(String libc, String icu) {
   static final String FILE = "upm_sort_rules";
   static final CollationVersions UNKNOWN = new CollationVersions("unknown", "unknown");
 
+  /** Stands for a recent image whose libraries differ from those of any real one. */
+  static final CollationVersions FUTURE = new CollationVersions("future", "future");
+
+  /** A file in the data directory that names the unique indexes which could not be rebuilt. */
+  static final String DUPLICATES_FILE = "upm_duplicate_keys";
+
   private static final Logger LOG = LoggerFactory.getLogger(CollationVersions.class);
   private static final Pattern ICU = Pattern.compile("libicuuc\\.so\\.(\\d+)");
+  private static final Pattern GLIBC = Pattern.compile("glibc 2\\.(\\d{1,3}).*");
+
+  /** Before glibc 2.35, each distribution had its own C.UTF-8. Debian's sorted emoji first. */
+  private static final int FIRST_GLIBC_WITH_C_UTF8 = 35;
 
   /**
-   * Selects the indexes that depend on one of the listed providers. Expressions, jsonb and
-   * composite types compare text with the database's collation (OID 100) without naming it.
+   * Selects the indexes that depend on one of the listed providers, except for libc's locales that
+   * match a pattern. Expressions, jsonb and composite types compare text with the database's
+   * collation (OID 100) without naming it.
    */
   private static final String INDEXES =
       """
@@ -44,7 +56,7 @@ record CollationVersions(String libc, String icu) {
         LATERAL (SELECT CASE c.oid WHEN 100 THEN datlocprovider ELSE collprovider END::text AS provider,
           CASE c.oid WHEN 100 THEN datcollate ELSE collcollate END AS locale) l
         WHERE datname = current_database() AND strpos('%s', provider) > 0
-          AND NOT (provider = 'c' AND locale ~* '^(C|POSIX|C[.].*)$'))
+          AND NOT (provider = 'c' AND locale ~* '^(%s)$'))
       SELECT indexrelid::regclass AS name FROM pg_index JOIN pg_class r ON r.oid = indexrelid, changed
       WHERE relkind = 'i' AND relpersistence <> 't' AND indisvalid AND (indcollation::oid[] && ids
         OR EXISTS (SELECT FROM pg_depend WHERE classid = r.tableoid AND objid = r.oid
@@ -52,6 +64,14 @@ record CollationVersions(String libc, String icu) {
         OR 100 = ANY (ids) AND (indexprs IS NOT NULL OR indpred IS NOT NULL
           OR EXISTS (SELECT FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
             WHERE attrelid = r.oid AND (typtype = 'c' OR typname = 'jsonb'))))\
+      """;
+
+  /** With exit_on_error, no error can be caught. It is on again when a handler runs. */
+  private static final String IGNORE_DUPLICATE_KEYS =
+      """
+      DO $try$BEGIN SET LOCAL exit_on_error = off; %s;
+      EXCEPTION WHEN unique_violation THEN NULL;
+        WHEN OTHERS OR query_canceled OR assert_failure THEN RAISE USING MESSAGE = SQLERRM; END$try$\
       """;
 
   static final String REFRESH =
@@ -108,7 +128,16 @@ record CollationVersions(String libc, String icu) {
    */
   String affectedIndexesQuery(CollationVersions other) {
     return INDEXES.formatted(
-        (libc.equals(other.libc) ? "" : "c") + (icu.equals(other.icu) ? "" : "i"));
+        (libc.equals(other.libc) ? "" : "c") + (icu.equals(other.icu) ? "" : "i"),
+        sortsCUtf8ByCodePoint() && other.sortsCUtf8ByCodePoint() ? "C|POSIX|C[.].*" : "C|POSIX");
+  }
+
+  /** The only other C library in PostgreSQL's images is musl, which always sorts by code point. */
+  private boolean sortsCUtf8ByCodePoint() {
+    Matcher glibc = GLIBC.matcher(libc);
+    return glibc.matches()
+        ? Integer.parseInt(glibc.group(1)) >= FIRST_GLIBC_WITH_C_UTF8
+        : !libc.equals(UNKNOWN.libc);
   }
 
   static List<byte[]> databases(ImageTools tools, ImageTools.Server server) throws IOException {
@@ -124,26 +153,60 @@ record CollationVersions(String libc, String icu) {
    */
   void rebuild(CollationVersions previous, ImageTools tools, ImageTools.Server server)
       throws IOException {
+    var duplicates = new ArrayList<String>();
     for (byte[] database : databases(tools, server)) {
-      String query =
-          "SELECT textsend(name::oid || ' ' || name) FROM (%s) i"
-              .formatted(affectedIndexesQuery(previous));
-      var statements = new ArrayList<>(List.of("SET search_path = pg_catalog, public"));
-      for (byte[] row : tools.querySingleUser(server, database, query)) {
-        String[] index = new String(row, StandardCharsets.UTF_8).split(" ", 2);
-        LOG.warn(
-            "rebuilding index {} of database {}: it was built with {}, but this image has {}",
-            index[1],
-            new String(database, StandardCharsets.UTF_8),
-            previous,
-            this);
-        statements.add(reindex(Long.parseLong(index[0])));
-      }
-      statements.addAll(List.of("SET search_path = pg_catalog", executeEach(REFRESH)));
-      UNKNOWN.writeTo(server.data());
-      tools.runSingleUser(server, database, statements);
+      duplicates.addAll(rebuildDatabase(previous, tools, server, database));
+    }
+    if (!duplicates.isEmpty()) {
+      Directories.write(
+          server.data().resolve(DUPLICATES_FILE), UpgradeChecks.abbreviate(duplicates));
     }
     writeTo(server.data());
+  }
+
+  /**
+   * Returns the unique indexes that have duplicate keys. They were corrupt before, and don't
+   * prevent the start, because the user needs a running server to remove the duplicates.
+   */
+  private List<String> rebuildDatabase(
+      CollationVersions previous, ImageTools tools, ImageTools.Server server, byte[] database)
+      throws IOException {
+    String name = new String(database, StandardCharsets.UTF_8);
+    List<Index> affected = affectedIndexes(previous, tools, server, database);
+    var statements = new ArrayList<>(List.of("SET search_path = pg_catalog, public"));
+    for (Index index : affected) {
+      LOG.warn(
+          "rebuilding index {} of database {}: it was built with {}, but this image has {}",
+          index.name(),
+          name,
+          previous,
+          this);
+      statements.add(IGNORE_DUPLICATE_KEYS.formatted(reindex(index.oid())));
+    }
+    statements.addAll(List.of("SET search_path = pg_catalog", executeEach(REFRESH)));
+    UNKNOWN.writeTo(server.data());
+    tools.runSingleUser(server, database, statements);
+    return affected.isEmpty()
+        ? List.of()
+        : affectedIndexes(previous, tools, server, database).stream()
+            .filter(Set.copyOf(affected)::contains)
+            .map(index -> index.name() + " in " + name)
+            .toList();
+  }
+
+  /** An index gets another file node when it is rebuilt. */
+  private record Index(long oid, long fileNode, String name) {}
+
+  private List<Index> affectedIndexes(
+      CollationVersions previous, ImageTools tools, ImageTools.Server server, byte[] database)
+      throws IOException {
+    String query =
+        "SELECT textsend(concat_ws(' ', name::oid, pg_relation_filenode(name), name)) FROM (%s) i"
+            .formatted(affectedIndexesQuery(previous));
+    return tools.querySingleUser(server, database, query).stream()
+        .map(row -> new String(row, StandardCharsets.UTF_8).split(" ", 3))
+        .map(row -> new Index(Long.parseLong(row[0]), Long.parseLong(row[1]), row[2]))
+        .toList();
   }
 
   /** Returns a statement that rebuilds the index with an OID. */

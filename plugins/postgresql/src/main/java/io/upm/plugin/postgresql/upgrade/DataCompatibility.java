@@ -215,8 +215,9 @@ public final class DataCompatibility {
                     null));
     if (!affected.isEmpty()) {
       throw PluginException.user(
-          ("%s, which affects the indexes %s. Revert spec.version, or run %s for"
-                  + " version %s on the primary to rebuild them")
+          ("%s, which affects the indexes %s. Revert spec.image or spec.version, or run %s for"
+                  + " version %s on the primary. The database is then unavailable until they are"
+                  + " rebuilt")
               .formatted(
                   mismatch,
                   UpgradeChecks.abbreviate(affected),

@@ -40,7 +40,9 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Paramete
 
   /** Parameters of the action. */
   public record Parameters(
-      @JsonPropertyDescription("The future spec.version, such as \"18.6\".") @NotBlank
+      @JsonPropertyDescription(
+              "The future spec.version, such as \"18.6\". If only spec.image changes, give the current version.")
+          @NotBlank
           String version,
       @JsonPropertyDescription(
               "Comma-separated extensions that your image has and the official image lacks.")
@@ -66,14 +68,12 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Paramete
         EngineVersion.tryParse(parameters.version().strip())
             .filter(candidate ->
                 PostgresEngine.DESCRIPTOR.serves(candidate) && candidate.at(0) >= major)
-            .filter(candidate -> !candidate.equals(instance.version()))
             .orElseThrow(() ->
                 PluginException.user(
                     new Problem(
                             "spec.parameters.version",
                             parameters.version(),
-                            "a supported version other than %s, with the same or a later major version"
-                                .formatted(instance.version()))
+                            "a supported version of major version %d or later".formatted(major))
                         .sentence()));
     PostgresLogin login = PostgresLogin.administrator(instance, context.accounts());
     try (PostgresSession session = PostgresSession.open(login, TIMEOUT)) {
@@ -98,14 +98,17 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Paramete
         refuseIfAny(
             FileWork.get("the volume can't be inspected", () -> checkDiskSpace(context, bytes)));
       }
+      var tools = new ImageTools(instance, context.processes());
+      CollationVersions current =
+          FileWork.get("the image can't be examined", () -> CollationVersions.ofImage(tools));
       List<String> indexes =
           UpgradeChecks.queryAllDatabases(
-              login, CollationVersions.UNKNOWN.affectedIndexesQuery(new CollationVersions("", "")));
+              login, current.affectedIndexesQuery(CollationVersions.FUTURE));
       FileWork.run(
           "the current version's programs can't be saved",
           () ->
               new UpgradePreparation(instance).create(info, to.at(0) > major, context.processes()));
-      return result(to, indexes);
+      return result(instance.version(), to, indexes);
     } catch (SQLException e) {
       throw PostgresFailure.queryFailed(e);
     }
@@ -130,7 +133,7 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Paramete
     }
   }
 
-  private static ActionResult result(EngineVersion to, List<String> indexes) {
+  private static ActionResult result(EngineVersion from, EngineVersion to, List<String> indexes) {
     String rebuilt =
         indexes.isEmpty()
             ? ""
@@ -138,7 +141,9 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Paramete
                 + " before the server starts: "
                 + UpgradeChecks.abbreviate(indexes);
     return new ActionResult(
-        "spec.version can now be changed to %s%s".formatted(to, rebuilt),
+        to.equals(from)
+            ? "a change of spec.image can now be rolled out" + rebuilt
+            : "spec.version can now be changed to %s%s".formatted(to, rebuilt),
         Map.of("version", to.toString(), "sortedIndexes", Integer.toString(indexes.size())));
   }
 }

@@ -35,18 +35,29 @@ public final class RebuildIndexes implements AgentAction<RebuildIndexes.Paramete
   /** The action has no parameters. */
   public record Parameters() {}
 
-  /**
-   * Recommends this action on a primary whose indexes were built with unknown collation libraries.
-   */
+  /** Recommends this action on a primary whose indexes may not match the image's libraries. */
   public static Health report(Instance instance, Health health) {
-    Path versionsFile = PostgresLayout.of(instance).data().resolve(CollationVersions.FILE);
-    return health.ready() && health.role().equals("primary") && !Files.exists(versionsFile)
-        ? health.withFact(
+    if (!health.ready() || !health.role().equals("primary")) {
+      return health;
+    }
+    Path data = PostgresLayout.of(instance).data();
+    Path duplicates = data.resolve(CollationVersions.DUPLICATES_FILE);
+    if (Files.exists(duplicates)) {
+      String indexes =
+          FileWork.get("the corrupt indexes can't be listed", () -> Files.readString(duplicates));
+      return health.withFact(
+          FACT,
+          ("the unique indexes %s are corrupt, and can't be rebuilt because their tables have"
+                  + " duplicate keys. Remove the duplicates, and run the action %s on this unit")
+              .formatted(indexes, NAME));
+    }
+    return Files.exists(data.resolve(CollationVersions.FILE))
+        ? health
+        : health.withFact(
             FACT,
             ("the data comes from a server whose collation libraries are unknown, so"
                     + " text indexes may miss rows. Run the action %s on this unit")
-                .formatted(NAME))
-        : health;
+                .formatted(NAME));
   }
 
   @Override
@@ -78,7 +89,11 @@ public final class RebuildIndexes implements AgentAction<RebuildIndexes.Paramete
     }
     FileWork.run(
         "the collation libraries can't be recorded",
-        () -> current.writeTo(PostgresLayout.of(instance).data()));
+        () -> {
+          Path data = PostgresLayout.of(instance).data();
+          current.writeTo(data);
+          Files.deleteIfExists(data.resolve(CollationVersions.DUPLICATES_FILE));
+        });
     return new ActionResult(
         "%d indexes were rebuilt with %s".formatted(rebuilt, current),
         Map.of("indexes", String.valueOf(rebuilt)));

@@ -311,6 +311,23 @@ class PostgresProvisionIT {
   }
 
   @Test
+  void suggestsIcuForALocaleThatTheImageLacks() {
+    assertThatThrownBy(() -> applyGermanDatabase("libc", "de_AT.UTF-8"))
+        .hasMessageStartingWith("spec.options.locale: \"de_AT.UTF-8\" is not allowed")
+        .hasMessageContainingAll("set localeProvider to icu", "de-AT");
+    if (unit.hasIcu()) {
+      applyGermanDatabase("icu", "de-AT");
+      assertThat(unit.value("SELECT datlocprovider FROM pg_database WHERE datname = 'de'"))
+          .isEqualTo("i");
+    }
+  }
+
+  private void applyGermanDatabase(String provider, String locale) {
+    var options = new ApplyPostgresDatabase.Options(null, null, null, null, null, provider, locale);
+    unit.run("apply-database", new ApplyPostgresDatabase.Parameters("de", options));
+  }
+
+  @Test
   void refusesWithOneMessageAndLeavesNothingHalfMade() {
     assertThatThrownBy(() -> database("maps", null, null, "postgis"))
         .hasMessageStartingWith("spec.options.extensions: \"postgis\" is not allowed");

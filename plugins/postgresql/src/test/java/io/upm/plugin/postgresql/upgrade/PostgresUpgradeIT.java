@@ -113,9 +113,8 @@ class PostgresUpgradeIT {
   }
 
   /**
-   * The stand-in image's programs find their files only where they were installed, because
-   * conda-forge's compiler fixed the length of its own prefix in make_relative_path. Debian's
-   * programs are relocatable.
+   * conda-forge's programs find their files only where they were installed, because their compiler
+   * fixed the length of its own prefix in make_relative_path. Debian's programs are relocatable.
    */
   private static void leadToCopy(PostgresUnit former, PostgresUnit later) {
     Path home = requireNonNull(PostgresPrograms.of(former.instance()).folder().getParent());
