@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.testkit.DataSafety;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs a major upgrade of a replicated PostgreSQL set with a declared database and user. */
+/**
+ * Runs a major upgrade and an image change of a replicated PostgreSQL set with a declared database
+ * and user.
+ */
 @Tag("side-by-side")
 @Tag("postgresql")
 @Tag("postgresql-debian")
@@ -15,7 +19,11 @@ class PostgresSeriesIT {
   private static final String SET = "books";
   private static final String FORMER =
       System.getenv().getOrDefault("UPM_POSTGRESQL_DEBIAN", "15.18");
-  private static final String LATER = "17.10";
+  private static final String LATER = "17.12";
+  private static final String OTHER_IMAGE = "upm.local/postgres-renamed:" + LATER;
+  private static final String DATA = "/DATA_MOUNT/data";
+  private static final String NAMES =
+      "CREATE TABLE names (name text PRIMARY KEY, english text COLLATE \"en-x-icu\" UNIQUE)";
   private static final String MANIFESTS =
       """
       apiVersion: v1
@@ -37,6 +45,8 @@ class PostgresSeriesIT {
           - {name: data, mountPath: /DATA_MOUNT, size: 5Gi}
         secret: {name: books, mountPath: /SECRET_MOUNT}
         topology: {mode: rpl_sync}
+        # Debian 13 lacks this zone, so UPM's logins must not send it.
+        env: [{name: TZ, value: US/Eastern}]
       ---
       apiVersion: upm.syntropycloud.io/v1alpha1
       kind: Database
@@ -61,6 +71,7 @@ class PostgresSeriesIT {
       cluster.await("the database", () -> cluster.is("Database", "shop", "Ready"));
       cluster.await("the user", () -> cluster.is("DatabaseUser", "shop-app", "Ready"));
       awaitAnswer(cluster, "books-readwrite", "CREATE TABLE titles AS SELECT 15 AS n", "SELECT 1");
+      awaitAnswer(cluster, "books-readwrite", NAMES, "CREATE TABLE");
       assertThatThrownBy(() -> setVersion(cluster)).hasMessageContaining("prepare-upgrade");
 
       var calls = new Calls(cluster, "postgresql");
@@ -82,7 +93,46 @@ class PostgresSeriesIT {
       DataSafety.verify(
           "the standby has the rows from before and after the upgrade",
           () -> awaitAnswer(cluster, "books-readonly", "SELECT sum(DISTINCT n) FROM titles", "32"));
+      String environment =
+          "/proc/%s/environ"
+              .formatted(
+                  cluster
+                      .execOrFail("books-0", "postgresql", "head", "-n1", DATA + "/postmaster.pid")
+                      .strip());
+      assertThat(cluster.execOrFail("books-0", "postgresql", "cat", environment))
+          .contains("TZ=US/Eastern");
+      changesOnlyTheImage(cluster, calls);
     }
+  }
+
+  /** The new image is the old one under another name, so the data claims another C library. */
+  private static void changesOnlyTheImage(Cluster cluster, Calls calls) {
+    NodeFaults.ofClusterUnderTest().tagImage(imageOf(cluster, "books-0"), OTHER_IMAGE);
+    for (String unit : List.of("books-0", "books-1")) {
+      cluster.execOrFail(
+          unit, "postgresql", "sed", "-i", "1c glibc 2.31", DATA + "/upm_sort_rules");
+    }
+    String fileNode = "SELECT pg_relation_filenode('names_pkey')";
+    String before = ask(cluster, "books-readwrite", fileNode);
+    assertThat(before).containsOnlyDigits();
+
+    cluster.edit("UnitSet", SET, spec -> spec.put("image", OTHER_IMAGE));
+    cluster.await(
+        "the standby advises a preparation",
+        () ->
+            Cluster.conditions(cluster.find("Unit", "books-1").orElseThrow())
+                .contains("run prepare-upgrade for version " + LATER));
+    calls.make("prepare-image", "books-0", "prepare-upgrade", "version: '%s'".formatted(LATER));
+
+    cluster.awaitReady(SET, 2);
+    assertThat(imageOf(cluster, "books-0")).isEqualTo(OTHER_IMAGE);
+    awaitAnswer(cluster, "books-readonly", fileNode + " <> " + before, "t");
+    assertThatThrownBy(() -> cluster.edit("UnitSet", SET, spec -> spec.put("version", "18.6")))
+        .hasMessageContaining("use an image that contains version 18.6");
+  }
+
+  private static String imageOf(Cluster cluster, String pod) {
+    return cluster.pod(pod).orElseThrow().getSpec().getContainers().getFirst().getImage();
   }
 
   private static void setVersion(Cluster cluster) {

@@ -1,7 +1,7 @@
 package io.upm.runtime.engine;
 
 /** Normalizes image names. */
-final class ImageName {
+public final class ImageName {
   private static final String HUB = "docker.io/";
 
   private ImageName() {}
@@ -10,7 +10,7 @@ final class ImageName {
    * Prefixes Docker Hub to a name without a registry. Docker and containerd assume Docker Hub, but
    * CRI-O rejects such a name as ambiguous if it knows several registries.
    */
-  static String fullyQualified(String image) {
+  public static String fullyQualified(String image) {
     int slash = image.indexOf('/');
     if (slash < 0) {
       return image.isEmpty() ? image : HUB + "library/" + image;
@@ -18,5 +18,10 @@ final class ImageName {
     String first = image.substring(0, slash);
     boolean registry = first.contains(".") || first.contains(":") || first.equals("localhost");
     return registry ? image : HUB + image;
+  }
+
+  /** Whether two names are equal, except that one may omit Docker Hub. */
+  public static boolean isSame(String one, String other) {
+    return fullyQualified(one).equals(fullyQualified(other));
   }
 }

@@ -8,6 +8,7 @@ import io.upm.api.SetTopologySpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
 import io.upm.api.UpdateStrategySpec;
+import io.upm.runtime.engine.ImageName;
 import io.upm.runtime.unitset.SetDecision.TopologyStep;
 import io.upm.runtime.validation.AccountUsers;
 import io.upm.runtime.validation.SetSubject;
@@ -92,6 +93,7 @@ public final class DecideUnitSet {
                   valid
                       .plan()
                       .withHosts(view.references().hosts())
+                      .withImageNamesOf(view.units())
                       .withLegacyLabels(legacyLabels)
                       .withDefaults(view.defaults()));
     };
@@ -177,12 +179,18 @@ public final class DecideUnitSet {
         () -> RollingOrder.nextBatch(candidates, strategy, primary(), needed));
   }
 
-  /** Whether the primary's data is prepared for the desired version, which it doesn't run yet. */
+  /**
+   * Whether the primary's data is prepared for the desired version, and its version or image is
+   * about to change.
+   */
   private boolean isPrimaryPreparedForUpgrade(SetPlan plan) {
     String desired = plan.version().toString();
     return view.units().stream()
         .filter(unit -> unit.getMetadata().getName().equals(view.primary()))
-        .filter(unit -> UnitState.isReady(unit) && !UnitObjects.version(unit).equals(desired))
+        .filter(UnitState::isReady)
+        .filter(unit ->
+            !UnitObjects.version(unit).equals(desired)
+                || !ImageName.isSame(UnitObjects.image(unit), plan.image()))
         .anyMatch(unit -> UnitState.preparedFor(unit).equals(Optional.of(desired)));
   }
 

@@ -4,10 +4,12 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.Names;
+import io.upm.api.RunningVersion;
 import io.upm.api.Unit;
 import io.upm.api.UnitStatus.ClaimStatus;
 import io.upm.api.VolumeClaimTemplate;
 import io.upm.runtime.engine.SetRef;
+import io.upm.runtime.validation.SetSubject.ExistingImage;
 import io.upm.runtime.validation.SetSubject.ExistingVolume;
 import io.upm.runtime.validation.SetSubject.Surroundings;
 import io.upm.runtime.validation.Sizes;
@@ -69,7 +71,34 @@ public final class ExistingUnitState {
       }
     }
     return new Surroundings(
-        secrets, volumes, data(units), versions(units), modes(units), preparedFor(units));
+        secrets,
+        volumes,
+        data(units),
+        versions(units),
+        modes(units),
+        preparedFor(units),
+        images(units));
+  }
+
+  /** A unit that fails to start is left out, because its version may be the mistake. */
+  private static List<ExistingImage> images(List<Unit> units) {
+    return units.stream()
+        .filter(unit -> UnitState.isReady(unit) || unit.getSpec().hibernates())
+        .flatMap(unit ->
+            EngineVersion.tryParse(UnitObjects.version(unit))
+                .map(declared -> image(unit, declared))
+                .stream())
+        .toList();
+  }
+
+  /** An engine reports only numbers, so the edition's suffix comes from the declared version. */
+  private static ExistingImage image(Unit unit, EngineVersion declared) {
+    EngineVersion running =
+        RunningVersion.of(unit)
+            .flatMap(EngineVersion::tryParse)
+            .map(reported -> new EngineVersion(reported.numbers(), declared.suffix()))
+            .orElse(declared);
+    return new ExistingImage(UnitObjects.image(unit), declared, running);
   }
 
   /** With a topology, the primary's value counts. Without one, each unit has its own data. */

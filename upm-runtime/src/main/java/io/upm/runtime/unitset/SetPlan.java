@@ -5,9 +5,11 @@ import io.upm.api.Names;
 import io.upm.api.SecretSpec;
 import io.upm.api.ServiceSpec;
 import io.upm.api.SetTopologySpec;
+import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.runtime.engine.Engine;
+import io.upm.runtime.engine.ImageName;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.validation.PlacementRules;
 import io.upm.spi.engine.EngineVersion;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param hosts the hostname labels of nodes, by node name
  * @param legacyLabels what the manifest implies outside its spec
  * @param defaults the values that the spec has in place of omitted fields
+ * @param keepsShortImageName whether {@code spec.image} is used as written, even without a registry
  */
 public record SetPlan(
     UnitSet set,
@@ -38,24 +41,49 @@ public record SetPlan(
     SortedMap<String, Integer> sharedPorts,
     Map<String, String> hosts,
     LegacyLabels legacyLabels,
-    DefaultsStatus defaults) {
+    DefaultsStatus defaults,
+    boolean keepsShortImageName) {
 
   /** Creates a plan in which each node's hostname label equals its name. */
   public SetPlan(
       UnitSet set, Engine engine, EngineVersion version, SortedMap<String, Integer> sharedPorts) {
-    this(set, engine, version, sharedPorts, Map.of(), LegacyLabels.NONE, DefaultsStatus.NONE);
+    this(
+        set,
+        engine,
+        version,
+        sharedPorts,
+        Map.of(),
+        LegacyLabels.NONE,
+        DefaultsStatus.NONE,
+        /* keepsShortImageName= */ false);
   }
 
   SetPlan withHosts(Map<String, String> labels) {
-    return new SetPlan(set, engine, version, sharedPorts, labels, legacyLabels, defaults);
+    return new SetPlan(
+        set, engine, version, sharedPorts, labels, legacyLabels, defaults, keepsShortImageName);
   }
 
   SetPlan withLegacyLabels(LegacyLabels others) {
-    return new SetPlan(set, engine, version, sharedPorts, hosts, others, defaults);
+    return new SetPlan(
+        set, engine, version, sharedPorts, hosts, others, defaults, keepsShortImageName);
   }
 
   SetPlan withDefaults(DefaultsStatus others) {
-    return new SetPlan(set, engine, version, sharedPorts, hosts, legacyLabels, others);
+    return new SetPlan(
+        set, engine, version, sharedPorts, hosts, legacyLabels, others, keepsShortImageName);
+  }
+
+  /**
+   * A set whose units have an image name without a registry keeps using such names, because its
+   * nodes may resolve them to another registry than Docker Hub.
+   */
+  SetPlan withImageNamesOf(List<Unit> units) {
+    boolean hasShortName =
+        units.stream()
+            .map(UnitObjects::image)
+            .anyMatch(image -> !image.equals(ImageName.fullyQualified(image)));
+    return new SetPlan(
+        set, engine, version, sharedPorts, hosts, legacyLabels, defaults, hasShortName);
   }
 
   /** Returns the Secret with the passwords, or null if there is none. */
@@ -86,7 +114,9 @@ public record SetPlan(
 
   /** Returns the image for the version. */
   String image() {
-    return ownImage().orElseGet(() -> engine.image(imageVersion()));
+    return ownImage()
+        .map(image -> keepsShortImageName ? image : ImageName.fullyQualified(image))
+        .orElseGet(() -> engine.image(imageVersion()));
   }
 
   /** Returns the same image under the name that release 0.1.0 used. */

@@ -1,6 +1,7 @@
 package io.upm.runtime.unitset;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpecBuilder;
@@ -110,6 +111,16 @@ public final class UnitObjects {
   /** Returns the engine version of a Unit's template. */
   static String version(Unit unit) {
     return annotation(unit, Names.ANNOTATION_ENGINE_VERSION);
+  }
+
+  /** Returns the engine's image in a Unit's template. */
+  static String image(Unit unit) {
+    String engine = annotation(unit, Names.ANNOTATION_ENGINE);
+    return unit.getSpec().template().spec().getContainers().stream()
+        .filter(container -> engine.equals(container.getName()))
+        .findFirst()
+        .map(Container::getImage)
+        .orElse("");
   }
 
   private static String annotation(Unit unit, String key) {

@@ -182,6 +182,7 @@ public final class EngineRules {
         .supportedVersion()
         .flatMap(served -> checkUpgradePath(subject, served))
         .ifPresent(problems::add);
+    FixedImageRule.check(subject).ifPresent(problems::add);
   }
 
   /**
@@ -192,7 +193,8 @@ public final class EngineRules {
   private static Optional<Problem> checkUpgradePath(
       SetSubject subject, SetSubject.SupportedVersion served) {
     EngineVersion desired = served.version();
-    if (subject.surroundings().preparedFor().equals(desired.toString())) {
+    if (subject.surroundings().preparedFor().equals(desired.toString())
+        || subject.surroundings().alreadyRuns(desired)) {
       return Optional.empty();
     }
     Set<EngineVersion> running =

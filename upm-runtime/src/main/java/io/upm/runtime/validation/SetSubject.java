@@ -36,6 +36,7 @@ public record SetSubject(
    * @param versions the engine versions that those units run
    * @param modes one entry for each unit that got a mode from {@code spec.topology}
    * @param preparedFor the version that its data was prepared for; empty for none
+   * @param images the images of its ready or hibernated units
    */
   public record Surroundings(
       Optional<Map<String, Set<String>>> secrets,
@@ -43,7 +44,8 @@ public record SetSubject(
       List<UnitData> data,
       Set<EngineVersion> versions,
       List<String> modes,
-      String preparedFor) {
+      String preparedFor,
+      List<ExistingImage> images) {
     public static final Surroundings UNKNOWN = new Surroundings(Optional.empty(), Map.of());
 
     public Surroundings {
@@ -51,12 +53,19 @@ public record SetSubject(
       data = List.copyOf(data);
       versions = Set.copyOf(versions);
       modes = List.copyOf(modes);
+      images = List.copyOf(images);
+    }
+
+    /** Whether every unit already runs a version, whichever one its template declares. */
+    boolean alreadyRuns(EngineVersion version) {
+      return !images.isEmpty()
+          && images.stream().map(ExistingImage::running).allMatch(version::equals);
     }
 
     /** Creates the context of a set that has no running unit. */
     public Surroundings(
         Optional<Map<String, Set<String>>> secrets, Map<String, ExistingVolume> volumes) {
-      this(secrets, volumes, List.of(), Set.of(), List.of(), "");
+      this(secrets, volumes, List.of(), Set.of(), List.of(), "", List.of());
     }
   }
 
@@ -67,6 +76,14 @@ public record SetSubject(
    * @param storageClass the requested class; empty for the default
    */
   public record ExistingVolume(String size, String storageClass) {}
+
+  /**
+   * The image of an existing unit.
+   *
+   * @param declared the version in the unit's template
+   * @param running the version that its engine reports, or else the declared one
+   */
+  public record ExistingImage(String name, EngineVersion declared, EngineVersion running) {}
 
   /** Returns the spec's version if it can be parsed. */
   public Optional<EngineVersion> version() {

@@ -71,7 +71,8 @@ class WebhookTest {
                     List.of(new UnitData(Map.of(), Map.of())),
                     Set.of(EngineVersion.parse("1.1")),
                     List.of("pair", "pair"),
-                    ""));
+                    "",
+                    List.of()));
     var bound = new WebhookServer(0, certificate.context(), review);
     bound.reviewEvictions((space, pod) -> eviction.apply(space, pod));
     return bound;

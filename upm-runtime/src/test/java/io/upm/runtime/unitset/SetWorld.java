@@ -60,6 +60,9 @@ final class SetWorld {
   /** The version that each unit has been prepared for, by unit name. */
   final Map<String, String> prepared = new TreeMap<>();
 
+  /** The version that the engines report, if any. */
+  Optional<String> runningVersion = Optional.empty();
+
   Instant now = NOW;
   Map<String, Set<String>> secrets = Map.of("db-secret", Set.of("boss", "replication"));
   Set<String> encrypted = Set.of();
@@ -262,7 +265,13 @@ final class SetWorld {
                 condition(ConditionTypes.ENGINE_RUNNING, ready, since),
                 condition(ConditionTypes.UPDATED, !olderPod, since),
                 config(name, buffer(unit).equals(startedWith.get(name))),
+                condition(ConditionTypes.RUNNING_VERSION, true, since)
+                    .edit()
+                    .withMessage(runningVersion.orElse(""))
+                    .build(),
                 condition(ConditionTypes.VOLUMES_KEPT, false, since))
+            .filter(one ->
+                runningVersion.isPresent() || !one.getType().equals(ConditionTypes.RUNNING_VERSION))
             .filter(
                 one -> losing.contains(name) || !one.getType().equals(ConditionTypes.VOLUMES_KEPT))
             .toList());
