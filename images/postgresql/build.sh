@@ -2,7 +2,7 @@
 # Stand-ins for the official postgres image, with its user, paths, file modes, locale and environment.
 #
 # 17 has the official image's base and packaging, which are Debian 13's, and also pgvector. A Debian release has only one major version, so
-# the others are conda-forge's programs on Debian 12.
+# the others are conda-forge's programs on the same base. A major upgrade runs the old programs in the new image, whose glibc can't be older.
 
 POSTGRESQL_DEBIAN_SUITE=trixie
 declare -A POSTGRESQL_CONDA_VERSIONS=([15]=15.18 [16]=16.14 [18]=18.6)
@@ -23,7 +23,7 @@ make_debian_postgresql() {
   local work=$1 root=$1/root major=$2 version
   mkdir -p "$work/context" "$work/programs/usr/lib" "$root/etc/postgresql-common/createcluster.d"
   echo 'create_main_cluster = false' >"$root/etc/postgresql-common/createcluster.d/none.conf"
-  install_postgresql_system "$root" "$POSTGRESQL_DEBIAN_SUITE" "postgresql-$major" "postgresql-$major-pgvector"
+  install_postgresql_system "$root" "postgresql-$major" "postgresql-$major-pgvector"
   mv "$root/usr/share/postgresql/$major/postgresql.conf.sample" "$root/usr/share/postgresql/"
   ln -s ../postgresql.conf.sample "$root/usr/share/postgresql/$major/"
   version=$(chroot "$root" dpkg-query --show --showformat '${Version}' "postgresql-$major")
@@ -46,18 +46,18 @@ make_conda_postgresql() {
 }
 
 make_conda_postgresql_system() {
-  install_postgresql_system "$1/root" "$BOOKWORM"
+  install_postgresql_system "$1/root"
   pack "$1/root" "$1/out"
 }
 
-# install_postgresql_system ROOT SUITE [PACKAGE…]
+# install_postgresql_system ROOT [PACKAGE…]
 install_postgresql_system() {
-  local root=$1 suite=$2 archive
+  local root=$1 suite=$POSTGRESQL_DEBIAN_SUITE archive
   archive=$(root_fs "$suite")
   unpack "$archive" "$root"
   echo postgres:x:999: >>"$root/etc/group"
   echo postgres:x:999:999::/var/lib/postgresql:/bin/bash >>"$root/etc/passwd"
-  install_packages "$root" "$suite" libnss-wrapper locales less xz-utils zstd "${@:3}"
+  install_packages "$root" "$suite" libnss-wrapper locales less xz-utils zstd "${@:2}"
   in_root "$root" localedef -i en_US -f UTF-8 en_US.UTF-8
   rm -rf "$root/usr/share/i18n"
   install -d -m 3777 -o 999 -g 999 "$root/run/postgresql"
