@@ -41,9 +41,11 @@ final class FixedImageRule {
                     .formatted(desired.version(), inImage.getFirst())));
   }
 
+  /** Only the numbers count, because a unit may be older than its plugin's editions. */
   private static boolean includesSeries(List<EngineVersion> versions, SupportedVersion desired) {
     EngineDescriptor engine = desired.engine().descriptor();
     return versions.stream()
+        .map(version -> new EngineVersion(version.numbers(), desired.version().suffix()))
         .map(engine::seriesOf)
         .anyMatch(engine.seriesOf(desired.version())::equals);
   }
