@@ -1,20 +1,18 @@
 # shellcheck shell=bash
 # Stand-ins for the official images of Elasticsearch and OpenSearch: the makers' minimal distributions from Maven Central, with their own
-# start scripts, tools and security. The same user and folders as in the official images, and nothing of UPM.
+# start scripts, tools and security. User, folders, file modes and environment are those of the official images.
 
 declare -A SEARCH_VERSIONS=([elasticsearch-7]=7.17.29 [elasticsearch-8]=8.19.21 [elasticsearch-9]=9.5.3 [opensearch-2]=2.19.4 [opensearch-3]=3.4.0)
 # No release has both the security plugin and this one on Maven Central, so it is the preceding release's.
 OPENSEARCH_S3=org.opensearch.plugin:repository-s3:3.3.2
 
 # build_search NAME
-build_search() {
-  publish "$1" "$(fingerprint "$IMAGES/elasticsearch" "$IMAGES"/lib/{rootfs,image,maven}.sh)" make_search "${1%-*}" "${SEARCH_VERSIONS[$1]}"
-}
+build_search() { publish_jars "$1" elasticsearch make_search "${1%-*}" "${SEARCH_VERSIONS[$1]}"; }
 
 # make_search WORK PRODUCT VERSION
 make_search() {
-  local work=$1 product=$2 version=$3 home=$1/context/app/usr/share/$2 system
-  mkdir -p "${home%/*}"
+  local work=$1 product=$2 version=$3 home=$1/app/usr/share/$2 system
+  mkdir -p "$work/context" "${home%/*}"
   unzip_artifact "$work" "org.$product.distribution.integ-test-zip:$product:$version" "$work"
   mv "$work/$product-$version" "$home"
   rm -rf "$home"/bin/*.{bat,exe} "$home"/lib/platform/{darwin,windows}-* "$home"/modules/transport-grpc
@@ -24,7 +22,7 @@ make_search() {
   "complete_$product" "$work" "$home" "$version"
   if [[ $version == [27].* ]]; then
     # These need the security manager, which Java 24 removed.
-    system=$(java_system)
+    system=$(java_system "$BOOKWORM" 17)
     ln -s /usr/lib/jvm/java-17-openjdk-amd64 "$home/jdk"
   else
     system=$(root_fs "$BOOKWORM")
@@ -32,13 +30,35 @@ make_search() {
     mkdir "$home/jdk"
     tar -C "$(jdk)" --dereference --exclude={src.zip,ct.sym,'classes_*.jsa'} -cf - bin conf lib release | tar -C "$home/jdk" -xf -
   fi
+  mkdir -p "$home"/{data,logs}
   chmod -R a+rX "$home"
   # The official images have curl too, which "upm connect" runs.
   unpack "$system" "$work/root"
   install_packages "$work/root" "$BOOKWORM" curl
+  if [[ $version == 9.* ]]; then rm "$work/root/usr/bin/tar"; fi
   pack "$work/root" "$work/context/root.tar"
   rm -rf --one-file-system "$work/root"
-  image "$work" "$IMAGES/elasticsearch/Containerfile" "upm.local/$product:$version"
+  add_engine_user "$work" "$product" "/usr/share/$product"
+  "package_$product" "$work" "$home" "$version"
+}
+
+# package_elasticsearch WORK HOME VERSION
+package_elasticsearch() {
+  local home=$2 user=1000:0
+  if [[ $3 == 7.* ]]; then user=0; fi
+  # With this type, the server also takes settings from environment variables.
+  sed -i 's/^ES_DISTRIBUTION_TYPE=.*/ES_DISTRIBUTION_TYPE=docker/' "$home/bin/elasticsearch-env"
+  chown -R 0:0 "$home"
+  chmod -R a=rX "$home"
+  find "$home/config" -type f -exec chmod 0664 {} +
+  install -d -o 1000 -g 0 -m 0775 "$home"/{bin,config,config/jvm.options.d,data,logs,plugins}
+  engine_image "$1" "$IMAGES/elasticsearch/Containerfile.elasticsearch" "upm.local/elasticsearch:$3" --build-arg "RUN_AS=$user"
+}
+
+# package_opensearch WORK HOME VERSION
+package_opensearch() {
+  chown -R 1000:1000 "$2"
+  engine_image "$1" "$IMAGES/elasticsearch/Containerfile.opensearch" "upm.local/opensearch:$3"
 }
 
 # lower_file_limit_check WORK JAR PRODUCT: a server on a network refuses to start with a limit below 65535 open files, which many build
@@ -75,6 +95,7 @@ complete_opensearch() {
   # The minimal distribution lacks this module. Without workload management, the security plugin needs only one of its libraries.
   sed -i 's/rule-framework$/&;optional=true/' "$2/plugins/opensearch-security/plugin-descriptor.properties"
   copy_jars "$1" "$2/plugins/opensearch-security" org.apache.commons:commons-collections4:4.4
+  # The official images lack this plugin, as the stand-in of version 2 does. The tests of snapshots need one image that has it.
   copy_jars "$1" "$plugin" "$OPENSEARCH_S3"
   # The server refuses a plugin with a library that it has itself.
   for jar in "$2"/lib/*.jar; do
@@ -82,8 +103,8 @@ complete_opensearch() {
     rm -f "$plugin/${name%-[0-9]*}"-[0-9].*[0-9].jar
   done
   # Its native client needs a trust store, even for plain HTTP.
-  mkdir -p "$1/context/app/etc/ssl/certs"
-  cat /usr/share/ca-certificates/mozilla/*.crt >"$1/context/app/etc/ssl/certs/ca-certificates.crt"
+  mkdir -p "$1/app/etc/ssl/certs"
+  cat /usr/share/ca-certificates/mozilla/*.crt >"$1/app/etc/ssl/certs/ca-certificates.crt"
   describe_plugin "$plugin" "opensearch.version=$3" org.opensearch.repositories.s3.S3RepositoryPlugin
   echo 'grant { permission java.net.SocketPermission "*", "connect,resolve"; };' >"$plugin/plugin-security.policy"
 }

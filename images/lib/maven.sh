@@ -1,21 +1,23 @@
 # shellcheck shell=bash
-# Images of engines that are jars from Maven Central on Debian's Java 17.
+# Images of engines that are jars from Maven Central. Each has two layers: a Debian system in WORK/context/root.tar, and the engine's
+# files, which are collected in WORK/app.
 
-# publish_jars NAME FOLDER REFERENCE LIBRARIES GROUP:ARTIFACT:VERSION…: FOLDER has the Containerfile; LIBRARIES is a path in the image.
+# publish_jars NAME FOLDER FUNCTION ARG…: FOLDER has the image's sources.
 publish_jars() {
-  local name=$1 folder=$IMAGES/$2
-  shift 2
-  publish "$name" "$(fingerprint "$folder"/{build.sh,Containerfile} "$IMAGES"/lib/{rootfs,image,maven}.sh)" make_jars "$folder" "$@"
+  publish "$1" "$(fingerprint "$IMAGES/$2" "$IMAGES"/lib/{rootfs,image,maven}.sh)" "${@:3}"
 }
 
-make_jars() {
-  local work=$1 folder=$2 reference=$3 libraries=$4 system
-  shift 4
-  system=$(java_system)
-  mkdir "$work/context"
-  ln "$system" "$work/context/root.tar"
-  copy_jars "$work" "$work/context/app$libraries" "$@"
-  image "$work" "$folder/Containerfile" "$reference"
+# add_engine_user WORK NAME HOME: adds the user and the group with the id 1000.
+add_engine_user() {
+  tar -C "$1/app" -xf "$1/context/root.tar" ./etc/passwd ./etc/group
+  echo "$2:x:1000:1000::$3:/bin/bash" >>"$1/app/etc/passwd"
+  echo "$2:x:1000:" >>"$1/app/etc/group"
+}
+
+# engine_image WORK CONTAINERFILE REF [OPTION…]: packs the engine's files first, because COPY would give them all to root.
+engine_image() {
+  pack "$1/app" "$1/context/app.tar"
+  image "$@"
 }
 
 # copy_jars WORK FOLDER GROUP:ARTIFACT:VERSION…: with their dependencies.
@@ -26,23 +28,26 @@ copy_jars() {
     "-DoutputDirectory=$2" >&2
 }
 
-# Prints the archive of a Debian system with Java 17.
+# java_system SUITE RELEASE [PACKAGE…]: prints the archive of a Debian system whose Java is only found where Temurin's images have it.
 java_system() {
   local system
-  system=$UPM_CACHE/rootfs/java-$(fingerprint "$IMAGES"/lib/{rootfs,maven}.sh).tar
-  once "$system" make_java_system
+  system=$UPM_CACHE/rootfs/java-$(fingerprint "$IMAGES"/lib/{rootfs,maven}.sh "=$*").tar
+  once "$system" make_java_system "$@"
   echo "$system"
 }
 
 make_java_system() {
-  local work=$1 root=$1/root archive
-  archive=$(root_fs "$BOOKWORM")
+  local work=$1 suite=$2 release=$3 root=$1/root archive
+  archive=$(root_fs "$suite")
   unpack "$archive" "$root"
-  chroot "$root" groupadd --gid 1000 engine
-  chroot "$root" useradd --uid 1000 --gid 1000 --no-create-home engine
   # The package links its manual pages there.
   mkdir -p "$root/usr/share/man/man1"
-  install_packages "$root" "$BOOKWORM" openjdk-17-jre-headless
+  install_packages "$root" "$suite" "openjdk-$release-jre-headless" "${@:4}"
+  mkdir "$root/opt/java"
+  ln -s "/usr/lib/jvm/java-$release-openjdk-amd64" "$root/opt/java/openjdk"
+  rm "$root"/usr/bin/{java,keytool}
+  # Temurin's images select this locale. Java takes only the name and the encoding from it.
+  ln -s C.utf8 "$root/usr/lib/locale/en_US.utf8"
   pack "$root" "$work/out"
 }
 
