@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -121,6 +122,23 @@ record ElasticsearchSet(Cluster cluster, String name) {
   void editParameters(Consumer<Map<String, Object>> change) {
     cluster.edit(
         "UnitSet", name, spec -> change.accept((Map<String, Object>) spec.get("parameters")));
+  }
+
+  /**
+   * Creates the data streams that the full distribution creates by itself, and the stand-ins don't.
+   * OpenSearch can't hide a stream, and refuses a name that starts with a dot.
+   */
+  void createInternalDataStreams(String version) {
+    List<String> streams =
+        isOpenSearch(version)
+            ? List.of("ilm-history-7")
+            : List.of("ilm-history-7", ".logs-elasticsearch.deprecation-default");
+    for (String stream : streams) {
+      send(
+          "PUT /_index_template/%s {'index_patterns': ['%s'], 'priority': 1000, 'data_stream': {%s}, 'template': {'settings': {'auto_expand_replicas': '0-1'}}}"
+              .formatted(stream, stream, isOpenSearch(version) ? "" : "'hidden': true"));
+      send("POST /%s/_doc {'@timestamp': 1}".formatted(stream));
+    }
   }
 
   String settings() {

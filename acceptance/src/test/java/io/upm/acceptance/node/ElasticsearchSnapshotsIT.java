@@ -40,6 +40,7 @@ class ElasticsearchSnapshotsIT {
       data.awaitSettled(1);
       set.send("PUT /_index_template/events {'index_patterns': ['events*'], 'data_stream': {}}");
       set.send("POST /events/_doc {'@timestamp': 1}");
+      set.createInternalDataStreams(VERSION);
       // No node of a restored cluster matches this filter.
       set.send(
           "PUT /_cluster/settings {'persistent': {'cluster.routing.allocation.include._name': 'search-*,data-*'}}");
@@ -55,8 +56,9 @@ class ElasticsearchSnapshotsIT {
       assertThat(backup("good", "trial", "passed"))
           .as("%s", backup("good", "trial"))
           .isEqualTo(true);
+      // Each of the two data streams has one document.
       assertThat(backup("good", "trial", "checked", "documents"))
-          .isEqualTo(String.valueOf(acknowledged.size() + 1));
+          .isEqualTo(String.valueOf(acknowledged.size() + 2));
       retentionDeletesOnlyTheOlderSnapshot(set);
       restoresIntoTheSameCluster(set, acknowledged);
       cluster.delete("UnitSet", "data");
@@ -105,6 +107,8 @@ class ElasticsearchSnapshotsIT {
     assertThat(restoreIndices("indices: '.a*', renameReplacement: 'copy$1', includeAliases: false"))
         .contains("Succeeded");
     set.send("GET /copy.app");
+    set.send("DELETE /ledger");
+    assertThat(restoreIndices("indices: 'led*'")).contains("Succeeded");
     set.send("DELETE /ledger");
     set.send("DELETE /_data_stream/events");
     assertThat(restoreIndices("")).contains("Succeeded");

@@ -2,10 +2,14 @@ package io.upm.plugin.elasticsearch.backup;
 
 import io.upm.plugin.elasticsearch.client.RestApi;
 import io.upm.plugin.elasticsearch.config.JsonValue;
-import java.util.HashSet;
+import io.upm.spi.PluginException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,28 +33,69 @@ final class InternalIndices {
     if (!request.getOrDefault("indices", "").matches("-.*|.*\\*.*")) {
       return request;
     }
-    JsonValue resolved =
+    JsonValue live =
         api.get(
-            "/_resolve/index/*?expand_wildcards=open,hidden&filter_path=indices.name,data_streams.name");
-    Set<String> existing =
-        Stream.of("indices", "data_streams")
-            .flatMap(kind -> resolved.items(kind).stream())
-            .map(item -> item.text("name"))
-            .collect(Collectors.toCollection(HashSet::new));
-    JsonValue snapshot = api.get(snapshotPath).items("snapshots").getFirst();
+            "/_resolve/index/*?expand_wildcards=open,hidden&filter_path=indices.name,data_streams.name,data_streams.backing_indices");
+    var changed = new TreeMap<>(request);
+    exclusions(request, live, api.get(snapshotPath).items("snapshots").getFirst())
+        .forEach(name -> changed.merge("indices", ",-" + name, String::concat));
+    return changed;
+  }
+
+  /** Returns the names and patterns to exclude, given the cluster's open indices and streams. */
+  static Set<String> exclusions(Map<String, String> request, JsonValue live, JsonValue snapshot) {
+    Predicate<String> conflicts =
+        name -> isInternal(name) && RestoreSelection.targetName(request, name).equals(name);
+    Set<String> open =
+        live.items("indices").stream().map(index -> index.text("name")).collect(Collectors.toSet());
+    var excluded = new TreeSet<String>();
+    snapshot.texts("indices").stream()
+        .filter(name ->
+            (open.contains(name) && conflicts.test(name)) || name.equals(".opendistro_security"))
+        .forEach(excluded::add);
+    for (JsonValue stream : live.items("data_streams")) {
+      String name = stream.text("name");
+      if (conflicts.test(name) && snapshot.texts("data_streams").contains(name)) {
+        excluded.add(patternForOnly(name, snapshot));
+        // The stream's own indices were handled above: a closed one must be restored again.
+        backingIndices(name, snapshot)
+            .filter(index -> !stream.texts("backing_indices").contains(index))
+            .forEach(excluded::add);
+      }
+    }
     // Elasticsearch restores system indices as feature states, and refuses their names.
     snapshot
         .items("feature_states")
-        .forEach(feature -> feature.texts("indices").forEach(existing::remove));
-    if (request.containsKey("rename_pattern")) {
-      existing.removeIf(name -> !RestoreSelection.targetName(request, name).equals(name));
+        .forEach(feature -> feature.texts("indices").forEach(excluded::remove));
+    return excluded;
+  }
+
+  private static Stream<String> backingIndices(String stream, JsonValue snapshot) {
+    var names =
+        Pattern.compile(
+            "\\.[df]s-" + Pattern.quote(stream) + "(-\\d{4}\\.\\d\\d\\.\\d\\d)?-\\d{6,}");
+    return snapshot.texts("indices").stream().filter(names.asMatchPredicate());
+  }
+
+  /**
+   * Returns a wildcard pattern that matches a data stream and nothing else in the snapshot. The
+   * server looks up an exclusion without a wildcard among the indices, and fails if there is none.
+   */
+  private static String patternForOnly(String stream, JsonValue snapshot) {
+    List<String> longerNames =
+        Stream.concat(snapshot.texts("indices").stream(), snapshot.texts("data_streams").stream())
+            .filter(name -> name.length() > stream.length())
+            .toList();
+    for (int split = stream.length(); split >= 0; split--) {
+      String prefix = stream.substring(0, split);
+      String suffix = stream.substring(split);
+      if (longerNames.stream()
+          .noneMatch(name -> name.startsWith(prefix) && name.endsWith(suffix))) {
+        return prefix + "*" + suffix;
+      }
     }
-    var changed = new TreeMap<>(request);
-    Stream.of("indices", "data_streams")
-        .flatMap(kind -> snapshot.texts(kind).stream())
-        .filter(name ->
-            isInternal(name) && (existing.contains(name) || name.equals(".opendistro_security")))
-        .forEach(name -> changed.merge("indices", ",-" + name, String::concat));
-    return changed;
+    throw PluginException.user(
+        "The data stream %s exists and can't be left out. List the indices to restore without wildcards."
+            .formatted(stream));
   }
 }

@@ -20,6 +20,9 @@ public record NodeAudit(RestApi api) {
   /** The parent circuit breaker rejects requests at 95 percent. */
   private static final int HEAP_PRESSURE_PERCENT = 85;
 
+  /** Leaves out system indices, because the server logs a deprecation for any access to them. */
+  private static final String USER_INDICES = "*,-.*,.ds-*,-.ds-.*";
+
   private static final String FLOOD_STAGE_BLOCK = "12";
 
   /** The settings that cause the cluster-wide blocks, keyed by block id. */
@@ -82,7 +85,6 @@ public record NodeAudit(RestApi api) {
     if (health.number("number_of_data_nodes") > 1) {
       Set<String> unreplicated = indicesWith("index.number_of_replicas", "0");
       unreplicated.removeAll(indicesWith("index.store.type", "snapshot"));
-      unreplicated.removeIf(index -> index.startsWith(".") && !index.startsWith(".ds-"));
       describeIndices(unreplicated)
           .ifPresent(indices ->
               advice.put(
@@ -148,7 +150,9 @@ public record NodeAudit(RestApi api) {
 
   private Set<String> indicesWith(String setting, String value) {
     return api
-        .get("/*/_settings/%s?flat_settings=true&expand_wildcards=open,hidden".formatted(setting))
+        .get(
+            "/%s/_settings/%s?flat_settings=true&expand_wildcards=open,hidden"
+                .formatted(USER_INDICES, setting))
         .fields()
         .entrySet()
         .stream()
