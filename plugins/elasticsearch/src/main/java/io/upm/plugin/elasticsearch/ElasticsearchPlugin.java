@@ -32,6 +32,7 @@ import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,6 +80,11 @@ public final class ElasticsearchPlugin implements EnginePlugin {
   }
 
   @Override
+  public Optional<LocalDate> endOfLife(EngineVersion version) {
+    return ElasticReleases.endOfLife(version);
+  }
+
+  @Override
   public Optional<String> versionObstacle(EngineVersion from, EngineVersion to) {
     return UpgradePaths.obstacle(from, to);
   }
@@ -92,7 +98,7 @@ public final class ElasticsearchPlugin implements EnginePlugin {
   public Optional<SetDefaults> unitSetDefaults() {
     return Optional.of(
         new SetDefaults(
-            "9.5.3",
+            ElasticReleases.DEFAULT_VERSION,
             NodeMode.CLUSTER.text(),
             NodeMode.CLUSTER.text(),
             new Limits(2L << 30, 100),

@@ -7,9 +7,11 @@ import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.engine.SetGroup;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
+import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 
@@ -33,6 +35,22 @@ public final class KibanaPlugin implements EnginePlugin {
             ElasticsearchEngine.configuredCluster(settings),
             SetGroup.Role.CLIENT,
             Integer.MAX_VALUE));
+  }
+
+  @Override
+  public Optional<LocalDate> endOfLife(EngineVersion version) {
+    return ElasticReleases.endOfLife(version);
+  }
+
+  @Override
+  public Optional<SetDefaults> unitSetDefaults() {
+    return Optional.of(
+        new SetDefaults(
+            ElasticReleases.DEFAULT_VERSION,
+            /* singleUnitMode= */ "",
+            /* replicatedMode= */ "",
+            KibanaConfig.RECOMMENDED,
+            /* tls= */ false));
   }
 
   @Override

@@ -75,11 +75,9 @@ public record NodeFiles(Instance instance) {
 
   /** Describes a run of the server's start script, or of the tool with that suffix. */
   public ProcessSpec command(String suffix, Path configuration, List<String> arguments) {
-    String script =
-        distribution().home().resolve("bin").resolve(distribution().program() + suffix).toString();
     String prefix = distribution().variablePrefix();
     return new ProcessSpec(
-        Stream.concat(Stream.of(script), arguments.stream()).toList(),
+        Stream.concat(Stream.of(script(suffix)), arguments.stream()).toList(),
         Map.of(
             prefix + "_PATH_CONF",
             configuration.toString(),
@@ -89,5 +87,10 @@ public record NodeFiles(Instance instance) {
             "CLI_JAVA_OPTS",
             "-XX:TieredStopAtLevel=1 " + instance.settings().getOrDefault("CLI_JAVA_OPTS", "")),
         instance.layout().run());
+  }
+
+  /** Returns the path of the start script, or with a suffix such as {@code -node}, of a tool. */
+  public String script(String suffix) {
+    return distribution().home().resolve("bin/" + distribution().program() + suffix).toString();
   }
 }

@@ -1,6 +1,7 @@
 package io.upm.plugin.elasticsearch.engine;
 
 import io.upm.plugin.elasticsearch.account.AdminPassword;
+import io.upm.plugin.elasticsearch.action.RecoverNode;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
 import io.upm.plugin.elasticsearch.config.VolumeState;
 import io.upm.plugin.elasticsearch.live.DynamicSettings;
@@ -8,12 +9,14 @@ import io.upm.plugin.elasticsearch.metric.ElasticsearchMetrics;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.instance.StopRequest;
 import io.upm.spi.metric.EngineMetrics;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +63,21 @@ public final class ElasticsearchLifecycle implements EngineLifecycle {
     new ElasticsearchStart(files).writeConfiguration();
     maintenance.prepareStart(files);
     return files.command("", files.config(""), List.of());
+  }
+
+  @Override
+  public List<ImageRequirement> imageRequirements(Instance instance) {
+    var files = new NodeFiles(instance);
+    Path home = files.distribution().home();
+    return List.of(
+        ImageRequirement.program(files.script("")),
+        ImageRequirement.program(files.script("-node")).forActions(RecoverNode.NAME),
+        ImageRequirement.file(
+                home.resolve("plugins/repository-s3"), home.resolve("modules/repository-s3"))
+            .forActions("snapshot", "restore", "restore-indices")
+            .withAdvice(
+                "Build an image with \"RUN %s install --batch repository-s3\", and set spec.image to it."
+                    .formatted(files.script("-plugin"))));
   }
 
   @Override

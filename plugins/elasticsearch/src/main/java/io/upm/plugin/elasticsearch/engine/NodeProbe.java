@@ -7,6 +7,7 @@ import io.upm.plugin.elasticsearch.client.OperatorIdentity;
 import io.upm.plugin.elasticsearch.client.RestApi;
 import io.upm.plugin.elasticsearch.config.ElasticsearchConfig;
 import io.upm.plugin.elasticsearch.config.FlatFile;
+import io.upm.plugin.elasticsearch.config.JsonValue;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
 import io.upm.plugin.elasticsearch.config.ServerSettings;
 import io.upm.plugin.elasticsearch.config.VolumeState;
@@ -33,10 +34,11 @@ public final class NodeProbe implements AutoCloseable {
   /** The fact with the name of the UnitSet that bootstraps this node's cluster. */
   public static final String CLUSTER_NAME = "clusterName";
 
-  /** The fact with the server's version. */
+  /** The fact with the version in the unit's spec, which is known before the server starts. */
   public static final String VERSION = "version";
 
   private static final Duration TIMEOUT = Duration.ofMillis(2900);
+  private static final Duration VERSION_TIMEOUT = Duration.ofMillis(500);
 
   /**
    * A node stays ready for this long without a master. Requests wait during an election, so an
@@ -48,6 +50,7 @@ public final class NodeProbe implements AutoCloseable {
   private final NodeMaintenance maintenance;
   private final PeriodicAdvice audit;
   private volatile Instant lastSeenMaster = Instant.MIN;
+  private volatile Optional<String> runningVersion = Optional.empty();
   private volatile @Nullable CachedClient cachedClient;
 
   /** The client is cached, because the JDK reuses a connection only for the same socket factory. */
@@ -87,12 +90,15 @@ public final class NodeProbe implements AutoCloseable {
     facts.put("master", state.master());
     if (state.hasMaster()) {
       lastSeenMaster = clock.instant();
+      // It is read only once, because a container's image never changes.
+      runningVersion = runningVersion.or(() -> readVersion(api));
       // The cluster state version is reported as 0, because it changes all the time and only
       // matters when there is no master.
       VolumeState.read(instance)
           .ifPresent(volume ->
               facts.putAll(recordCluster(instance, volume, state).withStateVersion(0).facts()));
     }
+    runningVersion.ifPresent(version -> facts.put(Health.RUNNING_VERSION, version));
     NodeRoles.of(files).advice().ifPresent(advice -> facts.put(Health.ADVICE + "roles", advice));
     zoneAdvice(files).ifPresent(advice -> facts.put(Health.ADVICE + "zone", advice));
     MaxMapCount.ofThisNode()
@@ -109,6 +115,18 @@ public final class NodeProbe implements AutoCloseable {
             new Health(true, reason.isEmpty(), master ? "master" : "", reason, facts, Map.of()));
     var check = new NodeAudit(api);
     return audit.addTo(health, master ? check::nodeAndClusterAdvice : check::nodeAdvice);
+  }
+
+  private static Optional<String> readVersion(RestApi api) {
+    try {
+      JsonValue info =
+          api.withTimeout(VERSION_TIMEOUT)
+              .get("/_nodes/_local/process?filter_path=nodes.*.version");
+      return info.fields("nodes").values().stream().map(node -> node.text("version")).findFirst();
+    } catch (PluginException e) {
+      // Readiness doesn't depend on this, and the next probe tries again.
+      return Optional.empty();
+    }
   }
 
   private static String noMasterMessage(NodeFiles files) {

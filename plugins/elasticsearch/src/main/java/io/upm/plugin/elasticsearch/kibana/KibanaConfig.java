@@ -41,6 +41,9 @@ public final class KibanaConfig implements ConfigRenderer {
   private static final String MANAGED_BY_UPM =
       "server\\.(host|port|ssl\\.(key|certificate))|path\\.data|pid\\.file|elasticsearch\\.(username|password|serviceAccountToken)|xpack\\.\\w+\\.encryptionKey";
 
+  /** The minimum gives a heap of 682 MiB, which is barely enough for Kibana 9 to start. */
+  public static final Limits RECOMMENDED = new Limits(2L << 30, 100);
+
   public static final EngineDescriptor DESCRIPTOR =
       EngineDescriptor.of("kibana", "Kibana")
           .series(EngineSeries.of("7.17", "7.17.0", "7.18", IMAGE))
@@ -78,6 +81,16 @@ public final class KibanaConfig implements ConfigRenderer {
             cluster,
             "the name of the UnitSet in this namespace that has the cluster's master-eligible nodes")
         .problems();
+  }
+
+  @Override
+  public List<String> warnings(ConfigInput input, long dataVolumeBytes) {
+    long memory = input.instance().limits().memoryMiB();
+    return memory > 0 && memory < RECOMMENDED.memoryMiB()
+        ? List.of(
+            "spec.resources.limits.memory is %sMi, so Kibana may run out of heap. Set it to at least %sMi"
+                .formatted(memory, RECOMMENDED.memoryMiB()))
+        : List.of();
   }
 
   @Override

@@ -21,6 +21,7 @@ import io.upm.spi.engine.SetGroup;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.instance.StopRequest;
@@ -90,6 +91,11 @@ public record KibanaLifecycle(Accounts accounts) implements EngineLifecycle {
         List.of(PROGRAM),
         Map.of("KBN_PATH_CONF", files.config("").toString()),
         instance.layout().run());
+  }
+
+  @Override
+  public List<ImageRequirement> imageRequirements(Instance instance) {
+    return List.of(ImageRequirement.program(PROGRAM));
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
@@ -44,6 +45,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
    */
   public static final String CONTROLLER = "controller";
 
+  private static final String VERSION = "kafka.server/app-info//version";
   private static final String RAFT = "kafka.server/raft-metrics//current-state";
   private static final String LEADER = "kafka.server/raft-metrics//current-leader";
   private static final String LOG_END = "kafka.server/raft-metrics//log-end-offset";
@@ -163,6 +165,14 @@ public final class KafkaLifecycle implements EngineLifecycle {
   }
 
   @Override
+  public List<ImageRequirement> imageRequirements(Instance instance) {
+    return List.of(
+        ImageRequirement.program("java"),
+        ImageRequirement.file(NodeStart.libraries(instance))
+            .withAdvice("Set KAFKA_HOME in spec.env to the folder that has Kafka's libs."));
+  }
+
+  @Override
   public StopRequest stop(Instance instance, Duration budget) {
     return new StopRequest(StopRequest.Signal.TERM, budget);
   }
@@ -182,6 +192,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
               .beans(
                   List.of(
                       LocalNode.STATE,
+                      VERSION,
                       RAFT,
                       LEADER,
                       LOG_END,
@@ -200,6 +211,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
               ? notReadyReason(instance, beans)
               : "it is recovering its logs: %s left".formatted(logsToRecover);
       var facts = new HashMap<String, String>();
+      facts.put(Health.RUNNING_VERSION, beans.getOrDefault(VERSION, ""));
       // A change in these facts makes the topology recheck which nodes can be restarted.
       facts.put(CONTROLLER, beans.getOrDefault(LEADER, "").replace(".0", ""));
       facts.put("underReplicated", beans.getOrDefault(UNDER_REPLICATED, ""));

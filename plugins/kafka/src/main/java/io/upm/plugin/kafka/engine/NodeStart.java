@@ -154,9 +154,11 @@ public record NodeStart(Instance instance, Accounts accounts, ProcessRunner proc
   }
 
   private String classPath(Path folder) {
-    return instance.settings().getOrDefault("KAFKA_HOME", "/opt/kafka")
-        + "/libs/*:"
-        + folder.resolve("classes");
+    return libraries(instance) + "/*:" + folder.resolve("classes");
+  }
+
+  static Path libraries(Instance instance) {
+    return Path.of(instance.settings().getOrDefault("KAFKA_HOME", "/opt/kafka") + "/libs");
   }
 
   /** Writes the certificate to the run directory, and settles the protocol between nodes. */

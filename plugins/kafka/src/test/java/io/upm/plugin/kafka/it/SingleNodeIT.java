@@ -28,6 +28,7 @@ import io.upm.spi.PluginException;
 import io.upm.spi.config.Impact;
 import io.upm.spi.config.ParameterChange;
 import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Health;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
 import io.upm.spi.instance.Peer;
@@ -125,6 +126,11 @@ class SingleNodeIT {
     try (KafkaUnit _ = unit) {
       admin.close(Duration.ZERO);
     }
+  }
+
+  @Test
+  void reportsTheVersionOfItsImage() {
+    assertThat(image).endsWith(":" + unit.tend().facts().get(Health.RUNNING_VERSION));
   }
 
   @Test

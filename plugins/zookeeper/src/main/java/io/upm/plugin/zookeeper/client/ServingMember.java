@@ -16,15 +16,22 @@ import java.util.function.Function;
  * @param members its current configuration
  * @param largestWrite the size in bytes of the largest proposal since its election; 0 unless it is
  *     the leader
+ * @param release the version of ZooKeeper, such as {@code 3.9.7}; empty if it is unknown
  */
 public record ServingMember(
-    int id, String ensemble, String mode, long zxid, Membership members, long largestWrite) {
+    int id,
+    String ensemble,
+    String mode,
+    long zxid,
+    Membership members,
+    long largestWrite,
+    String release) {
   /** The name prefix of the link to a server's data directory. The ensemble's id follows it. */
   public static final String LINK = "ensemble-";
 
   /** Creates the state of a server that has proposed no transaction. */
   public ServingMember(int id, String ensemble, String mode, long zxid, Membership members) {
-    this(id, ensemble, mode, zxid, members, 0);
+    this(id, ensemble, mode, zxid, members, 0, /* release= */ "");
   }
 
   /**
@@ -45,7 +52,8 @@ public record ServingMember(
             value.apply("Mode"),
             Long.parseUnsignedLong(value.apply("Zxid").substring("0x".length()), 16),
             Membership.parse(conf, Long.parseLong(value.apply("version"), 16)),
-            largest(value.apply("Proposal sizes last/min/max"))));
+            largest(value.apply("Proposal sizes last/min/max")),
+            value.apply("Zookeeper version").replaceFirst("[-,].*", "")));
   }
 
   private static long largest(String sizes) {

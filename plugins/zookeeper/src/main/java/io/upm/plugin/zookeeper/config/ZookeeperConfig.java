@@ -65,6 +65,11 @@ public final class ZookeeperConfig implements ConfigRenderer {
     return instance.layout().run().resolve("classes");
   }
 
+  /** Returns the image's folder with the server's jars. */
+  public static Path libraries(Instance instance) {
+    return Path.of(home(instance) + "/lib");
+  }
+
   /** The command for a ZooKeeper program with the server's heap size and settings. */
   public static ProcessSpec java(Instance instance, String... arguments) {
     Layout layout = instance.layout();
@@ -74,7 +79,7 @@ public final class ZookeeperConfig implements ConfigRenderer {
                 "java",
                 "@" + layout.config().resolve(JVM),
                 "-cp",
-                home(instance) + "/lib/*:" + classes(instance)));
+                libraries(instance) + "/*:" + classes(instance)));
     command.addAll(List.of(arguments));
     return new ProcessSpec(command, Map.of(), layout.run());
   }

@@ -18,6 +18,7 @@ import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
@@ -184,6 +185,16 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
   }
 
   @Override
+  public List<ImageRequirement> imageRequirements(Instance instance) {
+    return List.of(
+        ImageRequirement.program("java"),
+        ImageRequirement.file(ZookeeperConfig.libraries(instance))
+            .withAdvice("Set ZOOKEEPER_HOME in spec.env to the folder that has ZooKeeper's lib."),
+        ImageRequirement.program("cat").forActions("backup"),
+        ImageRequirement.program("dd").forActions("restore"));
+  }
+
+  @Override
   public StopRequest stop(Instance instance, Duration budget) {
     return new StopRequest(StopRequest.Signal.TERM, budget);
   }
@@ -274,7 +285,11 @@ public final class ZookeeperLifecycle implements EngineLifecycle {
             server.isVoter(),
             server.mode(),
             server.isVoter() ? "" : "it has the data, but is not a voter",
-            Map.of("members", Long.toHexString(server.members().version())),
+            Map.of(
+                "members",
+                Long.toHexString(server.members().version()),
+                Health.RUNNING_VERSION,
+                server.release()),
             Map.of("zxid", server.position()));
     return HeapAdvice.forLargestWrite(server.largestWrite(), ZookeeperConfig.heapMiB(instance))
         .map(advice -> health.withFact(Health.ADVICE + "heap", advice))

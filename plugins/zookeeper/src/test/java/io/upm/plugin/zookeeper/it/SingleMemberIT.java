@@ -57,6 +57,11 @@ class SingleMemberIT {
   }
 
   @Test
+  void reportsTheVersionOfItsImage() {
+    assertThat(image).endsWith(":" + unit.tend().facts().get(Health.RUNNING_VERSION));
+  }
+
+  @Test
   void keepsZnodesWithATtlWhenTheParameterIsTurnedOff() throws Exception {
     try (var client = new ZnodeClient(unit)) {
       client
