@@ -3009,7 +3009,7 @@ spec:
                 description: Number of existing units.
                 type: integer
               version:
-                description: "Engine version of the units, or several during an upgrade."
+                description: "Version that the servers report, or several during an upgrade. While none reports one, the desired version of the units."
                 type: string
             type: object
             x-kubernetes-preserve-unknown-fields: true

@@ -2818,6 +2818,7 @@ components:
         ready: {type: boolean}
         engine: {type: string}
         version: {type: string}
+        runningVersion: {type: string, description: "The versions that the servers report, separated by commas."}
         mode: {type: string}
         wantedUnits: {type: integer}
         readyUnits: {type: integer}

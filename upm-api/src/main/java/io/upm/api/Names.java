@@ -76,6 +76,9 @@ public final class Names {
    */
   public static final String ANNOTATION_BACKUP_TARGET = "upm.io/backup-target";
 
+  /** On a Unit: the actions that its set's {@code spec.backup} runs, separated by commas. */
+  public static final String ANNOTATION_BACKUP_ACTIONS = "upm.io/backup-actions";
+
   /** On a Backup: the scheduled time that it was created for. */
   public static final String ANNOTATION_SCHEDULED = "upm.io/scheduled-at";
 

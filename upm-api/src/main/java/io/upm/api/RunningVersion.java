@@ -1,6 +1,7 @@
 package io.upm.api;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,5 +16,14 @@ public final class RunningVersion {
     return Optional.ofNullable(unit.getStatus())
         .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.RUNNING_VERSION))
         .map(Condition::getMessage);
+  }
+
+  /** Returns the distinct versions of these Units, separated by commas; empty if none is known. */
+  public static Optional<String> ofAll(List<Unit> units) {
+    return units.stream()
+        .flatMap(unit -> of(unit).stream())
+        .distinct()
+        .sorted()
+        .reduce((first, next) -> first + "," + next);
   }
 }

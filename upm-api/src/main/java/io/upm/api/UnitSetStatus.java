@@ -40,7 +40,8 @@ public record UnitSetStatus(
     @JsonPropertyDescription(
             "Summary for people: Ready, Updating, Starting, NotReady, Degraded, Invalid, Paused, Stopped, Hibernating or Hibernated. Programs should read the conditions.")
         @Nullable String state,
-    @JsonPropertyDescription("Engine version of the units, or several during an upgrade.")
+    @JsonPropertyDescription(
+            "Version that the servers report, or several during an upgrade. While none reports one, the desired version of the units.")
         @Nullable String version,
     @JsonPropertyDescription("The primary, if the topology has one.") @Nullable String primary,
     @JsonPropertyDescription("The values that UPM chose for fields that the spec omits.")

@@ -46,6 +46,8 @@ public record StatusView(
    * @param stopped {@code Stopped}, {@code Hibernating} or {@code Hibernated} if the user stopped
    *     the whole set; otherwise empty
    * @param movedTo {@code CLUSTER/PROJECT} if the set is the source of a move; otherwise empty
+   * @param runningVersion the versions that the servers report, separated by commas; empty if
+   *     unknown
    */
   public record Subject(
       String kind,
@@ -59,7 +61,8 @@ public record StatusView(
       int readyUnits,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) String stopped,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) String movedTo) {
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String movedTo,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) String runningVersion) {
     public boolean wasStopped() {
       return !stopped.isEmpty();
     }

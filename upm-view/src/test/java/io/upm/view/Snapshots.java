@@ -31,6 +31,14 @@ public final class Snapshots {
     return of("set.yaml", List.of("unit-1.yaml", "unit-0-warns.yaml"), List.of("topology.yaml"));
   }
 
+  /**
+   * Returns a ready set whose first unit runs another patch release, and once ran out of memory.
+   */
+  public static Snapshot afterOomKill() {
+    return of(
+        "set.yaml", List.of("unit-1.yaml", "unit-0-oom-killed.yaml"), List.of("topology.yaml"));
+  }
+
   public static Snapshot crashed() {
     Snapshot crashed =
         of(

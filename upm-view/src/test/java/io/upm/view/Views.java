@@ -107,7 +107,7 @@ public final class Views {
   public static StatusView withoutUnits() {
     return new StatusView(
         new Subject(
-            "Replication", "prod", "legacy", true, "", "", "rpl_async", 2, 2, false, "", ""),
+            "Replication", "prod", "legacy", true, "", "", "rpl_async", 2, 2, false, "", "", ""),
         List.of(
             external("db1", "Source", "db1.example.com:3306"),
             external("db2", "Replica", "db2.example.com:3306")),
@@ -134,6 +134,7 @@ public final class Views {
         3,
         readyUnits,
         false,
+        "",
         "",
         "");
   }

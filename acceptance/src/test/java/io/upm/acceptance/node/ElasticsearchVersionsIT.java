@@ -54,6 +54,17 @@ class ElasticsearchVersionsIT {
           .awaitSettled(1);
       Map<String, Long> started = set.startTimes();
       set.send("PUT /shop-1/_doc/1 {}");
+      if (version.equals(ElasticsearchSet.NEWEST)) {
+        set.createInternalDataStreams(version);
+      }
+      cluster.await(
+          "the server's version is reported",
+          () ->
+              version.equals(
+                  Cluster.condition(
+                      cluster.find("Unit", "search-0").orElseThrow(),
+                      "RunningVersion",
+                      "message")));
       sniffedAddressMatchesTheCertificate(set);
       boolean openSearch = ElasticsearchSet.isOpenSearch(version);
       Stories.atOnce(

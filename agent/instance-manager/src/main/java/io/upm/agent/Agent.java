@@ -14,6 +14,7 @@ import io.upm.agent.document.ParsedDocument;
 import io.upm.agent.engine.DetachedEngine;
 import io.upm.agent.http.HttpEndpoints;
 import io.upm.agent.http.Metrics;
+import io.upm.agent.inspect.ContainerInspector;
 import io.upm.agent.log.LogFollower;
 import io.upm.agent.log.LogRotation;
 import io.upm.agent.plugin.ActivePlugin;
@@ -21,6 +22,7 @@ import io.upm.agent.plugin.DefaultAgentContext;
 import io.upm.agent.plugin.PluginSlot;
 import io.upm.agent.plugin.PluginStore;
 import io.upm.agent.process.LimitedProcessRunner;
+import io.upm.agent.protocol.v1.ContainerReport;
 import io.upm.agent.report.StatusHolder;
 import io.upm.agent.rpc.RpcServer;
 import io.upm.agent.scrape.EngineScraper;
@@ -71,6 +73,7 @@ public final class Agent implements AutoCloseable {
   private final EngineTargetCache targets;
   private final Operations operations;
   private final LogFollower logs;
+  private final ContainerInspector inspector;
   private final Optional<AgentSelfUpgrade> selfUpgrade;
   private final HeapTrimmer heap = new HeapTrimmer();
   private final VolumeScraper volumes = new VolumeScraper(this::volumes);
@@ -95,6 +98,7 @@ public final class Agent implements AutoCloseable {
     var mover = new Mover(settings.files().mover());
     var agentContext = new DefaultAgentContext(processes, accounts, Clock.systemUTC(), mover::at);
     this.slot = new PluginSlot(store, host, agentContext);
+    this.inspector = new ContainerInspector(agentContext, run);
     Path launcher = settings.files().launcher();
     var engine = new DetachedEngine(launcher, run, "engine", Clock.systemUTC());
     var companion = new DetachedEngine(launcher, run, "companion", Clock.systemUTC());
@@ -271,10 +275,16 @@ public final class Agent implements AutoCloseable {
         selfUpgrade.ifPresent(AgentSelfUpgrade::exitIfUpgradeAvailable);
         heap.trimIfGrown();
         checkVolumes();
+        inspectContainer();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private void inspectContainer() {
+    ContainerReport report = inspector.inspect(slot.active().flatMap(this::target));
+    board.update(status -> status.withContainer(report));
   }
 
   /** Keeps the previous result while a volume does not respond. */

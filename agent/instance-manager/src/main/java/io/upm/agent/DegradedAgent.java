@@ -1,5 +1,6 @@
 package io.upm.agent;
 
+import io.upm.agent.protocol.v1.ContainerReport;
 import io.upm.agent.report.Phase;
 import io.upm.agent.report.Status;
 import io.upm.agent.report.StatusHolder;
@@ -83,7 +84,8 @@ final class DegradedAgent implements AutoCloseable {
             Optional.empty(),
             status.config(),
             status.accounts(),
-            status.fullVolumes()));
+            status.fullVolumes(),
+            ContainerReport.getDefaultInstance()));
     board.markInitialized();
     if (rpc != null) {
       return;

@@ -238,6 +238,35 @@ class ActionServiceIT {
     }
   }
 
+  @Test
+  void missingProgramIsReportedAndFailsOnlyItsActionBeforeTheEngineStops() throws Exception {
+    try (var pod = Pod.ready()) {
+      pod.runtime().pushAndActivate(pod.plugin("1.1.0", "needs-program"));
+      var missing =
+          pod.runtime()
+              .report(
+                  "a program is missing",
+                  report -> report.getContainer().getMissingProgramsCount() == 1)
+              .getContainer()
+              .getMissingPrograms(0);
+      assertThat(missing.getDescription()).isEqualTo("the program absent-program");
+      assertThat(missing.getFeature()).isEmpty();
+      assertThat(missing.getBlocksRestore()).isTrue();
+
+      var unused =
+          pod.runtime().actions().begin(order("lacks", "move", "db").setStopEngine(true).build());
+
+      OperationReport failed = last(pod, "lacks");
+      assertThat(failed.getPhase()).isEqualTo(OperationPhase.OPERATION_FAILED);
+      assertThat(failed.getMessage()).contains("absent-program", "action move", "spec.image");
+      assertThat(failed.getRetryable()).isFalse();
+      assertThat(pod.container().journal()).containsExactly("start", "ready");
+      unused = pod.runtime().actions().begin(order("other", "say", "hello").build());
+      assertThat(last(pod, "other").getPhase()).isEqualTo(OperationPhase.OPERATION_SUCCEEDED);
+      assertThat(lines(pod)).containsExactly("say hello");
+    }
+  }
+
   private static BeginRequest.Builder order(String id, String action, String text) {
     return BeginRequest.newBuilder()
         .setOperation(id)

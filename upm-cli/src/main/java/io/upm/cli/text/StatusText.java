@@ -85,7 +85,7 @@ public final class StatusText {
             : subject.ready() ? style.good("Ready") : style.bad("not Ready");
     String details =
         Stream.of(
-                (subject.engine() + " " + subject.version()).strip(),
+                (subject.engine() + " " + version(subject)).strip(),
                 subject.mode(),
                 "%d of %d units ready".formatted(subject.readyUnits(), subject.wantedUnits()))
             .filter(text -> !text.isEmpty())
@@ -94,6 +94,13 @@ public final class StatusText {
         "%s %s in namespace %s: %s (%s)"
             .formatted(
                 subject.kind(), style.bold(subject.name()), subject.namespace(), state, details));
+  }
+
+  private static String version(Subject subject) {
+    String running = subject.runningVersion();
+    return running.isEmpty() || running.equals(subject.version())
+        ? subject.version()
+        : "%s running, %s in the spec".formatted(running.replace(",", " and "), subject.version());
   }
 
   private List<String> units() {

@@ -2,6 +2,7 @@ package io.upm.runtime.agent;
 
 import io.upm.agent.protocol.v1.AccountsReport;
 import io.upm.agent.protocol.v1.ConfigReport;
+import io.upm.agent.protocol.v1.ContainerReport;
 import io.upm.agent.protocol.v1.FullVolume;
 import io.upm.agent.protocol.v1.HealthReport;
 import io.upm.agent.protocol.v1.InstanceReport;
@@ -10,6 +11,7 @@ import io.upm.api.FailureCause;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -40,7 +42,24 @@ final class AgentReportMapper {
             : Optional.of(
                 new AgentView.EngineRun(message.getEnginePid(), message.getEngineStartedMillis())),
         message.getFullVolumesList().stream().map(AgentReportMapper::fullVolume).toList(),
-        failureCause(message));
+        failureCause(message),
+        container(message.getContainer()));
+  }
+
+  private static ContainerFindings container(ContainerReport message) {
+    return new ContainerFindings(
+        message.getMissingProgramsList().stream()
+            .map(one ->
+                new ContainerFindings.Missing(
+                    one.getDescription(),
+                    one.getFeature(),
+                    List.copyOf(one.getActionsList()),
+                    one.getBlocksRestore(),
+                    one.getAdvice()))
+            .toList(),
+        message.getLastOomKillMillis() == 0
+            ? Optional.empty()
+            : Optional.of(Instant.ofEpochMilli(message.getLastOomKillMillis())));
   }
 
   private static Optional<FailureCause> failureCause(InstanceReport message) {
@@ -86,7 +105,8 @@ final class AgentReportMapper {
         report.tree(),
         report.run(),
         report.fullVolumes(),
-        report.failureCause());
+        report.failureCause(),
+        report.container());
   }
 
   private static AgentView.FullVolume fullVolume(FullVolume message) {

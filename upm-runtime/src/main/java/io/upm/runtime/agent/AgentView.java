@@ -49,6 +49,7 @@ public record AgentView(boolean connected, Instant since, String problem, Option
    * @param fullVolumes volumes that are almost out of space
    * @param failureCause the reason in machine-readable form; empty if it has no code, or the agent
    *     is older
+   * @param container what the agent observes about its container
    */
   public record Report(
       String agentVersion,
@@ -64,7 +65,8 @@ public record AgentView(boolean connected, Instant since, String problem, Option
       Optional<Tree> tree,
       Optional<EngineRun> run,
       List<FullVolume> fullVolumes,
-      Optional<FailureCause> failureCause) {
+      Optional<FailureCause> failureCause,
+      ContainerFindings container) {
     public Report {
       fullVolumes = List.copyOf(fullVolumes);
     }
@@ -95,7 +97,8 @@ public record AgentView(boolean connected, Instant since, String problem, Option
           Optional.empty(),
           Optional.empty(),
           List.of(),
-          Optional.empty());
+          Optional.empty(),
+          ContainerFindings.NONE);
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A UnitSet's {@code spec.backup}, with the BackupStore that it names. Has no side effects.
@@ -52,6 +53,13 @@ public record ResolvedBackup(Optional<BackupStoreSpec> store, List<Problem> prob
             one -> SetBackupRules.checkStore(plan.get(), one, one.secretName().flatMap(secretKeys)))
         .ifPresent(problems::add);
     return new ResolvedBackup(store.filter(_ -> problems.isEmpty()), List.copyOf(problems));
+  }
+
+  /** Returns the actions that a set's {@code spec.backup} runs; none without that field. */
+  public static List<String> actions(UnitSetSpec spec, Engine engine) {
+    return SetBackupPlan.of(spec, engine).stream()
+        .flatMap(plan -> Stream.concat(Stream.of(plan.action()), plan.logAction().stream()))
+        .toList();
   }
 
   /** Whether a problem can go away without a change of the set. */

@@ -36,7 +36,8 @@ public final class Events {
   private static final String READY = ConditionTypes.READY;
 
   /** Conditions whose good value is "False". */
-  private static final Set<String> NEGATIVE = Set.of(ConditionTypes.DEGRADED, "Failed");
+  private static final Set<String> NEGATIVE =
+      Set.of(ConditionTypes.DEGRADED, ConditionTypes.OOM_KILLED, "Failed");
 
   /**
    * The reasons that every new object passes through. They are only a problem if it was healthy
@@ -105,13 +106,19 @@ public final class Events {
               .map(last ->
                   (!next.getStatus().equals(last.getStatus())
                           && (bad || !Conditions.UNKNOWN.equals(last.getStatus())))
-                      || (bad && !next.getReason().equals(last.getReason())))
+                      || (bad && !next.getReason().equals(last.getReason()))
+                      || isAnotherOomKill(last, next))
               .orElse(bad && !next.getType().equals(READY));
       if (changed) {
         notes.add(new Note(bad, next.getReason(), next.getMessage()));
       }
     }
     return notes;
+  }
+
+  private static boolean isAnotherOomKill(Condition last, Condition next) {
+    return next.getType().equals(ConditionTypes.OOM_KILLED)
+        && !next.getLastTransitionTime().equals(last.getLastTransitionTime());
   }
 
   private static boolean wasGood(@Nullable List<Condition> before, String type) {

@@ -2,28 +2,40 @@ package io.upm.runtime.unit;
 
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions.DesiredCondition;
-import io.upm.runtime.agent.AgentView;
 import io.upm.spi.instance.Health;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Derives the condition {@code Healthy} from a plugin's warnings about its engine, which may still
- * be ready. Has no side effects.
+ * Derives the condition {@code Healthy} from the image's problems and the plugin's warnings about
+ * its engine, which may still be ready. Has no side effects.
  */
 public final class EngineAdvice {
 
   private EngineAdvice() {}
 
-  /** Returns the condition only while it is false. */
-  static Optional<DesiredCondition> condition(UnitView view) {
-    return view.agent()
-        .filter(_ -> AgentState.of(view) == AgentState.REPORTING)
-        .flatMap(AgentView::report)
+  /** Returns the condition only while it is false. It has all messages, and the first's reason. */
+  static Optional<DesiredCondition> condition(UnitView view, UnitDecision decision) {
+    return Stream.of(
+            ImageConditions.versionMismatch(view, decision)
+                .map(message -> unhealthy("VersionMismatch", message)),
+            ImageConditions.missingPrograms(view)
+                .map(message -> unhealthy("ProgramMissing", message)),
+            pluginAdvice(view).map(message -> unhealthy("NeedsAttention", message)))
+        .flatMap(Optional::stream)
+        .reduce((first, next) -> unhealthy(first.reason(), first.message() + " " + next.message()));
+  }
+
+  private static DesiredCondition unhealthy(String reason, String message) {
+    return DesiredCondition.not(ConditionTypes.HEALTHY, reason, message);
+  }
+
+  private static Optional<String> pluginAdvice(UnitView view) {
+    return view.currentReport()
         .map(report -> joinAdvice(report.health()).replace(Health.NODE_NAME, nodeName(view)))
-        .filter(advice -> !advice.isEmpty())
-        .map(advice -> DesiredCondition.not(ConditionTypes.HEALTHY, "NeedsAttention", advice));
+        .filter(advice -> !advice.isEmpty());
   }
 
   private static String nodeName(UnitView view) {

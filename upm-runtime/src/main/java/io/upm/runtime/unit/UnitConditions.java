@@ -5,6 +5,7 @@ import static io.upm.api.ConditionTypes.AGENT_CURRENT;
 import static io.upm.api.ConditionTypes.CONFIG_APPLIED;
 import static io.upm.api.ConditionTypes.CREDENTIALS_APPLIED;
 import static io.upm.api.ConditionTypes.ENGINE_RUNNING;
+import static io.upm.api.ConditionTypes.OOM_KILLED;
 import static io.upm.api.ConditionTypes.PLUGIN_AVAILABLE;
 import static io.upm.api.ConditionTypes.READY;
 import static io.upm.api.ConditionTypes.UPDATED;
@@ -384,6 +385,12 @@ public final class UnitConditions {
   /** Returns the condition types whose transitions are published as Events. */
   static Set<String> eventTypes() {
     return Set.of(
-        READY, PLUGIN_AVAILABLE, CONFIG_APPLIED, CREDENTIALS_APPLIED, VOLUMES_KEPT, AGENT_CURRENT);
+        READY,
+        PLUGIN_AVAILABLE,
+        CONFIG_APPLIED,
+        CREDENTIALS_APPLIED,
+        VOLUMES_KEPT,
+        AGENT_CURRENT,
+        OOM_KILLED);
   }
 }

@@ -208,8 +208,8 @@ public final class UnitReconciler implements Reconciler<Unit> {
     if (isEngineRunning(status) != isEngineRunning(unit.getStatus())) {
       index.notifyEngineChange(unit);
     }
-    return statusWriter.write(
-        unit, status, failures.isEmpty() ? effective.recheck() : Optional.of(RETRY));
+    Optional<Duration> recheck = effective.recheck().or(() -> OomCondition.remainingTime(view));
+    return statusWriter.write(unit, status, failures.isEmpty() ? recheck : Optional.of(RETRY));
   }
 
   private static <T extends HasMetadata> InformerEventSourceConfiguration<T> children(

@@ -49,13 +49,16 @@ final class UnitReport {
     Long generation = unit.getMetadata().getGeneration();
     var desired = new ArrayList<>(new UnitConditions(view, decision, agentState).desired(failures));
     AccessibleCondition.condition(view).ifPresent(desired::add);
-    EngineAdvice.condition(view).ifPresent(desired::add);
+    EngineAdvice.condition(view, decision).ifPresent(desired::add);
+    ImageConditions.runningVersion(view).ifPresent(desired::add);
     List<Condition> conditions =
-        Conditions.merge(
-            last == null ? null : last.conditions(),
-            DefaultLimits.explain(view, desired),
-            generation,
-            view.now());
+        new ArrayList<>(
+            Conditions.merge(
+                last == null ? null : last.conditions(),
+                DefaultLimits.explain(view, desired),
+                generation,
+                view.now()));
+    OomCondition.of(view).ifPresent(conditions::add);
     AgentFields reported = fromAgent();
     return new UnitStatus(
         generation,

@@ -40,6 +40,13 @@ public record UnitView(
     Optional<Backup> backup,
     Instant now) {
 
+  /** Returns the agent's last report, if the agent is connected. */
+  Optional<AgentView.Report> currentReport() {
+    return agent
+        .filter(_ -> AgentState.of(this) == AgentState.REPORTING)
+        .flatMap(AgentView::report);
+  }
+
   /** Whether the Unit was never reconciled, so that it should have no children other than PVCs. */
   boolean isNew() {
     return unit.getStatus() == null && children.configMap().isEmpty();

@@ -8,6 +8,7 @@ import io.upm.api.Conditions;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.EngineContainer;
 import io.upm.api.Names;
+import io.upm.api.RunningVersion;
 import io.upm.api.StorageSpec;
 import io.upm.api.SyncState;
 import io.upm.api.Unit;
@@ -17,6 +18,7 @@ import io.upm.api.UnitSetStatus;
 import io.upm.api.UnitStatus;
 import io.upm.runtime.validation.ResourceRules;
 import io.upm.runtime.validation.Sizes;
+import io.upm.spi.engine.EngineVersion;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -81,13 +83,22 @@ final class SetReport {
   }
 
   private @Nullable String versions() {
+    List<String> running =
+        view.units().stream().flatMap(unit -> runningVersion(unit).stream()).toList();
     String versions =
-        view.units().stream()
-            .map(UnitObjects::version)
+        (running.isEmpty() ? view.units().stream().map(UnitObjects::version) : running.stream())
             .distinct()
             .sorted()
             .collect(Collectors.joining(","));
     return versions.isEmpty() ? null : versions;
+  }
+
+  /** Adds the qualifier that names the Unit's edition, which a server doesn't report. */
+  private static Optional<String> runningVersion(Unit unit) {
+    String qualifier =
+        EngineVersion.tryParse(UnitObjects.version(unit)).map(EngineVersion::qualifier).orElse("");
+    return RunningVersion.of(unit)
+        .map(version -> qualifier.isEmpty() ? version : version + "+" + qualifier);
   }
 
   /** Defaults are recorded only once Units are built from them. */

@@ -20,6 +20,7 @@ import io.upm.api.UnitSetSpec;
 import io.upm.api.UnitSpec;
 import io.upm.api.UpdateStrategySpec;
 import io.upm.api.VolumeClaimTemplate;
+import io.upm.runtime.backup.ResolvedBackup;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.kube.JsonAnnotations;
 import io.upm.runtime.kube.PropagatedLabels;
@@ -180,6 +181,10 @@ public final class UnitObjects {
       annotations.put(
           Names.ANNOTATION_DEFAULTS,
           JsonAnnotations.write(plan.defaults(), plan.set().unknownStatus().in("defaults")));
+    }
+    List<String> backupActions = ResolvedBackup.actions(plan.spec(), plan.engine());
+    if (!backupActions.isEmpty()) {
+      annotations.put(Names.ANNOTATION_BACKUP_ACTIONS, String.join(",", backupActions));
     }
     plan.legacyLabels()
         .mode()

@@ -3,6 +3,7 @@ package io.upm.runtime.topology;
 import io.upm.runtime.agent.AgentTarget;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.Agents;
+import io.upm.runtime.agent.ContainerFindings;
 import io.upm.runtime.agent.DesiredAgent;
 import io.upm.runtime.agent.OperationRequest;
 import io.upm.runtime.agent.OperationWatch;
@@ -47,7 +48,8 @@ final class FakeAgents implements Agents {
             Optional.empty(),
             run,
             List.of(),
-            Optional.empty());
+            Optional.empty(),
+            ContainerFindings.NONE);
     views.put(unit, new AgentView(true, Instant.now(), "", Optional.of(report)));
     listeners.forEach(listener -> listener.accept(unit));
   }

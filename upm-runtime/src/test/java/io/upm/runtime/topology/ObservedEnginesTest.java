@@ -3,6 +3,7 @@ package io.upm.runtime.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.runtime.agent.AgentView;
+import io.upm.runtime.agent.ContainerFindings;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Node.ProcessPhase;
 import java.util.List;
@@ -41,7 +42,8 @@ final class ObservedEnginesTest {
             Optional.empty(),
             there ? Optional.of(new AgentView.EngineRun(7, 1000)) : Optional.empty(),
             List.of(),
-            Optional.empty());
+            Optional.empty(),
+            ContainerFindings.NONE);
     assertThat(ObservedEngines.phase(Optional.of(report))).isEqualTo(expected);
   }
 

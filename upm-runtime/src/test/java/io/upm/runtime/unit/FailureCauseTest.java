@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.upm.api.Conditions;
 import io.upm.api.FailureCause;
 import io.upm.runtime.agent.AgentView;
+import io.upm.runtime.agent.ContainerFindings;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -64,7 +65,8 @@ class FailureCauseTest {
             old.tree(),
             old.run(),
             List.of(),
-            Optional.of(FailureCause.ENGINE_KILLED));
+            Optional.of(FailureCause.ENGINE_KILLED),
+            ContainerFindings.NONE);
     views.agent = Optional.of(new AgentView(true, UnitViews.NOW, "", Optional.of(killed)));
 
     assertThat(views.status().failureCause()).isEqualTo("EngineKilled");

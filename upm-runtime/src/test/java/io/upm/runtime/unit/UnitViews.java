@@ -9,6 +9,7 @@ import io.upm.api.GrpcCall;
 import io.upm.api.TestManifests;
 import io.upm.api.Unit;
 import io.upm.runtime.agent.AgentView;
+import io.upm.runtime.agent.ContainerFindings;
 import io.upm.runtime.testing.AcmeEngine;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
@@ -65,6 +66,7 @@ public final class UnitViews {
   List<GrpcCall> restores = List.of();
   public AgentImage agentImage = new AgentImage("upm-agent:1", true);
   Optional<Backup> backup = Optional.empty();
+  ContainerFindings container = ContainerFindings.NONE;
   Instant now = NOW;
 
   public UnitViews(String... changes) {
@@ -215,6 +217,12 @@ public final class UnitViews {
     agentReports(Optional.empty(), List.of(full));
   }
 
+  /** Makes the agent report a healthy engine and these findings about its container. */
+  void agentReports(ContainerFindings findings) {
+    container = findings;
+    agentReports(Optional.empty(), List.of());
+  }
+
   private void agentReports(Optional<AgentView.Tree> tree, List<AgentView.FullVolume> full) {
     AgentView.Report report = report(AgentView.Process.RUNNING, true);
     agent =
@@ -238,7 +246,8 @@ public final class UnitViews {
                         tree,
                         Optional.empty(),
                         full,
-                        Optional.empty()))));
+                        Optional.empty(),
+                        container))));
   }
 
   AgentView.Report report(AgentView.Process process, boolean ready) {

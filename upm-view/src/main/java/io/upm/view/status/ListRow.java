@@ -63,10 +63,7 @@ public record ListRow(
     Long ready = Fields.number(Fields.at(object, "status", "readyUnits"));
     String details =
         Stream.of(
-                (Fields.text(Fields.at(object, "spec", "type"))
-                        + " "
-                        + orDefault(object, Fields.at(object, "spec", "version"), "version"))
-                    .strip(),
+                (Fields.text(Fields.at(object, "spec", "type")) + " " + version(object)).strip(),
                 orDefault(object, Fields.at(object, "spec", "topology", "mode"), "mode"),
                 Boolean.TRUE.equals(Fields.at(object, "spec", "pause")) ? "paused" : "")
             .filter(text -> !text.isEmpty())
@@ -77,6 +74,13 @@ public record ListRow(
         "",
         details,
         now);
+  }
+
+  private static String version(GenericKubernetesResource set) {
+    String observed = Fields.text(Fields.at(set, "status", "version"));
+    return observed.isEmpty()
+        ? orDefault(set, Fields.at(set, "spec", "version"), "version")
+        : observed;
   }
 
   private static String orDefault(

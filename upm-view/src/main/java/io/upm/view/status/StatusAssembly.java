@@ -8,6 +8,7 @@ import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.Names;
 import io.upm.api.ProvisionStatus;
+import io.upm.api.RunningVersion;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
 import io.upm.api.UpmResource;
@@ -70,7 +71,7 @@ public final class StatusAssembly {
         CallRows.of(snapshot.related().calls()),
         BackupRows.of(snapshot.related().backups()),
         stoppedState().isEmpty() ? concerns() : concernsWhileStopped(),
-        Stream.concat(warnings().stream(), unknownValues()).toList(),
+        Stream.of(warnings().stream(), oomKills(), unknownValues()).flatMap(each -> each).toList(),
         connectionSecrets(),
         /* proxy= */ null);
   }
@@ -92,7 +93,8 @@ public final class StatusAssembly {
         status == null ? 0 : status.readyUnits(),
         spec.pause(),
         stoppedState(),
-        set.getMetadata().getAnnotations().getOrDefault(Names.ANNOTATION_MOVED_TO, ""));
+        set.getMetadata().getAnnotations().getOrDefault(Names.ANNOTATION_MOVED_TO, ""),
+        RunningVersion.ofAll(snapshot.units()).orElse(""));
   }
 
   /** Returns how the user has stopped the whole set; empty if it should run. */
@@ -139,7 +141,8 @@ public final class StatusAssembly {
         Math.toIntExact(units.stream().filter(UnitRow::ready).count()),
         /* paused= */ false,
         /* stopped= */ "",
-        /* movedTo= */ "");
+        /* movedTo= */ "",
+        /* runningVersion= */ "");
   }
 
   private static TopologyRow topologyRow(GenericKubernetesResource topology) {
@@ -254,6 +257,14 @@ public final class StatusAssembly {
         .set()
         .filter(_ -> snapshot.topologies().isEmpty())
         .flatMap(set -> Conditions.find(conditions(set), ConditionTypes.INDEPENDENT_UNITS))
+        .map(condition -> Fields.text(condition.getMessage()));
+  }
+
+  /** A past kill is only a warning. An engine that stays down is reported as a problem. */
+  private Stream<String> oomKills() {
+    return snapshot.units().stream()
+        .flatMap(unit -> Stream.ofNullable(unit.getStatus()))
+        .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.OOM_KILLED).stream())
         .map(condition -> Fields.text(condition.getMessage()));
   }
 

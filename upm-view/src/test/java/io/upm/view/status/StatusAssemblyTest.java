@@ -22,6 +22,15 @@ import org.junit.jupiter.api.Test;
 
 class StatusAssemblyTest {
   @Test
+  void showsTheRunningVersionAndAPastOomKillWithoutAProblem() {
+    StatusView view = StatusAssembly.assemble(Snapshots.afterOomKill());
+
+    assertThat(view.subject().runningVersion()).isEqualTo("8.0.36");
+    assertThat(view.warnings()).containsExactly("Unit orders-0 ran out of memory.");
+    assertThat(view.healthy()).isTrue();
+  }
+
+  @Test
   void healthySetHasNoConcerns() {
     StatusView view = StatusAssembly.assemble(Snapshots.healthy());
 
@@ -40,6 +49,7 @@ class StatusAssemblyTest {
                 2,
                 2,
                 false,
+                "",
                 "",
                 ""));
   }

@@ -1,5 +1,7 @@
 package io.upm.agent.action;
 
+import io.upm.agent.inspect.ImageContents;
+import io.upm.agent.plugin.ActivePlugin;
 import io.upm.agent.store.Mover;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.spi.EnginePlugin;
@@ -40,13 +42,15 @@ record ActionExecution(
     void stopEngine() throws InterruptedException;
   }
 
-  ActionResult run(LoadedPlugin plugin, StartCallback start, Operation operation) {
-    return plugin.call(
-        "action " + order.action(),
-        loaded -> {
-          AgentAction<?> action = find(loaded);
-          return run(plugin, action, start, operation);
-        });
+  ActionResult run(ActivePlugin plugin, StartCallback start, Operation operation) {
+    return plugin
+        .plugin()
+        .call(
+            "action " + order.action(),
+            loaded -> {
+              AgentAction<?> action = find(loaded);
+              return run(plugin, action, start, operation);
+            });
   }
 
   private AgentAction<?> find(EnginePlugin loaded) {
@@ -66,9 +70,10 @@ record ActionExecution(
   }
 
   private <P extends Record> ActionResult run(
-      LoadedPlugin plugin, AgentAction<P> action, StartCallback start, Operation operation) {
-    P parameters = parameters(plugin, action.descriptor().parameters());
+      ActivePlugin plugin, AgentAction<P> action, StartCallback start, Operation operation) {
+    P parameters = parameters(plugin.plugin(), action.descriptor().parameters());
     start.ready(action.descriptor());
+    ImageContents.ofThisContainer().requireFor(order.action(), plugin, instance);
     var context = new Context(this, operation);
     if (order.stopsEngineFor(action.descriptor())) {
       context.progress(new ActionContext.Progress(0, 0, "checking preconditions"));

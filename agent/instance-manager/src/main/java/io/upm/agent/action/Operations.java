@@ -272,7 +272,7 @@ public final class Operations {
     try {
       ActionResult result =
           work.run(
-              plugin.plugin(),
+              plugin,
               new ActionExecution.StartCallback() {
                 @Override
                 public void ready(ActionDescriptor<?> descriptor) {

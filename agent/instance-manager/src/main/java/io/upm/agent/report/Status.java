@@ -1,5 +1,6 @@
 package io.upm.agent.report;
 
+import io.upm.agent.protocol.v1.ContainerReport;
 import io.upm.host.archive.PluginKey;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Health;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param config state of its configuration
  * @param accounts state of its passwords
  * @param fullVolumes volumes that are almost out of space
+ * @param container missing programs and OOM kills
  */
 public record Status(
     Optional<PluginKey> plugin,
@@ -25,7 +27,8 @@ public record Status(
     Optional<Probe> probe,
     Config config,
     Accounts accounts,
-    List<FullVolume> fullVolumes) {
+    List<FullVolume> fullVolumes,
+    ContainerReport container) {
   /** The initial status. */
   public static final Status NONE =
       new Status(
@@ -35,7 +38,8 @@ public record Status(
           Optional.empty(),
           new Config("", false, List.of(), "", 0, List.of()),
           Accounts.NONE,
-          List.of());
+          List.of(),
+          ContainerReport.getDefaultInstance());
 
   public Status {
     fullVolumes = List.copyOf(fullVolumes);
@@ -158,7 +162,12 @@ public record Status(
 
   /** Returns a copy with other full volumes. */
   public Status withFullVolumes(List<FullVolume> others) {
-    return new Status(plugin, revision, process, probe, config, accounts, others);
+    return new Status(plugin, revision, process, probe, config, accounts, others, container);
+  }
+
+  /** Returns a copy with other findings about the container. */
+  public Status withContainer(ContainerReport other) {
+    return new Status(plugin, revision, process, probe, config, accounts, fullVolumes, other);
   }
 
   /**
@@ -167,7 +176,14 @@ public record Status(
    */
   Status withoutVolatileFields() {
     return new Status(
-        plugin, revision, process, probe.map(Status::withoutGauges), config, accounts, fullVolumes);
+        plugin,
+        revision,
+        process,
+        probe.map(Status::withoutGauges),
+        config,
+        accounts,
+        fullVolumes,
+        container);
   }
 
   private static Probe withoutGauges(Probe probe) {

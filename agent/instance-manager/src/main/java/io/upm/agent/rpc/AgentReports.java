@@ -44,6 +44,7 @@ final class AgentReports {
             .setEnginePid(status.process().pid())
             .setEngineStartedMillis(status.process().startedMillis())
             .setConfig(config(status.config()))
+            .setContainer(status.container())
             .setAccounts(accounts(status.accounts()));
     status.plugin().ifPresent(key -> report.setPlugin(ref(key)));
     status.fullVolumes().forEach(volume -> report.addFullVolumes(fullVolume(volume)));

@@ -376,7 +376,8 @@ final class EngineReconciler {
                 startBlocker.probe(before, engineRun),
                 files,
                 dependencies.accounts().status(),
-                before.fullVolumes()));
+                before.fullVolumes(),
+                before.container()));
   }
 
   /**

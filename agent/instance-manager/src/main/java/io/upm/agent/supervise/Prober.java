@@ -139,7 +139,8 @@ final class Prober {
                 Optional.of(probe),
                 status.config(),
                 status.accounts(),
-                status.fullVolumes())
+                status.fullVolumes(),
+                status.container())
             : status);
     board.markInitialized();
   }

@@ -2,6 +2,7 @@ package io.upm.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.agent.protocol.v1.ContainerReport;
 import io.upm.agent.report.Status;
 import io.upm.agent.scrape.EngineScrape;
 import io.upm.agent.scrape.VolumeUsage;
@@ -88,6 +89,7 @@ class MetricsTest {
         Optional.of(new Status.Probe(health, 1, 1)),
         Status.NONE.config(),
         Status.NONE.accounts(),
-        Status.NONE.fullVolumes());
+        Status.NONE.fullVolumes(),
+        ContainerReport.getDefaultInstance());
   }
 }

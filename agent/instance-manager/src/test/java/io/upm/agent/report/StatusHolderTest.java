@@ -3,6 +3,7 @@ package io.upm.agent.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.agent.protocol.v1.ContainerReport;
 import io.upm.spi.instance.Health;
 import java.time.Duration;
 import java.util.Map;
@@ -72,7 +73,8 @@ class StatusHolderTest {
         status.probe(),
         status.config(),
         status.accounts(),
-        status.fullVolumes());
+        status.fullVolumes(),
+        ContainerReport.getDefaultInstance());
   }
 
   private static Status probed(Status status, String gauge, String fact) {
@@ -84,6 +86,7 @@ class StatusHolderTest {
         Optional.of(new Status.Probe(health, System.nanoTime(), 5)),
         status.config(),
         status.accounts(),
-        status.fullVolumes());
+        status.fullVolumes(),
+        ContainerReport.getDefaultInstance());
   }
 }

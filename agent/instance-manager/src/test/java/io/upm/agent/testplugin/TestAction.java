@@ -43,6 +43,11 @@ record TestAction(
   }
 
   @Override
+  public boolean restores() {
+    return descriptor.engine() == Engine.STOPPED;
+  }
+
+  @Override
   public void precheck(Text parameters, ActionContext context) {
     if (parameters.text().equals("nothing")) {
       throw PluginException.user("there is nothing to do");

@@ -4,6 +4,7 @@ import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.ImageRequirement;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.LiveAccounts;
 import io.upm.spi.instance.LiveParameters;
@@ -96,6 +97,13 @@ final class TestLifecycle implements EngineLifecycle {
         ? Optional.of(
             new ProcessSpec(List.of("sleep", "infinity"), Map.of(), instance.layout().data()))
         : Optional.empty();
+  }
+
+  /** The action "move" lacks a program if the plugin's zip has the file {@code needs-program}. */
+  @Override
+  public List<ImageRequirement> imageRequirements(Instance instance) {
+    boolean lacks = TestLifecycle.class.getResource("/needs-program") != null;
+    return List.of(ImageRequirement.program(lacks ? "absent-program" : "sleep").forActions("move"));
   }
 
   @Override

@@ -15,6 +15,7 @@ public final class InheritedMetadata {
       Set.of(
           "kubectl.kubernetes.io/last-applied",
           "unit-operator/applied-hash",
+          Names.ANNOTATION_BACKUP_ACTIONS,
           Names.ANNOTATION_DEFAULTS,
           Names.ANNOTATION_INPUTS,
           Names.ANNOTATION_PARAMETERS,

@@ -1,0 +1,30 @@
+package io.upm.runtime.agent;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What an agent observes about the engine's container. An older agent reports nothing.
+ *
+ * @param missing the programs and files that the plugin needs and the image lacks
+ * @param lastOomKill when the kernel last killed one of its processes for lack of memory
+ */
+public record ContainerFindings(List<Missing> missing, Optional<Instant> lastOomKill) {
+  public static final ContainerFindings NONE = new ContainerFindings(List.of(), Optional.empty());
+
+  /**
+   * A program or file that the image lacks.
+   *
+   * @param description such as {@code the program tar}
+   * @param feature the feature that needs it now; empty if only actions do
+   * @param blocksRestore whether one of the actions restores a backup onto an empty volume
+   * @param advice a sentence that says how to get it
+   */
+  public record Missing(
+      String description,
+      String feature,
+      List<String> actions,
+      boolean blocksRestore,
+      String advice) {}
+}
