@@ -26,6 +26,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import io.upm.spi.Password;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("images")
 class BinlogReplayIT {
   private static final BackupParameters BUCKET =
-      new BackupParameters("s3://backups/", null, null, "none", null);
+      new BackupParameters("s3://backups/", null, null, "none", "AES256");
 
   private final String image;
   private final List<Long> replayProgress = new ArrayList<>();
@@ -59,9 +61,8 @@ class BinlogReplayIT {
 
   @BeforeEach
   void startServer() throws SQLException {
-    unit = MysqlUnit.running(MysqlUnit.Plan.of(image, MysqlEngine.STANDALONE, 0));
-    store = new FolderStore(unit.box());
-    run("CREATE DATABASE shop", "CREATE TABLE shop.t (n INT PRIMARY KEY, filler LONGTEXT)");
+    start(MysqlEngine.STANDALONE);
+    createTable();
   }
 
   @AfterEach
@@ -178,6 +179,58 @@ class BinlogReplayIT {
     verifyRows("1");
   }
 
+  @Test
+  void replaysAReplicasLogsIntoItsBackup() throws Exception {
+    try (MysqlUnit source = unit) {
+      start(MysqlEngine.SEMI_SYNC);
+      run(
+          "CHANGE REPLICATION SOURCE TO SOURCE_HOST = '%s', SOURCE_PORT = %d, SOURCE_AUTO_POSITION = 1, SOURCE_SSL = 1"
+              .formatted(source.box().address(), source.box().port()),
+          "START REPLICA USER = 'root' PASSWORD = '%s'".formatted(source.passwords().get("root")));
+      replicate(source, insert(1));
+      backUp();
+      replicate(source, insert(2));
+    }
+
+    restore(archive());
+
+    verifyRows("1,2");
+    assertThat(unit.rows("SHOW REPLICA STATUS")).isEmpty();
+  }
+
+  /** MySQL 8.0 logs each change of a group's members as a transaction. */
+  @Test
+  void replaysAGroupsLogs() throws Exception {
+    unit.close();
+    start(MysqlEngine.GROUP_REPLICATION);
+    run("SET GLOBAL super_read_only = OFF");
+    createTable();
+    backUp();
+    run("SET GLOBAL group_replication_bootstrap_group = ON", "START GROUP_REPLICATION");
+    await("a primary").until(() -> unit.value("SELECT @@super_read_only").equals("0"));
+    run(insert(1));
+
+    restore(archive());
+
+    verifyRows("1");
+  }
+
+  private void start(String mode) {
+    int memoryMiB = mode.equals(MysqlEngine.GROUP_REPLICATION) ? 1536 : 512;
+    unit = MysqlUnit.running(MysqlUnit.Plan.of(image, mode, 0).withMemory(memoryMiB));
+    store = new FolderStore(unit.box());
+  }
+
+  private void createTable() throws SQLException {
+    run("CREATE DATABASE shop", "CREATE TABLE shop.t (n INT PRIMARY KEY, filler LONGTEXT)");
+  }
+
+  private void replicate(MysqlUnit source, String statement) {
+    source.run(statement);
+    String executed = "SELECT @@GLOBAL.gtid_executed";
+    await("the replica").until(() -> unit.value(executed).equals(source.value(executed)));
+  }
+
   /** The private server has this id too. */
   private void useServerIdOfOptionFile() throws IOException, SQLException {
     String options = Files.readString(MysqlDataLayout.of(unit.instance()).options());
@@ -207,7 +260,7 @@ class BinlogReplayIT {
 
   /** Returns the relay logs in the staging directory, without the applier's own empty ones. */
   private List<File> downloadedLogs() {
-    return Stream.of(unit.data().toFile().listFiles(File::isDirectory))
+    return Stream.of(unit.data().toFile().listFiles((_, name) -> name.startsWith(".restore-")))
         .flatMap(directory -> Stream.of(directory.listFiles()))
         .filter(file -> file.getName().matches("relay-.*\\.\\d+") && file.length() > 300)
         .toList();
@@ -258,6 +311,11 @@ class BinlogReplayIT {
           replayProgress.add(progress.done());
           assertThat(downloadedLogs()).hasSizeLessThan(2);
         }
+      }
+
+      @Override
+      public Optional<Password> secret(String key) {
+        return key.equals("encryptionKey") ? Optional.of(Password.of(BackupContext.KEY)) : super.secret(key);
       }
 
       @Override
