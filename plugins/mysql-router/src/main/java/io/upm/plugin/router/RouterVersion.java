@@ -34,7 +34,8 @@ final class RouterVersion {
     }
     if (output == null) {
       var command =
-          new ProcessSpec(List.of(RouterLifecycle.PROGRAM, "--version"), Map.of(), instance.layout().run());
+          new ProcessSpec(
+              List.of(RouterLifecycle.PROGRAM, "--version"), Map.of(), instance.layout().run());
       try {
         output = processes.run(command, new byte[0], TIMEOUT).output();
       } catch (PluginException _) {

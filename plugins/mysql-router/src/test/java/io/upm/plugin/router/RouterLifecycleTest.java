@@ -16,7 +16,8 @@ class RouterLifecycleTest {
   private static final String BY_CONVENTION = "orders-replication-readwrite.shop.svc";
   private static final Instance ROUTER = RouterInstances.with(RouterInstances.USUAL);
   private static final RouterVersion VERSION =
-      new RouterVersion((_, _, _) -> new Result(0, "MySQL Router  Ver 9.7.4-1 for Linux on x86_64"));
+      new RouterVersion(
+          (_, _, _) -> new Result(0, "MySQL Router  Ver 9.7.4-1 for Linux on x86_64"));
 
   @Test
   void reportsTheVersionOnlyWhileTheRouterRuns() {

@@ -19,7 +19,8 @@ public final class MysqlPrograms {
   public static List<ImageRequirement> required() {
     return List.of(
         program("mysqld"),
-        program("mysql").forActions(MysqlRestore.NAME, RestoreDatabase.NAME, CloneUnit.NAME, IMPORT),
+        program("mysql")
+            .forActions(MysqlRestore.NAME, RestoreDatabase.NAME, CloneUnit.NAME, IMPORT),
         program("mysqladmin").forActions(MysqlRestore.NAME, CloneUnit.NAME),
         program("mysqldump").forActions(LogicalBackup.NAME, IMPORT),
         program("bash").forActions(IMPORT),

@@ -177,7 +177,9 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
       if (plan.history().isPresent()) {
         LongConsumer replayed =
             bytes -> context.progress(plan.progress(source.bytes() + bytes, "replays"));
-        GtidSet reached = new BinlogReplay(server, events, replayed, context::cancelled).run(plan.history().get());
+        GtidSet reached =
+            new BinlogReplay(server, events, replayed, context::cancelled)
+                .run(plan.history().get());
         position = Map.of(LogicalBackup.GTID_SET, reached.toString());
       }
       List<String> enabled = RestoredEvents.enable(server, events);

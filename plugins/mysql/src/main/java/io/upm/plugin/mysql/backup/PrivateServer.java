@@ -24,8 +24,8 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * A temporary server on a data directory that is not in use yet. It is reachable only through its
- * own socket, and runs without networking, grant tables, events and binary log. If
- * anything fails, its directory is discarded.
+ * own socket, and runs without networking, grant tables, events and binary log. If anything fails,
+ * its directory is discarded.
  */
 public final class PrivateServer implements AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(10);

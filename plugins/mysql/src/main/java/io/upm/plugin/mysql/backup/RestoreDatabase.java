@@ -79,8 +79,7 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
 
   @Override
   public ActionDescriptor<Parameters> descriptor() {
-    return new ActionDescriptor<>(
-        NAME, Parameters.class, false, Engine.RUNNING, true);
+    return new ActionDescriptor<>(NAME, Parameters.class, false, Engine.RUNNING, true);
   }
 
   @Override

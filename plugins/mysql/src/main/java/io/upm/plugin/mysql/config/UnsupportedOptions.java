@@ -157,7 +157,9 @@ public final class UnsupportedOptions {
       return "leave it out; clients must support caching_sha2_password";
     }
     return "leave it out; for a client that doesn't support caching_sha2_password,"
-        + (version.atLeast("8.4") ? " set the parameter mysql_native_password to ON, restart, and" : "")
+        + (version.atLeast("8.4")
+            ? " set the parameter mysql_native_password to ON, restart, and"
+            : "")
         + " change only its user: ALTER USER … IDENTIFIED WITH mysql_native_password BY …";
   }
 }

@@ -11,6 +11,7 @@ import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.spi.Password;
 import io.upm.spi.action.ActionContext;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.FolderStore;
@@ -27,7 +28,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.upm.spi.Password;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -139,8 +139,7 @@ class BinlogReplayIT {
     useServerIdOfOptionFile();
     run("INSERT INTO shop.t VALUES (3, REPEAT('x', 17000000))");
     commitAfterTornAttempt(insert(4));
-    String target =
-        unit.value("SELECT CONCAT(@@server_uuid, ':2')");
+    String target = unit.value("SELECT CONCAT(@@server_uuid, ':2')");
     run("DROP TABLE shop.t");
     archive();
     replayProgress.clear();
@@ -234,7 +233,13 @@ class BinlogReplayIT {
   /** The private server has this id too. */
   private void useServerIdOfOptionFile() throws IOException, SQLException {
     String options = Files.readString(MysqlDataLayout.of(unit.instance()).options());
-    run("SET GLOBAL " + options.lines().filter(line -> line.startsWith("server_id")).findFirst().orElseThrow());
+    run(
+        "SET GLOBAL "
+            + options
+                .lines()
+                .filter(line -> line.startsWith("server_id"))
+                .findFirst()
+                .orElseThrow());
   }
 
   /** Ends the current file with a transaction that lacks its commit, and repeats it in the next. */
@@ -247,10 +252,14 @@ class BinlogReplayIT {
     run(statement);
     int commit =
         Integer.parseInt(
-            unit.rows("SHOW BINLOG EVENTS IN '%s'".formatted(next.getFileName())).getLast().get("pos"));
+            unit.rows("SHOW BINLOG EVENTS IN '%s'".formatted(next.getFileName()))
+                .getLast()
+                .get("pos"));
     Files.write(torn, complete);
     Files.write(
-        torn, Arrays.copyOfRange(Files.readAllBytes(next), start, commit), StandardOpenOption.APPEND);
+        torn,
+        Arrays.copyOfRange(Files.readAllBytes(next), start, commit),
+        StandardOpenOption.APPEND);
   }
 
   private Path currentLog() {
@@ -281,16 +290,22 @@ class BinlogReplayIT {
   private void verifyRows(String expected) {
     DataSafety.verify(
         "the server has exactly the expected rows",
-        () -> assertThat(unit.value("SELECT GROUP_CONCAT(n ORDER BY n) FROM shop.t")).isEqualTo(expected));
+        () ->
+            assertThat(unit.value("SELECT GROUP_CONCAT(n ORDER BY n) FROM shop.t"))
+                .isEqualTo(expected));
   }
 
   private void backUp() {
-    fullBackup = new PhysicalBackup(InstantSource.system()).run(BUCKET, context()).values().get("backup");
+    fullBackup =
+        new PhysicalBackup(InstantSource.system()).run(BUCKET, context()).values().get("backup");
   }
 
   /** Returns the end of the recovery window. */
   private String archive() {
-    return new BinlogBackup(InstantSource.system()).run(BUCKET, context()).values().get("recoverableUntil");
+    return new BinlogBackup(InstantSource.system())
+        .run(BUCKET, context())
+        .values()
+        .get("recoverableUntil");
   }
 
   private void restore(String until) {
@@ -315,7 +330,9 @@ class BinlogReplayIT {
 
       @Override
       public Optional<Password> secret(String key) {
-        return key.equals("encryptionKey") ? Optional.of(Password.of(BackupContext.KEY)) : super.secret(key);
+        return key.equals("encryptionKey")
+            ? Optional.of(Password.of(BackupContext.KEY))
+            : super.secret(key);
       }
 
       @Override

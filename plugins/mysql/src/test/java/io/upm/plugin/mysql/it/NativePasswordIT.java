@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("side-by-side")
 class NativePasswordIT {
   static List<String> images() {
-    return new LocalImages("mysql").all().stream().filter(image -> image.contains(":8.4.")).toList();
+    return new LocalImages("mysql")
+        .all().stream().filter(image -> image.contains(":8.4.")).toList();
   }
 
   @ParameterizedTest(allowZeroInvocations = true)

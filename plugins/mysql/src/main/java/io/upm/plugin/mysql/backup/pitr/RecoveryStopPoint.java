@@ -4,8 +4,8 @@ import io.upm.plugin.mysql.client.GtidSet;
 import java.util.function.Predicate;
 
 /**
- * Finds where a point-in-time recovery stops, given the transactions in order. It stops before
- * the first commit after the target time, or after the target transaction. Not thread-safe.
+ * Finds where a point-in-time recovery stops, given the transactions in order. It stops before the
+ * first commit after the target time, or after the target transaction. Not thread-safe.
  */
 final class RecoveryStopPoint implements Predicate<CommittedTransaction> {
   private final BinlogRecoveryTarget until;
