@@ -9,7 +9,7 @@ declare -A IT_GOALS=([runtime]="failsafe:integration-test@default failsafe:integ
 # everything at once. Tests on nodes that run side by side need the whole machine, so they start when the short suites have ended, and the long
 # ones start after them.
 declare_tests() {
-  local engine short_suites on_nodes="$INSTALLED servers" for_hub="java programs" for_second= for_cli="java programs servers"
+  local engine short_suites on_nodes="$INSTALLED servers" for_hub="java programs" for_cli="java programs servers" for_second=
   if any_due needs_hub; then HUB=1; else HUB=0; fi
   declare_up do_java_tests
   # Even an idle cluster slows down the other steps, so it starts when the short suites are half done.
