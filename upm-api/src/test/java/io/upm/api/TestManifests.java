@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Builds objects from YAML, with optional changes. */
 public final class TestManifests {
   public static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
+  private static final KubernetesSerialization TOLERANT = VersionSkewModule.serialization();
   private static final YAMLMapper YAML = new YAMLMapper();
   private static final Map<String, JsonNode> READ = new ConcurrentHashMap<>();
 
@@ -49,11 +50,17 @@ public final class TestManifests {
    * {@code path=} removes the field.
    */
   public static UnitSet set(String... changes) {
-    return SERIALIZATION.convertValue(tree(SET, changes), UnitSet.class);
+    return setFrom(tree(SET, changes));
   }
 
+  /** Reads a UnitSet as the runtime does, but fails for a typo in the test. */
   public static UnitSet setFrom(JsonNode tree) {
-    return SERIALIZATION.convertValue(tree, UnitSet.class);
+    UnitSet set = TOLERANT.convertValue(tree, UnitSet.class);
+    boolean understood =
+        set.unknownSpec().isEmpty()
+            && set.unknownStatus().isEmpty()
+            && set.blockingValues().isEmpty();
+    return understood ? set : SERIALIZATION.convertValue(tree, UnitSet.class);
   }
 
   public static Unit unit(String yaml, String... changes) {

@@ -95,7 +95,7 @@ class VersionSkewIT extends WithControllers {
     }
 
     sets.close();
-    await().atMost(SOON).until(() -> cluster.get(UnitSet.class, "db").fullyKnown());
+    await().atMost(SOON).until(() -> cluster.get(UnitSet.class, "db").unknownSpec().isEmpty());
     upm("set", "db", "--storage-size", "12Gi", "--wait=false").expect(0);
     await()
         .atMost(SOON)

@@ -1,5 +1,6 @@
 package io.upm.runtime.admission;
 
+import io.upm.api.UnknownFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -312,6 +313,10 @@ public final class AdmissionValidator {
     if (LegacyOperator.manages(written, List.of())) {
       return List.of();
     }
+    List<Problem> typos = typosInStorage(written, old);
+    if (!typos.isEmpty()) {
+      return typos;
+    }
     DefaultsStatus defaults = defaults(request, written);
     UnitSet set = SetDefaulting.apply(written, defaults);
     return switch (validateSet(request, set, old)) {
@@ -330,6 +335,20 @@ public final class AdmissionValidator {
                       joining(set).flatMap(this::joinProblem).stream())
                   .toList();
     };
+  }
+
+  /** For unit-operator's sake, the CRD allows any field in the items of {@code spec.storage}. */
+  private static List<Problem> typosInStorage(UnitSet set, JsonNode old) {
+    UnknownFields items = set.unknownSpec().in("storage");
+    return items
+        .stored()
+        .valueStream()
+        .flatMap(JsonNode::propertyStream)
+        .map(Map.Entry::getKey)
+        .filter(name -> items.known().findValue(name) == null)
+        .filter(name -> old.at("/spec/storage").findValue(name) == null)
+        .map(name -> new Problem("spec.storage", name, "there is no such field"))
+        .toList();
   }
 
   private UnitSet effective(JsonNode request, JsonNode object) {

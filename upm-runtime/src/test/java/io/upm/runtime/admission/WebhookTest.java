@@ -127,6 +127,18 @@ class WebhookTest {
   }
 
   @Test
+  void refusesATypoWhereTheCrdAllowsAnyField() throws Exception {
+    ObjectNode set =
+        TestManifests.tree(
+            TestManifests.SET,
+            "spec/storages=",
+            "spec/storage=[{name: data, mountPath: /DATA_MOUNT, size: 10Gi, class: fast}]");
+
+    assertThat(message("UnitSet", set, TestManifests.tree(TestManifests.SET)))
+        .contains("spec.storage: \"class\" is not allowed");
+  }
+
+  @Test
   void allowsOnlyThoseUnknownFieldsThatATopologyHasAlready() throws Exception {
     String stored = "{spec: {source: a, future: 1}}";
     ObjectNode old = TestManifests.tree(stored);
