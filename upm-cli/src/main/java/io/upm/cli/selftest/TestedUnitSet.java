@@ -192,12 +192,7 @@ final class TestedUnitSet implements TestedDatabase {
                   .addTo(StatusAssembly.assemble(snapshot), snapshot.units()))
           .flatMap(status -> status.concerns().stream())
           .limit(MAX_PROBLEMS)
-          .map(one ->
-              "%s: %s\nHint: %s"
-                  .formatted(
-                      one.about(),
-                      one.message().isBlank() ? one.reason() : one.message(),
-                      one.advice()))
+          .map(one -> WaitMessages.describe(one) + "\nHint: " + one.advice())
           .toList();
     } catch (KubernetesClientException | ViewException e) {
       return List.of("The status can't be read. " + StepFailure.describe(e));

@@ -96,7 +96,8 @@ public final class WaitMessages {
     return CERTAIN_REASONS.contains(concern.reason()) || !since.plus(LASTING).isAfter(now);
   }
 
-  private static String describe(Concern concern) {
+  /** Returns a problem as one line, without its hint. */
+  public static String describe(Concern concern) {
     return concern.condition().equals(Concern.WAITING)
         ? "%s is waiting until %s".formatted(concern.about(), concern.reason())
         : "%s: %s"
