@@ -6,6 +6,7 @@ import io.upm.view.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -63,10 +64,12 @@ record RowClient(TestedDatabase database, SelfTestProfile profile, RowLedger led
     }
     UnitShell.Reply reply = execute(runningUnit, profile.leader());
     Matcher ordinal = LEADER.matcher(reply.output());
-    if (!ordinal.find()) {
-      throw failure(runningUnit + " reports no leader", reply);
+    if (ordinal.find()) {
+      return database.units().get(Integer.parseInt(ordinal.group(1)));
     }
-    return database.units().get(Integer.parseInt(ordinal.group(1)));
+    return Optional.of(reply.output().strip())
+        .filter(database.units()::contains)
+        .orElseThrow(() -> failure(runningUnit + " reports no leader", reply));
   }
 
   private UnitShell.Reply execute(String unit, String statement) throws InterruptedException {

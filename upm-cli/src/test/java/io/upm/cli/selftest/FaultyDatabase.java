@@ -65,7 +65,7 @@ final class FaultyDatabase implements TestedDatabase {
     return switch (statement) {
       case "list" -> printed(rowsOf(unit).toString());
       case "time" -> printed((FIRST_SECOND + rows.size()) + ".250000");
-      case "leader" -> printed(stopped ? "leader=0" : "leader=2");
+      case "leader" -> printed(stopped ? "acme-0\n" : "leader=2");
       default -> put(statement);
     };
   }

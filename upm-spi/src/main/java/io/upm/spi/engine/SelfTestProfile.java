@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
  * @param read prints all rows, in any order and with any other text. It must work on every unit
  * @param clock prints the server's time in seconds since 1970, with the fraction that its log
  *     records. Empty if the engine has no point-in-time recovery
- * @param leader prints {@code leader=ORDINAL} for the unit that accepts writes of the rows, on any
- *     running unit. Empty if that is the topology's source
+ * @param leader prints {@code leader=ORDINAL} or only the name of the unit that must fail over, on
+ *     any running unit. Empty if that is the topology's source
  */
 public record SelfTestProfile(String setup, Write write, String read, String clock, String leader) {
   /**
@@ -74,7 +74,7 @@ public record SelfTestProfile(String setup, Write write, String read, String clo
     return new SelfTestProfile(setup, write, read, statement, leader);
   }
 
-  /** Returns a copy for an engine in which each part of the data has its own leader. */
+  /** Returns a copy for an engine whose leader may differ from its topology's source. */
   public SelfTestProfile withLeader(String statement) {
     return new SelfTestProfile(setup, write, read, clock, statement);
   }

@@ -26,12 +26,13 @@ final class ElasticsearchSelfTestStatements {
       GET /selftest/_search?size=10000&allow_partial_search_results=false&filter_path=hits.hits._source
       """;
 
+  /** The topology's source moves to any ready node before a new master is elected. */
+  private static final String ELECTED_MASTER = "GET /_cat/master?h=node";
+
   private ElasticsearchSelfTestStatements() {}
 
   static SelfTestProfile profile() {
-    return SelfTestProfile.of(
-        SETUP,
-        new SelfTestProfile.Write("POST /selftest/_bulk\n{rows}", DOCUMENT, NO_ERRORS),
-        READ);
+    var write = new SelfTestProfile.Write("POST /selftest/_bulk\n{rows}", DOCUMENT, NO_ERRORS);
+    return SelfTestProfile.of(SETUP, write, READ).withLeader(ELECTED_MASTER);
   }
 }
