@@ -28,7 +28,7 @@ class PostgresBackupIT {
       metadata: {name: %1$s}
       spec:
         type: postgresql
-        version: "17.10"
+        version: "17.12"
         units: 2
         resources: {requests: {cpu: 100m, memory: 512Mi}, limits: {memory: 512Mi}}
         storages: [{name: data, mountPath: /DATA_MOUNT, size: 2Gi}]

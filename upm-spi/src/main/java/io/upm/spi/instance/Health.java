@@ -29,8 +29,8 @@ public record Health(
    * The fact with the version, in the form of {@code spec.version}, that a primary's data was
    * prepared for, usually by an action. The host then allows the upgrade in spite of {@link
    * io.upm.spi.EnginePlugin#versionObstacle}. It is not a rolling upgrade: all other units go
-   * first, and don't have to become ready, and then this one follows without a switchover. If it
-   * is the running version, a change of the image is rolled out in that way.
+   * first, and don't have to become ready, and then this one follows without a switchover. If it is
+   * the running version, a change of the image is rolled out in that way.
    */
   public static final String PREPARED_FOR = "preparedFor";
 
