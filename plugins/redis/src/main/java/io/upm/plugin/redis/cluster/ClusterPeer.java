@@ -74,6 +74,12 @@ record ClusterPeer(
               field.substring(dash + 3, field.length() - 1));
     }
     Set<String> flags = Set.of(fields[2].split(",", -1));
+    // A Valkey replica copies its master's marks, and may keep stale ones. They can't be cleared,
+    // and count only once it is promoted.
+    if (flags.contains("slave")) {
+      migrating.clear();
+      importing.clear();
+    }
     return new ClusterPeer(
         fields[0],
         address(fields[1]),

@@ -86,4 +86,15 @@ class ClusterPeerTest {
     assertThat(state.address()).isEqualTo(new NodeAddress("fd00::7", 17000, 27000));
     assertThat(state.serving()).isFalse();
   }
+
+  @Test
+  void ignoresTheMigrationMarksThatAValkeyReplicaKeeps() {
+    ClusterPeer replica =
+        ClusterPeer.parseAll(
+                "a9 10.0.0.7:6379@16379 myself,slave 26 0 0 8 connected [4954-<-0b] [7->-0b]")
+            .getFirst();
+
+    assertThat(replica.migrating()).isEmpty();
+    assertThat(replica.importing()).isEmpty();
+  }
 }
