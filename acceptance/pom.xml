@@ -63,7 +63,10 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration><argLine>${argLine} ${short.lived}</argLine></configuration>
+        <configuration>
+          <argLine>${argLine} ${short.lived}</argLine>
+          <systemPropertyVariables><upm.version>${project.version}</upm.version></systemPropertyVariables>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

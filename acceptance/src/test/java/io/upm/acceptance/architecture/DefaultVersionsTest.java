@@ -7,6 +7,7 @@ import io.upm.acceptance.author.LocalRepository;
 import io.upm.api.UnitSet;
 import io.upm.cli.UpmCli;
 import io.upm.cli.support.ExitCodes;
+import io.upm.runtime.connection.ClientEndpoint;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
@@ -19,6 +20,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -85,6 +87,17 @@ class DefaultVersionsTest {
         .singleElement()
         .asString()
         .contains("defaultVersions.redis/valky");
+  }
+
+  @Test
+  void theConnectionOfAnEditionsOwnVersionFollowsItsParameters() {
+    UnitSet set = withDefaults(create(0, "redis", "--parameter=require_tls=ON"));
+    UnitSet valkey =
+        set.copyWith(set.getSpec().toBuilder().edition("valkey").version("9.1.0").build());
+
+    var endpoint = new ClientEndpoint(valkey, plugins.find("redis").orElseThrow(), Map.of());
+
+    assertThat(endpoint.profile("app", "").orElseThrow().requiresTls()).isTrue();
   }
 
   @Test

@@ -8,7 +8,6 @@ import io.upm.runtime.validation.EngineRules;
 import io.upm.runtime.validation.ParameterValues;
 import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.ConnectionRequest;
-import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Port;
 import java.util.Map;
 import java.util.Optional;
@@ -115,8 +114,8 @@ public record ClientEndpoint(UnitSet set, Engine engine, Map<String, Integer> sh
 
   private Map<String, String> parameters() {
     UnitSetSpec spec = set.getSpec();
-    return EngineVersion.tryParse(spec.version())
-        .filter(engine.descriptor()::serves)
+    return engine
+        .supportedVersion(spec)
         .map(engine::parameters)
         .<Map<String, String>>map(catalog -> {
           Map<String, String> values = ParameterValues.text(spec.parameters(), catalog);

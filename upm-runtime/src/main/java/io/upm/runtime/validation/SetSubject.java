@@ -85,11 +85,6 @@ public record SetSubject(
    */
   public record ExistingImage(String name, EngineVersion declared, EngineVersion running) {}
 
-  /** Returns the spec's version if it can be parsed. */
-  public Optional<EngineVersion> version() {
-    return EngineVersion.tryParse(spec.version());
-  }
-
   /** Returns the engine and version if the engine is available and supports the version. */
   public Optional<SupportedVersion> supportedVersion() {
     return engine.flatMap(
