@@ -281,7 +281,10 @@ export function ReviewStep({
           [t('common.name'), request.name],
           [t('common.cluster'), manyClusters && cluster],
           [t('common.project'), values.project],
-          [t('common.engine'), `${(findEdition(engine, request.edition) ?? engine).displayName} ${request.version ?? ''}`],
+          [
+            t('common.engine'),
+            `${(findEdition(engine, request.edition) ?? engine).displayName} ${request.version ?? ''}`,
+          ],
           [t('create.mode'), request.mode],
           [t('create.units'), request.units],
           ['CPU', request.cpu],
