@@ -1,7 +1,7 @@
 package io.upm.cli.report;
 
-import io.upm.view.plan.Redaction;
 import io.upm.cli.support.PrivateFiles;
+import io.upm.view.plan.Redaction;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -74,7 +74,7 @@ record RowClient(TestedDatabase database, SelfTestProfile profile, RowLedger led
 
   private UnitShell.Reply execute(String unit, String statement) throws InterruptedException {
     UnitShell.Reply reply =
-        new TimedTask<>(() -> database.execute(unit, statement))
+        new DeadlineTask<>(() -> database.execute(unit, statement))
             .run(STATEMENT_TIMEOUT)
             .orElseThrow(() ->
                 new StepFailure(

@@ -35,7 +35,7 @@ final class SelfTestSteps {
    */
   StepResult run(String engine, String step, Callable<String> work) {
     print(engine + ": " + step);
-    var task = new TimedTask<>(work);
+    var task = new DeadlineTask<>(work);
     cancelCurrent = task::cancel;
     if (interrupted) {
       task.cancel();
@@ -48,11 +48,11 @@ final class SelfTestSteps {
     print("cleanup");
     return await(
         "cleanup",
-        new TimedTask<>(work),
+        new DeadlineTask<>(work),
         Collections.max(List.of(timeout, MINIMUM_CLEANUP_TIMEOUT)));
   }
 
-  private StepResult await(String step, TimedTask<String> task, Duration limit) {
+  private StepResult await(String step, DeadlineTask<String> task, Duration limit) {
     Instant start = Instant.now();
     lastProgress = "";
     Outcome outcome = Outcome.FAILED;

@@ -4,9 +4,9 @@ import static io.upm.api.ConditionTypes.AGENT_CONNECTED;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.Names;
 import io.upm.api.Reasons;
-import io.upm.api.Conditions.DesiredCondition;
 import java.util.Optional;
 
 /**

@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Runs work in its own thread, so that a timeout or Ctrl-C can end it wherever it blocks. */
-final class TimedTask<T> {
+final class DeadlineTask<T> {
   /** How long interrupted work gets to end, so that it creates nothing after the cleanup. */
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
 
   private final FutureTask<T> task;
 
-  TimedTask(Callable<T> work) {
+  DeadlineTask(Callable<T> work) {
     this.task = new FutureTask<>(work);
   }
 
