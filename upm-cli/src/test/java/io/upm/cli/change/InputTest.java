@@ -69,7 +69,11 @@ class InputTest {
             "flag=on");
     var facts =
         new EngineFacts(
-            Optional.empty(), Map.of("sync", 2), Optional.of(new Limits(1L << 30, 100)), true);
+            Optional.empty(),
+            Map.of("sync", 2),
+            Optional.of(new Limits(1L << 30, 100)),
+            true,
+            List.of());
 
     assertThat(Manifest.unitSet("db", options.databaseSpec("toy", facts)).yaml(Optional.empty()))
         .isEqualTo(

@@ -1,6 +1,5 @@
 package io.upm.runtime.admission;
 
-import io.upm.api.UnknownFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -19,6 +18,7 @@ import io.upm.api.Plugin;
 import io.upm.api.Project;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.api.UnknownFields;
 import io.upm.api.UpmResource;
 import io.upm.runtime.backup.BackupRules;
 import io.upm.runtime.backup.ScheduleRules;
