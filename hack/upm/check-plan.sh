@@ -192,5 +192,5 @@ check "a plugin's shortened simulations don't count for --all" says "due: 1" \
 check "a test that lost a write stays failed, even if it passes later" stays_unsafe
 check "a suite waits for all before it in its lane, of which some may be left out" says "test_agent test_mysql" \
   suites 'DUE=(); CONTAINER_IMAGES=(); DEMO_TITLE=; declare_tests; echo "${STEP_LATER[test_redis]}"'
-check "only the images of the chosen tests are built" says "nodes: redis-8; containers: redis-7.0 redis-8 valkey-8 valkey-9." \
+check "only the images of the chosen tests are built" says "nodes: redis-8 valkey-9; containers: redis-7.0 redis-8 valkey-8 valkey-9." \
   suites 'parse_test_options redis; plan_targets ignore-cache; plan_images; echo "nodes: ${ENGINE_IMAGES[*]}; containers: ${CONTAINER_IMAGES[*]}."'
