@@ -29,6 +29,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -174,15 +175,16 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
       }
       EventStates events =
           RestoredEvents.read(server, DisabledEvents.fromPosition(source.manifest().position()));
+      Instant lastCommit = Instant.EPOCH;
       if (plan.history().isPresent()) {
         LongConsumer replayed =
             bytes -> context.progress(plan.progress(source.bytes() + bytes, "replays"));
-        GtidSet reached =
-            new BinlogReplay(server, events, replayed, context::cancelled)
-                .run(plan.history().get());
+        var replay = new BinlogReplay(server, events, replayed, context::cancelled);
+        GtidSet reached = replay.run(plan.history().get());
+        lastCommit = replay.lastCommit();
         position = Map.of(LogicalBackup.GTID_SET, reached.toString());
       }
-      List<String> enabled = RestoredEvents.enable(server, events);
+      List<String> enabled = RestoredEvents.enable(server, events, lastCommit);
       if (!enabled.isEmpty()) {
         context.log(
             "these events, which replication had disabled, are enabled again: "

@@ -97,6 +97,26 @@ class BinlogReplayIT {
   }
 
   @Test
+  void doesNotRunACompletedEventAgain() throws Exception {
+    String create =
+        "CREATE EVENT shop.%s ON SCHEDULE AT NOW() + INTERVAL %s ON COMPLETION PRESERVE DO %s";
+    backUp();
+    run("SET time_zone = '-08:00'", create.formatted("later", "1 HOUR", "DO 1"));
+    run("SET time_zone = '+08:00'", create.formatted("once", "3 SECOND", insert(1)));
+    await("the event's row").until(() -> !unit.rows("SELECT n FROM shop.t").isEmpty());
+
+    restore(archive());
+
+    assertThat(
+            unit.rows(
+                "SELECT event_name, status FROM information_schema.events WHERE last_executed IS NULL"))
+        .containsExactlyInAnyOrder(
+            Map.of("event_name", "once", "status", "DISABLED"),
+            Map.of("event_name", "later", "status", "ENABLED"));
+    verifyRows("1");
+  }
+
+  @Test
   void keepsTheDefinersAndStatesOfEvents() throws Exception {
     String create = "CREATE EVENT shop.%s ON SCHEDULE EVERY 1 DAY %s DO DO 1";
     run(

@@ -8,6 +8,7 @@ import io.upm.spi.PluginException;
 import io.upm.spi.store.StoredObject;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleConsumer;
 import java.util.function.LongConsumer;
@@ -25,6 +26,7 @@ public final class BinlogReplay {
   private final BooleanSupplier cancelled;
   private GtidSet executed = GtidSet.EMPTY;
   private long replayedBytes;
+  private Instant lastCommit = Instant.EPOCH;
 
   /**
    * @param events follows the replayed statements
@@ -65,6 +67,11 @@ public final class BinlogReplay {
     return found;
   }
 
+  /** Returns the latest commit time in the replayed logs, or the epoch if they are empty. */
+  public Instant lastCommit() {
+    return lastCommit;
+  }
+
   /** Returns the transactions that the server must have afterwards. */
   private GtidSet replayUpToTarget(FoundBackup backup, BinlogRecoveryTarget until, GtidSet before)
       throws IOException {
@@ -87,7 +94,9 @@ public final class BinlogReplay {
     DoubleConsumer applied =
         fraction -> reportUnlessCancelled(before + (long) (object.bytes() * (1 + fraction) / 2));
     applied.accept(0);
-    ReplayRange range = ReplayRange.find(applier.file(), executed, withinTarget, events::follow);
+    ReplayRange range =
+        ReplayRange.find(
+            applier.file(), executed, recordingCommitTime(withinTarget), events::follow);
     if (!range.transactions().isEmpty()) {
       applier.apply(backup.place() + object.key(), range, applied);
       executed = executed.plus(range.transactions());
@@ -95,6 +104,17 @@ public final class BinlogReplay {
     Files.deleteIfExists(applier.file());
     applied.accept(1);
     replayedBytes += object.bytes();
+  }
+
+  private Predicate<CommittedTransaction> recordingCommitTime(
+      Predicate<CommittedTransaction> withinTarget) {
+    return transaction -> {
+      boolean isWithinTarget = withinTarget.test(transaction);
+      if (isWithinTarget && transaction.time().isAfter(lastCommit)) {
+        lastCommit = transaction.time();
+      }
+      return isWithinTarget;
+    };
   }
 
   private void reportUnlessCancelled(long bytes) {

@@ -7,6 +7,7 @@ import io.upm.plugin.mysql.event.DisabledEvents;
 import io.upm.plugin.mysql.event.EventStates;
 import io.upm.plugin.mysql.event.ScheduledEvent;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,6 +22,11 @@ public final class RestoredEvents {
   private static final String READ_ONLY_DATABASES =
       "information_schema.schemata_extensions WHERE options LIKE '%READ ONLY=1%'"
           + " AND schema_name IN (SELECT event_schema FROM information_schema.events)";
+
+  /** An event's times are shown in its own time zone. */
+  private static final String COMPLETED =
+      "status <> 'DISABLED' AND CONVERT_TZ(COALESCE(execute_at, ends), time_zone, '+00:00')"
+          + " <= TIMESTAMP '1970-01-01 00:00:00' + INTERVAL %d SECOND";
 
   /** An event, with the value of one expression. */
   private record EventRow(String database, String name, String value) {}
@@ -49,13 +55,23 @@ public final class RestoredEvents {
   }
 
   /**
-   * Gives the events that replication has disabled the state that they had on the source.
+   * Gives the events that replication has disabled the state that they had on the source. The
+   * scheduler disables a completed event without logging that, so this does it too. Otherwise the
+   * event would run a second time.
    *
+   * @param lastCommit the time of the last replayed transaction, or the epoch without one
    * @return the qualified names of the enabled events
    */
-  public static List<String> enable(PrivateServer server, EventStates states) {
+  public static List<String> enable(PrivateServer server, EventStates states, Instant lastCommit) {
+    String completed = COMPLETED.formatted(lastCommit.getEpochSecond());
+    for (EventRow event : query(server, "status", completed)) {
+      states.add(event.database(), event.name(), /* isEnabled= */ false);
+    }
     List<EventRow> events =
-        query(server, ScheduledEvent.ALTER_SCRIPT_START, ScheduledEvent.REPLICA_SIDE_DISABLED);
+        query(
+            server,
+            ScheduledEvent.ALTER_SCRIPT_START,
+            "(%s) OR (%s)".formatted(ScheduledEvent.REPLICA_SIDE_DISABLED, completed));
     if (events.isEmpty()) {
       return List.of();
     }
