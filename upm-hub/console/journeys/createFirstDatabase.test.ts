@@ -2,7 +2,7 @@ import { test } from 'vitest';
 import { button, checkPage, see } from '../tests/browser';
 import { awaitHealthy, beginDatabase, navigate, openConsole, openDatabase } from './journey';
 
-// hack/upm/check-readme runs this after the README's commands. Its screenshots are those of the README.
+// hack/upm/check-readme runs this after the README's commands. Its screenshots are meant for the README.
 test('the wizard creates a database whose image the node lacks', async () => {
   const page = await openConsole();
   await beginDatabase(page, 'Redis', 'sessions', 1);

@@ -218,9 +218,12 @@ public final class LiveSettings implements LiveParameters {
     boolean switching = Files.exists(RedisDataLayout.of(instance).switchingMarker());
     try (RedisSession session = open(instance, READ_TIMEOUT)) {
       Map<String, String> running = session.pairs("CONFIG", "GET", "*");
+      // Newer servers lower the number of databases to 1 in a cluster.
+      boolean clustered = "yes".equals(running.get("cluster-enabled"));
       return RedisParameters.of(instance.version()).all().stream()
           .filter(parameter -> running.containsKey(parameter.name()))
           .filter(parameter -> !IGNORED_DRIFT.contains(parameter.name()))
+          .filter(parameter -> !(clustered && parameter.name().equals("databases")))
           .filter(parameter -> !(switching && parameter.name().equals("appendonly")))
           .filter(
               parameter -> file.find(parameter.name()).isPresent() || hasFixedDefault(parameter))
