@@ -5,7 +5,7 @@
   <parent><groupId>io.upm</groupId><artifactId>upm-parent</artifactId><version>0.3.0</version></parent>
   <artifactId>upm-scenarios</artifactId>
   <name>UPM scenario suite</name>
-  <description>The part of the test kit that needs a Kubernetes cluster: twelve scenarios that every engine must pass.</description>
+  <description>The part of the test kit that needs a Kubernetes cluster: the scenarios that every engine must pass.</description>
 
   <dependencies>
     <dependency><groupId>io.upm</groupId><artifactId>upm-testkit</artifactId></dependency>

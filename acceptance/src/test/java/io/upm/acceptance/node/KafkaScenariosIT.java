@@ -160,6 +160,9 @@ class KafkaScenariosIT extends NodeScenarios {
     });
   }
 
+/** The writer's topic has three replicas. */
+@Override public int minimumUnitsWithData() { return 3; }
+
   @Override
   public Applicability<FileDamage> fileDamage() {
     return Applicability.of(new FileDamage("quorum-state", "quorum-state"));

@@ -106,6 +106,8 @@ class MysqlScenariosIT extends SqlScenarios {
     });
   }
 
+@Override public Applicability<UnitOperation> logArchiving() { return Applicability.of((set, _) -> operate(set, "backup", set.name(), "--action", "binlog-backup").requireSuccess()); }
+
   @Override
   public Applicability<FileDamage> fileDamage() {
     return Applicability.of(new FileDamage("ibdata1", "ibdata1"));

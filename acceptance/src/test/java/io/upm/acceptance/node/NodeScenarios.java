@@ -1,5 +1,6 @@
 package io.upm.acceptance.node;
 
+import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.Config;
@@ -112,7 +113,12 @@ abstract class NodeScenarios extends ScenarioSuite {
 
   @Override
   protected CommandResult status(ScenarioSet set) {
-    Tool.Result result = new Tool(set.namespace()).status(set.name());
+    return operate(set, "status", set.name());
+  }
+
+  @Override
+  protected CommandResult operate(ScenarioSet set, String... arguments) {
+    Tool.Result result = new Tool(set.namespace()).runInProcess(arguments[0], Arrays.copyOfRange(arguments, 1, arguments.length));
     return new CommandResult(result.code(), result.out() + result.err());
   }
 }

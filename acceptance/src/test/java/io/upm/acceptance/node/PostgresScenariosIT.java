@@ -111,6 +111,8 @@ class PostgresScenariosIT extends SqlScenarios {
     });
   }
 
+@Override public Applicability<UnitOperation> logArchiving() { return Applicability.of(sql("SELECT pg_switch_wal()")); }
+
   @Override
   public Applicability<FileDamage> fileDamage() {
     return Applicability.of(new FileDamage("pg_control", "pg_control"));

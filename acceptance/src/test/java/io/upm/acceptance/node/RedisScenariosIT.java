@@ -123,6 +123,9 @@ class RedisScenariosIT extends NodeScenarios {
     });
   }
 
+/** The writer waits until a replica confirms each write. */
+@Override public int minimumUnitsWithData() { return 2; }
+
   @Override
   public Applicability<FileDamage> fileDamage() {
     return Applicability.of(new FileDamage("*.incr.aof", "Bad file format"));

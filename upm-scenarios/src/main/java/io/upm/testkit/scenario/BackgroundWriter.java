@@ -40,13 +40,17 @@ final class BackgroundWriter implements AutoCloseable {
                 .isGreaterThanOrEqualTo(target));
   }
 
+  void writeNextId(EngineAdapter.IdWriter writer) throws Exception {
+    long id = LAST_ID.incrementAndGet();
+    writer.write(id);
+    acknowledged.add(id);
+  }
+
   private void writeUntilClosed() {
     while (!closed) {
       try (EngineAdapter.IdWriter writer = connect.call()) {
         while (!closed) {
-          long id = LAST_ID.incrementAndGet();
-          writer.write(id);
-          acknowledged.add(id);
+writeNextId(writer);
           LockSupport.parkNanos(WRITE_INTERVAL.toNanos());
         }
       } catch (Exception | AssertionError e) {

@@ -84,6 +84,16 @@ public interface EngineAdapter {
     set.followAdviceIfGiven("^upm restart unitset/");
   }
 
+  /** Returns what makes a set with {@code spec.backup} archive its logs now. It gets the primary. */
+  default Applicability<UnitOperation> logArchiving() {
+    return Applicability.notApplicable("The engine archives no logs.");
+  }
+
+  /** Returns the size to which a set can shrink after the writer has written to three units. */
+  default int minimumUnitsWithData() {
+    return replication().value().map(Replication::minimumUnits).orElse(1);
+  }
+
   /** A connection that writes ids. */
   interface IdWriter extends AutoCloseable {
     /** Returns when the engine has acknowledged the id as durable, and throws otherwise. */

@@ -36,6 +36,12 @@ final class ScenarioBackups {
     run.namespace.apply("Secret", secret, Map.of("stringData", values));
   }
 
+  /** Gives a set that doesn't exist yet the engine's default backups and log archiving. */
+  void turnOnFor(ScenarioSet set) {
+    run.namespace.apply("BackupStore", secret, Map.of("spec", Map.of("bucket", bucket.bucket(), "prefix", "scenarios", "endpoint", bucket.endpoint(), "encryption", "AES256", "secretRef", Map.of("name", secret))));
+    set.manifest.setField("backup", Map.of("store", secret));
+  }
+
   /** Returns the unit that the backup was taken from. */
   String take(ScenarioSet set, String name) {
     JsonNode status = attempt(set, name);

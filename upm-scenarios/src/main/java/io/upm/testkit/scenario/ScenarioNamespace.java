@@ -1,5 +1,7 @@
 package io.upm.testkit.scenario;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -55,6 +57,16 @@ final class ScenarioNamespace implements AutoCloseable {
         .toList();
   }
 
+  /** Returns the names of an engine's actions. */
+  List<String> actionsOf(String type) {
+    return client.genericKubernetesResources(apiVersion("Engine"), "Engine").list().getItems().stream()
+        .<JsonNode>map(JSON::valueToTree)
+        .filter(engine -> engine.at("/spec/type").asText().equals(type))
+        .flatMap(engine -> engine.at("/spec/actions").valueStream())
+        .map(action -> action.path("name").asText())
+        .toList();
+  }
+
   /** Creates or updates an object. {@code body} has its top-level fields, such as {@code spec}. */
   void apply(String kind, String object, Map<String, ?> body) {
     ObjectNode tree = JSON.valueToTree(body);
@@ -69,13 +81,19 @@ final class ScenarioNamespace implements AutoCloseable {
         .serverSideApply();
   }
 
-  /** Sets an annotation to the current time. */
+  /** Sets an annotation to the current time, unless the object is gone. */
   void touch(String kind, String object, String annotation) {
     JsonNode patch =
         JSON.valueToTree(
             Map.of(
                 "metadata", Map.of("annotations", Map.of(annotation, Instant.now().toString()))));
+    try {
     resources(kind).withName(object).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+        throw e;
+      }
+    }
   }
 
   void delete(String kind, String object) {
@@ -124,7 +142,7 @@ final class ScenarioNamespace implements AutoCloseable {
     return client.genericKubernetesResources(apiVersion(kind), kind).inNamespace(name);
   }
 
-  private static String apiVersion(String kind) {
+  static String apiVersion(String kind) {
     return switch (kind) {
       case "Pod", "Secret", "Service", "PersistentVolumeClaim" -> "v1";
       case "EndpointSlice" -> "discovery.k8s.io/v1";

@@ -78,10 +78,14 @@ final class ScenarioRun implements AutoCloseable {
   void deleteExtraSets() {
     for (ScenarioSet set : List.copyOf(sets)) {
       if (!set.equals(shared)) {
-        namespace.delete("UnitSet", set.name());
-        sets.remove(set);
+deleteSet(set);
       }
     }
+  }
+
+  void deleteSet(ScenarioSet set) {
+    namespace.delete("UnitSet", set.name());
+    sets.remove(set);
   }
 
   void deleteAllSets() {

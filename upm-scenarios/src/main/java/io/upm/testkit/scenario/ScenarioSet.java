@@ -1,5 +1,8 @@
 package io.upm.testkit.scenario;
 
+import java.nio.file.Files;
+import java.io.IOException;
+import java.nio.file.Path;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -179,17 +182,39 @@ public final class ScenarioSet {
     applySpec();
   }
 
-  /**
-   * Applies a Secret. A changed annotation makes the kubelet update a Pod's volumes without its
-   * usual delay.
-   */
+  /** Takes over the number of units that a command has set. */
+  void adoptUnitCount() {
+    manifest.setField("units", objects.get("UnitSet", name()).at("/spec/units").asInt());
+  }
+
+  /** Creates this set with {@code upm restore}, from the newest backup and logs of another. */
+  void restoreLatestOf(ScenarioSet source) throws IOException {
+    if (!manifest.passwords.isEmpty()) {
+      applySecret(manifest.secretName(), manifest.passwords);
+    }
+    Path file = Files.writeString(Files.createTempFile("upm-restore", ".yaml"), manifest.toYaml());
+    try {
+      run.engine.operate(this, "restore", name(), "--from", source.name(), "--filename", file.toString()).requireSuccess();
+    } finally {
+      Files.delete(file);
+    }
+  }
+
+  /** Returns this set as a client sees it that doesn't notice later changes of the passwords. */
+  ScenarioSet withCurrentPasswords() throws IOException {
+    var copy = new SetManifest(run.engine.manifest(), name(), units().size());
+    copy.passwords.putAll(manifest.passwords);
+    return new ScenarioSet(run, copy);
+  }
+
   void applySecret(String secret, Map<String, String> values) {
     objects.apply("Secret", secret, Map.of("stringData", values));
-    for (String unit : units()) {
-      if (!objects.get("Pod", unit).isMissingNode()) {
-        objects.touch("Pod", unit, "scenarios.upm.io/refreshed-at");
-      }
-    }
+    refreshMountedSecrets();
+  }
+
+  /** A changed annotation makes the kubelet update a Pod's volumes without its usual delay. */
+  void refreshMountedSecrets() {
+    units().forEach(unit -> objects.touch("Pod", unit, "scenarios.upm.io/refreshed-at"));
   }
 
   void deleteKeepingVolumes() {

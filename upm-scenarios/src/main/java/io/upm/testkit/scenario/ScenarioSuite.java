@@ -9,7 +9,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs the twelve scenarios in a cluster that has UPM and the engine's plugin. A test class extends
+ * Runs the scenarios in a cluster that has UPM and the engine's plugin. A test class extends
  * this class and implements {@link EngineAdapter}.
  *
  * <p>The variable {@code UPM_KUBECONFIG} must name the cluster, so that an IDE never runs the suite
@@ -28,7 +28,7 @@ public abstract class ScenarioSuite
         ConfigurationScenarios,
         FailoverScenarios,
         AdviceScenarios,
-        ScalingScenarios {
+        ScalingScenarios, OverlapScenarios {
 
   /**
    * Returns the bucket for backups. By default {@code UPM_SCENARIO_BUCKET} names a properties file
@@ -56,5 +56,13 @@ public abstract class ScenarioSuite
    */
   protected CommandResult status(ScenarioSet set) {
     return set.upm("status", set.name());
+  }
+
+  /**
+   * Runs a {@code upm} command that overlaps with another. A subclass may avoid the start of a new
+   * process, which blurs the time between them.
+   */
+  protected CommandResult operate(ScenarioSet set, String... arguments) {
+    return set.upm(arguments);
   }
 }

@@ -21,6 +21,13 @@ record SetFaults(ScenarioSet set, ScenarioNamespace objects) {
         });
   }
 
+  /** Doesn't wait for a replacement, because another operation may have removed the unit. */
+  void killPodIfRunning(String unit) {
+    if (set.tryExec(unit, "sh", "-c", "echo killing; kill -9 -1").output().contains("killing")) {
+      objects.forceDeletePod(unit);
+    }
+  }
+
   void restartPod(String unit) {
     replace("Pod", List.of(unit), () -> objects.delete("Pod", unit));
   }

@@ -52,6 +52,10 @@ final class SetManifest {
     return name + "-secret";
   }
 
+  String toYaml() throws IOException {
+    return YAML.writeValueAsString(Map.of("apiVersion", ScenarioNamespace.apiVersion("UnitSet"), "kind", "UnitSet", "metadata", Map.of("name", name), "spec", spec));
+  }
+
   void setField(String field, Object value) {
     spec.set(field, YAML.valueToTree(value));
   }

@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 
 class ScenarioCatalogTest {
   @Test
-  void hasTwelveScenariosWithUniqueIds() {
+  void hasThirteenScenariosWithUniqueIds() {
     assertThat(ScenarioCatalog.select(" ")).doesNotHaveDuplicates();
     assertThat(ScenarioCatalog.all().stream().map(ScenarioCatalog::number).distinct())
-        .containsExactlyElementsOf(IntStream.rangeClosed(1, 12).boxed().toList());
+        .containsExactlyElementsOf(IntStream.rangeClosed(1, 13).boxed().toList());
   }
 
   @Test
@@ -22,8 +22,8 @@ class ScenarioCatalogTest {
 
   @Test
   void anUnknownIdIsRefusedWithTheKnownOnes() {
-    assertThatThrownBy(() -> ScenarioCatalog.select("4,13"))
-        .hasMessageContainingAll("\"13\"", "4a, 4b");
+    assertThatThrownBy(() -> ScenarioCatalog.select("4,99"))
+        .hasMessageContainingAll("\"99\"", "4a, 4b");
   }
 
   @Test

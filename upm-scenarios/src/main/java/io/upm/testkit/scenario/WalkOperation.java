@@ -1,0 +1,40 @@
+package io.upm.testkit.scenario;
+
+import java.util.stream.Stream;
+import java.util.Locale;
+import java.util.List;
+/** Lists what a user or the platform does to a running set in an {@link OverlapWalk}. */
+enum WalkOperation {
+  BACKUP,
+  LOG_ARCHIVING,
+  SWITCHOVER,
+  RESTART,
+  SCALE_OUT,
+  SCALE_IN,
+  HIBERNATION,
+  REPLICA_STOP,
+  REBUILD,
+  PARAMETER_CHANGE,
+  PASSWORD_ROTATION,
+  CERTIFICATE_ROTATION,
+  PRIMARY_POD_LOSS,
+  REPLICA_POD_LOSS;
+
+  static WalkOperation parse(String text) {
+    return Stream.of(values())
+        .filter(operation -> operation.toString().equalsIgnoreCase(text.strip().replaceAll("[_ ]+", "-")))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException(
+            "There is no operation \"%s\". Choose from %s.".formatted(text.strip(), List.of(values()))));
+  }
+
+  /** Whether the set stays in this state until the user starts it again. */
+  boolean lastsUntilStarted() {
+    return this == HIBERNATION || this == REPLICA_STOP;
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}
