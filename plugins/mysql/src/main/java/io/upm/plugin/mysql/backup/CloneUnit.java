@@ -10,6 +10,7 @@ import io.upm.plugin.mysql.action.GtidParameter;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.clone.CloneDonor;
+import io.upm.plugin.mysql.clone.CloneQuorum;
 import io.upm.plugin.mysql.clone.CloneRules;
 import io.upm.plugin.mysql.engine.AccountScript;
 import io.upm.plugin.mysql.engine.DataDirectoryInitializer;
@@ -81,6 +82,11 @@ public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
     this.clock = clock;
   }
 
+  /** Returns what the user can do if the donor's commits wait for the unit that is to be cloned. */
+  public static String quorumAdvice() {
+    return CloneQuorum.ASYNC_ADVICE;
+  }
+
   /** Returns what the user can do if {@link #isCompatible} returns false. */
   public static String versionAdvice() {
     return CloneRules.VERSIONS;
@@ -114,6 +120,10 @@ public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
     exchange.checkOverwrite(parameters.overwrite());
     parameters.requiredGtids();
     exchange.checkRoom(CloneDonor.find(parameters.donor(), context).bytes());
+    // Only the topology passes "holds", and it has its own rules for the quorum.
+    if (parameters.holds() == null) {
+      CloneQuorum.requireOtherReplicas(context);
+    }
   }
 
   @Override

@@ -76,6 +76,12 @@ public final class SemiSyncCheck {
             + CONSEQUENCE);
   }
 
+  /** Whether commits are waiting for replicas that aren't connected. */
+  public static boolean commitsAreBlocked(MysqlSession session) throws SQLException {
+    SemiSyncStatus status = read(session);
+    return status.lackReplicas() && status.waiting() > 0;
+  }
+
   /** Issues another commit if some are pending, because its acknowledgement releases them too. */
   public static void releasePendingCommits(MysqlSession session) throws SQLException {
     if (read(session).waiting() > 0) {

@@ -68,6 +68,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
           alter((session, state) ->
               MysqlChanges.switchSemiSyncSource(session, state, flag(MysqlSteps.ENABLED)));
       case MysqlSteps.SEMI_SYNC_REPLICA -> setSemiSyncReplica(flag(MysqlSteps.ENABLED));
+      case MysqlSteps.ACKNOWLEDGE_APPLIED -> acknowledgeApplied();
       default -> throw noSuchStep();
     }
   }
@@ -169,6 +170,24 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
     }
     Credential login = replicationLogin(step.argument(MysqlSteps.SOURCE));
     alter((session, state) -> MysqlChanges.changeSource(session, state, step, login));
+  }
+
+  private void acknowledgeApplied() {
+    Credential login = replicationLogin(step.argument(MysqlSteps.SOURCE));
+    alter((session, state) -> {
+      MysqlChanges.requireReadOnly(state, step);
+      // A stopped receiver may be fencing this source for a failover.
+      if (state
+          .channel()
+          .filter(channel ->
+              channel.isRunning()
+                  && channel.source().host().equalsIgnoreCase(step.argument(MysqlSteps.HOST)))
+          .isEmpty()) {
+        throw changed("it doesn't replicate from this source");
+      }
+      StuckCommits.reconnectAtAppliedPosition(session, step);
+      MysqlChanges.changeSource(session, state, step, login);
+    });
   }
 
   /** Returns the replication credential with the password that the source currently accepts. */

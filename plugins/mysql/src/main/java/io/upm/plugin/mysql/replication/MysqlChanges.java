@@ -92,7 +92,7 @@ final class MysqlChanges {
   /**
    * Stops the receiver and waits briefly for the applier. Returns whether everything was applied.
    */
-  private static boolean drainRelayLog(MysqlSession session) throws SQLException {
+  static boolean drainRelayLog(MysqlSession session) throws SQLException {
     session.run("STOP REPLICA IO_THREAD");
     for (Map<String, String> channel : session.rows("SHOW REPLICA STATUS")) {
       String received = channel.getOrDefault("retrieved_gtid_set", "");

@@ -130,6 +130,7 @@ final class MysqlDecide {
         this::stopIsolatedReplicas,
         () -> SeedingReplicas.of(situation, Optional.of(source)).persist(situation.memory()),
         () -> configureReplicas(source),
+        () -> StuckCommits.next(situation, source),
         () -> HeldSources.next(situation, source),
         () -> MysqlFirstSource.recordHasData(situation, source),
         () -> ErrantFlushes.injectEmptyTransactions(situation, source));

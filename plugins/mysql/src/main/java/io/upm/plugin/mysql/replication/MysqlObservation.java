@@ -15,12 +15,14 @@ import java.util.Set;
  * @param servers the readings by name; each has a state, or the reason why it is unknown
  * @param evidence what is known from beyond a single server's state
  * @param heldAtStart the run ids of killed sources whose agents are holding their start, by name
+ * @param longCommitWaits the servers on which a commit has waited for replicas for several seconds
  */
 public record MysqlObservation(
     Instant at,
     Map<String, Reading<MysqlServerState>> servers,
     Evidence evidence,
-    Map<String, String> heldAtStart) {
+    Map<String, String> heldAtStart,
+    Set<String> longCommitWaits) {
   /**
    * Evidence from Kubernetes, from agents, or from comparing servers.
    *
@@ -55,6 +57,16 @@ public record MysqlObservation(
   public MysqlObservation {
     servers = Map.copyOf(servers);
     heldAtStart = Map.copyOf(heldAtStart);
+    longCommitWaits = Set.copyOf(longCommitWaits);
+  }
+
+  /** Creates an observation in which no commit has waited for long. */
+  public MysqlObservation(
+      Instant at,
+      Map<String, Reading<MysqlServerState>> servers,
+      Evidence evidence,
+      Map<String, String> heldAtStart) {
+    this(at, servers, evidence, heldAtStart, Set.of());
   }
 
   /** Creates an observation in which no start is held. */

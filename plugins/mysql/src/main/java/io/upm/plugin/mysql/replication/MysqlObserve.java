@@ -57,6 +57,7 @@ final class MysqlObserve {
   private final boolean replicaLostSource;
 
   private final Set<String> processEnded = ConcurrentHashMap.newKeySet();
+  private final Set<String> longCommitWaits = ConcurrentHashMap.newKeySet();
 
   private MysqlObserve(Nodes nodes, String preferred, ErrantFlushes flushes) {
     this.nodes = nodes;
@@ -95,7 +96,8 @@ final class MysqlObserve {
             caughtUp,
             flushed,
             ReportedEvents.of(nodes)),
-        killedSources());
+        killedSources(),
+        longCommitWaits);
   }
 
   private Map<String, String> killedSources() {
@@ -198,7 +200,14 @@ final class MysqlObserve {
           node,
           credential,
           timeoutFor(node),
-          session -> ServerReader.read(session, _ -> {}, _ -> hasLostItsSource(node)));
+          session -> {
+            MysqlServerState state =
+                ServerReader.read(session, _ -> {}, _ -> hasLostItsSource(node));
+            if (StuckCommits.hasLongWait(session, state)) {
+              longCommitWaits.add(node.name());
+            }
+            return state;
+          });
     } catch (UnreadableException e) {
       // The agent's report may be stale. Only a refused connection shows that the process is down
       // now.

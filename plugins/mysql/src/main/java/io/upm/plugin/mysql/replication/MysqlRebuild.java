@@ -122,6 +122,14 @@ final class MysqlRebuild {
           CloneUnit.versionAdvice());
     }
     String donor = found.get();
+    if (donor.equals(source.name())
+        && source.state().semiSync().lacksReplicas()
+        && situation.observation().longCommitWaits().contains(donor)) {
+      return situation.waitFor(
+          "no commit on %s waits for a replica, because that would block the clone of %s"
+              .formatted(donor, server.name()),
+          CloneUnit.quorumAdvice());
+    }
     String callKey = server.uuid() + donor + reason;
     // Its old data is then kept until the user discards it, not only until the next clone.
     boolean keepOldData = CrashedServers.mayHaveLostRows(situation, server);

@@ -84,7 +84,7 @@ final class MysqlReport {
                     + (writable
                         ? "; switch over to another server, so that this one is re-cloned"
                         : "; it stays read-only"))
-            .orElse(writable ? semiSyncProblem(server.state()) : "it is read-only");
+            .orElse(writable ? semiSyncProblem(server) : "it is read-only");
     return node(
         server,
         SOURCE,
@@ -93,7 +93,8 @@ final class MysqlReport {
         OptionalLong.empty());
   }
 
-  private String semiSyncProblem(MysqlServerState state) {
+  private String semiSyncProblem(ReachableServer server) {
+    MysqlServerState state = server.state();
     if (!situation.semiSync()) {
       return state.semiSync().sourceEnabled() ? "its commits wait for replicas" : "";
     }
@@ -102,6 +103,9 @@ final class MysqlReport {
     }
     if (!state.semiSync().sourceActive()) {
       return "it fell back to asynchronous: its commits do not wait for replicas";
+    }
+    if (!StuckCommits.holders(situation, server).isEmpty()) {
+      return StuckCommits.PROBLEM;
     }
     int needed = state.semiSync().requiredAcks();
     boolean tooFew =

@@ -46,6 +46,9 @@ final class MysqlSteps {
   /** Sets whether a replica acknowledges what it receives. */
   static final String SEMI_SYNC_REPLICA = "semi-sync-replica";
 
+  /** Makes a replica acknowledge all that it has applied. See {@link StuckCommits}. */
+  static final String ACKNOWLEDGE_APPLIED = "acknowledge-applied";
+
   /** Commits empty transactions with the GTIDs of the replicas' errant FLUSH statements. */
   static final String COMMIT_EMPTY_TRANSACTIONS = "adopt-flushes";
 
@@ -115,6 +118,10 @@ final class MysqlSteps {
 
   static Step changeSource(ReachableServer replica, ReachableServer source, String reason) {
     return SERVER.step(CHANGE_SOURCE, replica, sourceArguments(source), reason);
+  }
+
+  static Step acknowledgeApplied(ReachableServer replica, ReachableServer source, String reason) {
+    return SERVER.step(ACKNOWLEDGE_APPLIED, replica, sourceArguments(source), reason);
   }
 
   static Step startReplication(ReachableServer replica, ReachableServer source, String reason) {

@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.backup.pitr;
 
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.client.SemiSyncCheck;
 import io.upm.spi.PluginException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -35,6 +36,11 @@ final class ServerLogs {
    * @throws PluginException of kind USER if a file is encrypted by the server
    */
   BinlogSelection flush(GtidSet archived) throws SQLException {
+    if (SemiSyncCheck.commitsAreBlocked(session)) {
+      throw PluginException.retryable(
+          "the binary log can't be rotated while commits wait for a replica. Try again when a replica is ready",
+          null);
+    }
     session.run("FLUSH NO_WRITE_TO_BINLOG BINARY LOGS");
     GtidSet purged = purged();
     var files = new ArrayList<BinlogFile>();
