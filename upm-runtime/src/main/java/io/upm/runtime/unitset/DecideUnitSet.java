@@ -253,21 +253,29 @@ public final class DecideUnitSet {
                 restore));
       }
     }
-    scaleIn
-        .leaving()
-        .filter(unit -> scaleIn.deleteNow().isEmpty())
-        .ifPresent(unit ->
-            units.add(
-                UnitObjects.unit(
-                    plan,
-                    new UnitObjects.DesiredUnit(
-                        UnitLabels.ordinal(unit),
-                        scaleIn.count(),
-                        unit,
-                        /* update= */ false,
-                        /* leaving= */ true,
-                        unit.getSpec().hibernates()),
-                    restore)));
+    for (Unit unit : view.units()) {
+      if (UnitLabels.ordinal(unit) < scaleIn.count()
+          || unit.getMetadata().getDeletionTimestamp() != null
+          || scaleIn.deleteNow().equals(Optional.of(unit))) {
+        continue;
+      }
+      boolean leaving = scaleIn.leaving().equals(Optional.of(unit));
+      // The topology may still need a surplus unit, so it stops and starts with the others.
+      boolean hibernates = Hibernation.hibernates(view, Optional.of(unit));
+      if (leaving || hibernates != unit.getSpec().hibernates()) {
+        units.add(
+            UnitObjects.unit(
+                plan,
+                new UnitObjects.DesiredUnit(
+                    UnitLabels.ordinal(unit),
+                    leaving ? scaleIn.count() : UnitLabels.count(unit),
+                    unit,
+                    /* update= */ false,
+                    leaving,
+                    hibernates),
+                restore));
+      }
+    }
     return units;
   }
 

@@ -8,6 +8,7 @@ import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -71,6 +72,21 @@ class HibernationTest {
     assertThat(world.set.getStatus().state()).isEqualTo("Starting");
     world.run();
     assertThat(hibernating()).isEmpty();
+  }
+
+  @Test
+  void surplusUnitsThatTheTopologyNeedsStartAndStopWithTheSet() {
+    hibernate();
+    world.topology =
+        Optional.of(
+            new TopologyState(false, "no quorum", "", Set.of("db-0", "db-1", "db-2"), Set.of()));
+    world.edit(PAIR, "spec/hibernate=true", "spec/units=2").run();
+
+    world.edit(PAIR, "spec/units=2").run();
+    assertThat(hibernating()).isEmpty();
+
+    world.edit(PAIR, "spec/hibernate=true", "spec/units=2").run();
+    assertThat(hibernating()).hasSize(3);
   }
 
   @Test
