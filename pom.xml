@@ -76,11 +76,12 @@
     <soft.references>-XX:SoftRefLRUPolicyMSPerMB=0</soft.references>
     <argLine>${soft.references}</argLine>
     <!-- For tests that are over before the better compiler's code would pay for what it costs on two cores. -->
-    <short.lived>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</short.lived>
+    <short.lived>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${upm.test.flags}</short.lived>
+    <upm.test.flags/>
     <!-- "./upm test" gives each suite a folder of its own, as several suites of one module can run at the same time. -->
     <upm.reports>${project.build.directory}</upm.reports>
-    <!-- "./upm test" lists the classes here. With -Dit.test, their nested classes would be left out. -->
-    <upm.integration.tests>**/*IT.java</upm.integration.tests>
+    <!-- The other integration tests need root or servers, and "./upm test" lists them here. With -Dit.test, their nested classes would be left out. -->
+    <upm.integration.tests>**/*PackageIT.java</upm.integration.tests>
 
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -294,6 +295,12 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The default tier shortens the plugins' simulations. -->
+      <id>short</id>
+      <activation><property><name>upm.short</name></property></activation>
+      <properties><argLine>${soft.references} ${short.lived}</argLine></properties>
+    </profile>
     <profile>
       <!-- Active unless -Dupm.lint=false is given, as "./upm up" does. -->
       <id>lint</id>

@@ -41,6 +41,6 @@ acceptance_test() {
   find . -path '*/target/failsafe-reports/failsafe-summary*.xml' -delete
   trap 'machine; cat "$RESULTS" 2>/dev/null || echo "no round was done"' EXIT
   UPM_KUBECONFIG=$KUBECONFIG mvn --batch-mode --no-transfer-progress --projects acceptance --also-make verify \
-    -Dupm.acceptance=true "-Dit.test=**/acceptance/node/$class" "$@" \
+    -Dupm.acceptance=true -Dupm.long=true "-Dit.test=**/acceptance/node/*/$class" "$@" \
     -Dtest=NONE -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false >&2
 }

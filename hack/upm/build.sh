@@ -14,7 +14,12 @@ TEST_PACKAGES=(podman conmon)
 # A test for find: the folders that hold no sources.
 NOT_SOURCES=(\( -type d \( -name target -o -name node_modules -o -name dist -o -path '*/console/src/api' \) -o -name .git \))
 
-maven() { (cd "$REPO" && mvn --batch-mode --no-transfer-progress "$@"); }
+# Huge pages save a JVM many page faults. It would warn about this flag on a kernel that offers none.
+huge_pages_flag() { if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then echo -XX:+UseTransparentHugePages; fi; }
+
+MAVEN_PREFIX=()
+
+maven() { (cd "$REPO" && MAVEN_OPTS="$(huge_pages_flag) ${MAVEN_OPTS:-}" "${MAVEN_PREFIX[@]}" mvn --batch-mode --no-transfer-progress "$@"); }
 
 debian_packages() {
   (

@@ -103,7 +103,7 @@ check "stopping it leaves no process and no file" stops_forwarding
 CI='' check "up prints the login link" says "login#token=t" suites "$SHOW_HUB"
 CI=true check "… but not into the log of CI" not_says token suites "$SHOW_HUB"
 
-for target in link hub console hub/HubApiIT hub/ConsoleIT; do
+for target in link hub console hub/HubApiIT hub/ConsoleSmokeIT; do
   check "the default tier has $target" says " $target " echo "$DEFAULT_TIER_LIST"
 done
 check "… but not the hub's other integration tests" not_says " hub/OidcIT " echo "$DEFAULT_TIER_LIST"

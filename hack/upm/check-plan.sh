@@ -17,7 +17,7 @@ chooses_not() { [[ -e $TREE/$1 ]] && ! chooses "$@"; }
 chooses_only() { diff <(chosen_by "$1") <(echo "$2"); }
 
 # listed OPTION…: prints what "./upm test" would run with them, on one line with a space on both sides of each.
-listed() { echo " $(suites "find_test_tools() { :; }; run_test --list $*" 2>&1 | tr '\n' ' ')"; }
+listed() { echo " $(suites "find_test_tools() { :; }; read_costs() { :; }; describe_cost() { :; }; run_test --list $*" 2>&1 | tr '\n' ' ')"; }
 
 # changes_one_engine ENGINE: a change in its plugin chooses every test with that engine's servers, and none with another engine's.
 changes_one_engine() {

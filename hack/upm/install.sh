@@ -12,12 +12,12 @@ do_install() {
   make_system_namespace
   forget_interrupted_release
   initial_values >"$LOGS/initial-values.yaml"
-  (umask 077 && release_values >"$LOGS/release-values.yaml")
+  local current
+  current=$(release_values)
   write_values >"$LOGS/values.yaml"
   echo "> helm upgrade"
   helm upgrade --install "$RELEASE" "$REPO/charts/upm" --namespace "$SYSTEM" --skip-crds \
-    --values "$LOGS/initial-values.yaml" --values "$LOGS/release-values.yaml" --values "$LOGS/values.yaml"
-  rm "$LOGS/release-values.yaml"
+    --values "$LOGS/initial-values.yaml" --values - --values "$LOGS/values.yaml" <<<"$current"
   if ((!FOREIGN)); then node provide-images; fi
   echo "> waiting for the runtime"
   if ! runtime_ready; then

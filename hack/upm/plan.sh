@@ -33,7 +33,7 @@ choose_named() {
 # is_named TARGET WORD
 is_named() {
   local suite=${1%/*} class=${1#*/} word=$2
-  if [[ $word == "$suite" || $word == "$class" || $word == "$1" ]]; then return; fi
+  if [[ $word == "$suite" || $word == "$class" || $word == "$1" || $word/$1 == scripts/lint ]]; then return; fi
   runs_on_nodes "$1" || return 1
   if [[ $word == smoke ]]; then [[ $class == *SmokeIT ]]; return; fi
   if [[ $word == scenarios ]]; then [[ $class == *ScenariosIT ]]; return; fi
@@ -43,15 +43,19 @@ is_named() {
 
 # choose_changed COMMIT: the targets with an input that has changed since that commit, or since this branch left it.
 choose_changed() {
-  local base target
+  local files target
+  files=$(changed_files "$1")
+  while read -r target; do CHOSEN[$target]=1; done < <(grep . <<<"$files" | targets_reading)
+}
+
+changed_files() {
+  local base
   require_tools locate_git
   base=$(git -C "$REPO" merge-base HEAD "$1" 2>/dev/null) ||
-    die "test: there is no commit $1 to compare with. Name one with --changed=COMMIT."
-  while read -r target; do CHOSEN[$target]=1; done < <(
-    # Without --no-renames, a file that was moved would count only at its new place.
-    { git -C "$REPO" -c core.quotePath=off diff --no-renames --name-only "$base"; git -C "$REPO" -c core.quotePath=off ls-files --others --exclude-standard; } |
-      targets_reading
-  )
+    die "test: there is no commit $1 to compare with. Name one with --changed=COMMIT or --gate=COMMIT."
+  # Without --no-renames, a file that was moved would count only at its new place.
+  git -C "$REPO" -c core.quotePath=off diff --no-renames --name-only "$base"
+  git -C "$REPO" -c core.quotePath=off ls-files --others --exclude-standard
 }
 
 # Reads files, one a line, and prints the targets that have one of them as an input.

@@ -9,19 +9,25 @@ declare -A IT_GOALS=([runtime]="failsafe:integration-test@default failsafe:integ
 # everything at once. Tests on nodes that run side by side need the whole machine, so they start when the short suites have ended, and the long
 # ones start after them.
 declare_tests() {
-  local engine short_suites on_nodes="$INSTALLED servers" for_hub="java programs" for_cli="java programs servers" for_second=
+  local engine short_suites on_nodes=$INSTALLED for_agent="java go" for_hub="java programs" for_cli="java programs servers" for_second=
   if any_due needs_hub; then HUB=1; else HUB=0; fi
   declare_up do_java_tests
-  # Even an idle cluster slows down the other steps, so it starts when the short suites are half done.
+  # Even an idle cluster slows down the other steps, so it starts when the short suites are nearly done.
   if ((!FOREIGN)); then STEP_LATER["node"]+=" java test_acceptance"; fi
+  if ((!FOREIGN && DEFAULT_TIER)); then STEP_LATER["node"]+=" test_kafka"; fi
+  # The default tier gets by with a packaged object store, and needn't wait for one to be compiled.
+  if ((!DEFAULT_TIER)); then for_agent+=" servers"; fi
+  if ! has_only_quick nodes || ! has_only_quick alone; then on_nodes+=" servers"; fi
+  if is_due nodes/MysqlSmokeIT; then on_nodes+=" minio"; fi
+  step minio "packaged object store for tests" "" engines
   step servers "registry and object store for tests" "programs go"
   step containers "containers for integration tests" packages engines
   step browser "browser for tests" packages java
   step dex "identity provider for tests" go java
   step schemathesis "API fuzzer for tests" packages java
   step hub_mysql "MySQL for the hub's tests" packages java
-  step released_tool "tool of 0.2.0 for tests" packages java
-  if is_due cli/ReleasedToolIT; then for_cli+=" released_tool"; fi
+  step previous_release "UPM 0.2.0 for tests" packages java
+  if is_due cli/ReleasedToolIT; then for_cli+=" previous_release"; fi
   if any_due needs_hub_mysql; then for_hub+=" hub_mysql"; fi
   if any_due needs_browser; then for_hub+=" browser"; fi
   if any_due needs_browser && ((HUB)); then on_nodes+=" browser"; fi
@@ -36,9 +42,11 @@ declare_tests() {
 
   LANE=
   suite scripts packages "scripts"
+  suite lint packages "linters of scripts and workflows"
   suite pages "" "pages of a release"
   suite chart programs "Helm chart"
   suite images go "images' programs"
+  suite console "" "web console"
   suite spi java "SPI"
   suite host java "plugin host"
   suite testkit java "test kit"
@@ -48,9 +56,8 @@ declare_tests() {
   suite view java "status and operations"
   suite link java "link"
   suite acceptance java "architecture and docs"
-  suite console "" "web console"
   suite authors "java programs" "plugin authors' projects"
-  if has_only_quick agent; then suite agent "java servers" "agent"; fi
+  if has_only_quick agent; then suite agent "$for_agent" "agent"; fi
   for engine in "${ENGINES[@]}"; do
     if has_only_quick "$engine"; then suite "$engine" java "$engine plugin"; fi
   done
@@ -71,6 +78,7 @@ declare_tests() {
   suite readme "java programs browser" "README's commands"
   suite dockerfile "java programs go" "Dockerfile"
   suite release "java programs agent runtime $(if ((HUB)); then echo hub; fi)" "release"
+  suite upgrade "java programs agent runtime servers previous_release" "upgrade from 0.2.0"
   suite cluster programs "cluster"
   if ! has_only_quick runtime; then suite runtime "java programs servers" "runtime"; fi
   if ! has_only_quick cli; then suite cli "$for_cli" "command line tool"; fi
@@ -105,7 +113,9 @@ run_suite() {
   SUITE=$1
   if [[ ! $SUITE =~ ^(nodes|alone|demo)$ ]]; then lower_priority; fi
   case $SUITE in
-    scripts) debian_packages shellcheck; use_actionlint; checks "$REPO/hack/upm/check" ;;
+    scripts) checks "$REPO/hack/upm/check" ;;
+    lint) debian_packages shellcheck; use_actionlint; checks "$REPO/hack/upm/check-lint" ;;
+    upgrade) checks "$REPO/hack/upm/check-upgrade" "$PREVIOUS_RELEASE_DIR" ;;
     pages) checks "$REPO/hack/upm/check-pages" ;;
     chart) checks "$REPO/charts/check" ;;
     cluster) checks "$REPO/hack/cluster/cluster" smoke ;;
@@ -186,10 +196,17 @@ module_tests() {
 # java_tests REPORT-FOLDER TARGET…: of SUITE, in its module, which is built, with the other modules as they were installed.
 java_tests() {
   local reports=$1 target goals=() classes='' code=0
+  # "./mvnw verify" runs these tests without root, so they get none of root's capabilities here.
+  local MAVEN_PREFIX=(setpriv --bounding-set=-all --inh-caps=-all)
   shift
   for target; do
     if [[ $target == */* ]]; then classes+="${classes:+,}**/${target#*/}.java"; else goals+=(surefire:test); fi
-    if is_shortened "$target"; then goals+=(-Dupm.simulation.histories=300 -DexcludedGroups=mutants); fi
+    if is_shortened_by_gate "$target"; then
+      goals+=("${GATE_OPTIONS[@]}")
+    elif is_shortened "$target"; then
+      goals+=(-Dupm.simulation.histories=300 -DexcludedGroups=mutants -Dupm.short=true)
+    fi
+    if [[ $target == */* && $target != *PackageIT ]]; then MAVEN_PREFIX=(); fi
   done
   # shellcheck disable=SC2206 # one word each
   if [[ -n $classes ]]; then goals+=(${IT_GOALS[$SUITE]:-failsafe:integration-test@default} "-Dupm.integration.tests=$classes"); fi
@@ -228,7 +245,7 @@ test_maven() {
   export_image_version UPM_POSTGRESQL_DEBIAN postgresql-debian
   if ((!FOREIGN)); then export UPM_SECOND_KUBECONFIG; UPM_SECOND_KUBECONFIG=$(second_node kubeconfig 2>/dev/null) || true; fi
   UPM_KUBECONFIG=$kubeconfig UPM_CONTROL_PLANE=${planes:-} UPM_REGISTRY=$REGISTRY_DIR/registry UPM_S3_SERVER=$S3_DIR/versitygw \
-    maven "-Dmaven.repo.local=$REPOSITORY" -Dmaven.test.failure.ignore=true -Dupm.acceptance=true \
+    UPM_MINIO_SERVER=$MINIO_DIR/bin/minio maven "-Dupm.test.flags=$(huge_pages_flag)" "-Dmaven.repo.local=$REPOSITORY" -Dmaven.test.failure.ignore=true -Dupm.acceptance=true \
     "-Dupm.control.planes=$CONTROL_PLANES" "${long[@]}" "$@"
 }
 

@@ -13,10 +13,10 @@
 #   mysql, …       In acceptance: it needs the plugin in that folder, and that engine's image.
 
 # "nodes" are acceptance's tests on nodes that run side by side. "alone" are those that break nodes, swap plugins or measure times.
-SUITES=(scripts pages chart cluster images spi host testkit scenarios kit agent mysql mysql-router redis zookeeper kafka postgresql
-  elasticsearch pgbouncer proxysql api view runtime cli link hub console acceptance authors musl release nodes alone demo readme dockerfile)
+SUITES=(scripts lint pages chart cluster images spi host testkit scenarios kit agent mysql mysql-router redis zookeeper kafka postgresql
+  elasticsearch pgbouncer proxysql api view runtime cli link hub console acceptance authors musl release nodes alone demo readme dockerfile upgrade)
 # Suites without classes that are in the second tier.
-SLOW_SUITES=(cluster musl release demo readme dockerfile)
+SLOW_SUITES=(scripts cluster musl release demo readme dockerfile upgrade)
 ENGINES=(mysql mysql-router redis zookeeper kafka postgresql elasticsearch pgbouncer proxysql)
 
 declare -A JAVA_FOLDER=([spi]=upm-spi [host]=upm-host [testkit]=upm-testkit [scenarios]=upm-scenarios [kit]=plugins/kit
@@ -44,7 +44,7 @@ CLUSTER_INPUTS="hack/cluster hack/go.sh hack/debian.sh images/stand-ins"
 INSTALLED_INPUTS="$IMAGE_INPUTS $CLUSTER_INPUTS agent/instance-manager/jvm.flags agent/launcher agent/mover charts/upm crds images/agent images/runtime
   upm hack/upm/cluster.sh hack/upm/install.sh hack/upm/registry hack/upm/sample.sh"
 ACCEPTANCE_SOURCES=acceptance/src/test/java/io/upm/acceptance
-NODE_TEST_INPUTS="acceptance/pom.xml acceptance/src/test/resources $ACCEPTANCE_SOURCES/node $ACCEPTANCE_SOURCES/author/Local*.java
+NODE_TEST_INPUTS="acceptance/pom.xml acceptance/src/test/resources $ACCEPTANCE_SOURCES/node/support $ACCEPTANCE_SOURCES/author/Local*.java
   $ACCEPTANCE_SOURCES/docs/Pages.java $ACCEPTANCE_SOURCES/docs/PageCommands.java $ACCEPTANCE_SOURCES/docs/NamedMetrics.java"
 INSTALLED_MODULES="upm-runtime upm-cli agent/instance-manager plugins/kit"
 # What the hub on a node adds to those.
@@ -53,7 +53,7 @@ HUB_INPUTS="images/hub hack/console hack/nodejs.sh hack/upm/hub.sh hack/upm/seco
 CLI_FIXTURES="upm-api/src/test upm-view/src/test upm-runtime/src/test"
 
 # What a suite's checks or unit tests read, besides their module and the modules that it depends on.
-declare -A SUITE_INPUTS=([scripts]=:code [pages]=":pages examples hack/upm/check-pages hack/upm/release.sh"
+declare -A SUITE_INPUTS=([scripts]=:code [lint]="upm mvnw .ci .github .shellcheckrc hack images" [pages]=":pages examples hack/upm/check-pages hack/upm/release.sh"
   [chart]="charts crds hack/cluster/versions.env hack/upm/checks.sh" [cluster]="$CLUSTER_INPUTS"
   [images]="images/agent/install images/libc hack/go.sh" [testkit]=upm-spi/api [agent]="agent/launcher agent/mover hack/go.sh"
   [mysql]=docs/reference/mysql.md [mysql-router]=docs/reference/mysql-router.md [redis]="docs/reference/redis*.md examples/redis-*.yaml"
@@ -68,6 +68,7 @@ declare -A SUITE_INPUTS=([scripts]=:code [pages]=":pages examples hack/upm/check
     hack/package-cli hack/upm/build.sh hack/upm/check-release hack/upm/release hack/upm/release.sh hack/upm/release/INSTALL.md"
   [readme]="$INSTALLED_INPUTS README.md examples/demo.yaml examples/redis-cluster.yaml images hack/upm"
   [dockerfile]="$INSTALLED_INPUTS Dockerfile .dockerignore mvnw pom.xml images/hub images/lay-out hack/package-cli hack/upm/check-dockerfile"
+  [upgrade]="$INSTALLED_INPUTS hack/upm/check-upgrade hack/upm/previous-release"
   [musl]="$INSTALLED_INPUTS images/musl hack/upm/checks.sh"
   [demo]="$INSTALLED_INPUTS kubectl-upm examples/demo.yaml hack/upm/build.sh hack/upm/check-demo hack/upm/demo.sh hack/upm/up.sh")
 
@@ -79,7 +80,7 @@ declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [mysql]=agent/move
   [authors]="$ACCEPTANCE_SOURCES/author examples/etcd-plugin examples/replicas-plugin"
   [PagesIT]=":pages plugins/*/crds plugins/*/src/main" [NewPluginIT]=docs/plugins/authors.md [EtcdExampleIT]=examples/etcd-plugin
   [PostgresDisasterRecoveryIT]="docs/operate/disaster-recovery.md examples/unpack-backup.py"
-  [ReleasedToolIT]=hack/upm/released-tool [MysqlDisasterRecoveryIT]=docs/operate/disaster-recovery.md)
+  [ReleasedToolIT]=hack/upm/previous-release [MysqlDisasterRecoveryIT]=docs/operate/disaster-recovery.md)
 
 # What tests on nodes read for an engine, besides its plugin, its image and its examples.
 declare -A ENGINE_INPUTS=([mysql]=examples/documented [kafka]=plugins/kafka/src/test/clients)
@@ -133,13 +134,20 @@ is_quick() {
 }
 
 # is_shortened TARGET: whether this run leaves out some of its tests: a plugin's mutants and most of its simulated histories, and the Go tests
-# of the agent that start an S3 server.
-is_shortened() { ((DEFAULT_TIER)) && [[ " agent ${ENGINES[*]} " == *" $1 "* ]]; }
+# of the agent that start an S3 server. The gate shortens two classes.
+is_shortened() { is_shortened_by_gate "$1" || { ((DEFAULT_TIER)) && [[ " agent ${ENGINES[*]} " == *" $1 "* ]]; }; }
+
+# engine_of TARGET: prints the engine whose own behaviour it tests, or "any".
+engine_of() { engine_of_file "${CLASS_FILE[${1#*/}]:-}"; }
+
+engine_of_file() {
+  if [[ $1 =~ (^plugins|/acceptance/node)/([^/]+)/ && " ${ENGINES[*]} " == *" ${BASH_REMATCH[2]} "* ]]; then echo "${BASH_REMATCH[2]}"; else echo any; fi
+}
 
 needs_control_planes() { [[ $1 == runtime || $1 == cli || $1 == hub ]]; }
 
 # needs_hub TARGET: whether it needs the hub's image, and on nodes the hub itself.
-needs_hub() { [[ $1 == demo || $1 == release || $1 == readme ]] || { runs_on_nodes "$1" && has_tag "${1#*/}" hub; }; }
+needs_hub() { [[ $1 =~ ^(demo|release|readme|upgrade)$ ]] || { runs_on_nodes "$1" && has_tag "${1#*/}" hub; }; }
 
 needs_second_cluster() { runs_on_nodes "$1" && has_tag "${1#*/}" two-clusters; }
 
@@ -189,7 +197,7 @@ collect_inputs() {
   fi
   case $suite in
     nodes | alone)
-      INPUTS+=" $INSTALLED_INPUTS $NODE_TEST_INPUTS"
+      INPUTS+=" $INSTALLED_INPUTS $NODE_TEST_INPUTS ${CLASS_FILE[$class]%/*}"
       add_module_sources "$INSTALLED_MODULES upm-testkit"
       if has_tag "$class" scenarios; then add_module_sources upm-scenarios; fi
       for tag in "${ENGINES[@]}"; do
@@ -199,6 +207,7 @@ collect_inputs() {
     authors) INPUTS+=" acceptance/pom.xml"; add_module_sources "upm-cli upm-scenarios plugins/kit" ;;
     musl) add_module_sources agent/instance-manager ;;
     release | readme) add_module_sources "$INSTALLED_MODULES" ;;
+    upgrade) add_module_sources "$INSTALLED_MODULES"; add_engine_inputs mysql; add_engine_inputs postgresql ;;
     demo) add_module_sources "$INSTALLED_MODULES"; add_engine_inputs mysql ;;
     *) if [[ -n ${JAVA_FOLDER[$suite]:-} ]]; then INPUTS+=" ${JAVA_FOLDER[$suite]}"; add_module_sources "${JAVA_FOLDER[$suite]}"; fi ;;
   esac

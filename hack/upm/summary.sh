@@ -12,6 +12,7 @@ summarize() {
   print_skipped
   print_times
   print_unsteady
+  print_deferred
   for target in "${DUE[@]}"; do
     if [[ -e $(outcome "$target").counts ]]; then print_failures "$target"; else not_run+=("$target"); fi
   done

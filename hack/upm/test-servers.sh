@@ -1,12 +1,14 @@
 # shellcheck shell=bash
-# The programs that tests need: a linter for workflows, a browser, an OIDC provider, an API fuzzer, a MySQL server and the tool of 0.2.0.
+# The programs that tests need: a linter for workflows, a browser, an OIDC provider, an API fuzzer, a MySQL server, an object store and UPM 0.2.0.
 
 SCHEMATHESIS_VERSION=4.32.5
 SCHEMATHESIS_DIR=$UPM_CACHE/bin/schemathesis-$SCHEMATHESIS_VERSION
 HUB_MYSQL_VERSION=8.0.33
 HUB_MYSQL_DIR=$UPM_CACHE/bin/mysql-server-$HUB_MYSQL_VERSION
 ACTIONLINT_VERSION=1.7.12
-RELEASED_TOOL_DIR=$UPM_CACHE/bin/upm-0.2.0
+MINIO_VERSION=2025.01.20.14.49.07
+MINIO_DIR=$UPM_CACHE/bin/minio-$MINIO_VERSION
+PREVIOUS_RELEASE_DIR=$UPM_CACHE/bin/upm-0.2.0
 
 do_browser() {
   lower_priority
@@ -47,14 +49,16 @@ use_actionlint() {
   PATH+=:$UPM_CACHE/bin/actionlint-$ACTIONLINT_VERSION/bin
 }
 
-do_released_tool() {
+do_minio() { conda_package "$MINIO_DIR" "minio-server=$MINIO_VERSION"; }
+
+do_previous_release() {
   lower_priority
-  "$REPO/hack/upm/released-tool" "$RELEASED_TOOL_DIR"
+  "$REPO/hack/upm/previous-release" "$PREVIOUS_RELEASE_DIR"
 }
 
 use_cli_test_tools() {
   PATH=$KUBERNETES_DIR:$PATH
-  if [[ -d $RELEASED_TOOL_DIR ]]; then export UPM_RELEASED_TOOL=$RELEASED_TOOL_DIR; fi
+  if [[ -e $PREVIOUS_RELEASE_DIR/.complete ]]; then export UPM_RELEASED_TOOL=$PREVIOUS_RELEASE_DIR/target/tool; fi
 }
 
 # Every statement must work on both stores, so the hub's unit tests run a second time. A failure counts for HubMysqlIT.

@@ -97,7 +97,7 @@ copy_images() {
 
 # Always restarted, so that it has the caller's checkout, tools and proxy.
 start_image_provider() {
-  [[ -e $UPM_STATE/cluster ]] || die "the cluster is not up"
+  require_up
   stop_image_provider
   daemon --keep-environment provide-images "$HERE/provide-images"
 }

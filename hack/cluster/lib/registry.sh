@@ -8,7 +8,7 @@ registry_answers() { curl --silent --fail --noproxy '*' --max-time 2 --output /d
 # Of somebody else's that answers there, nothing is known.
 start_registry() {
   local folder=$UPM_STATE/registry
-  [[ -e $UPM_STATE/cluster ]] || die "the cluster is not up"
+  require_up
   if ! running registry; then
     ! registry_answers || die "another registry listens at $REGISTRY_ADDRESS: use it by its name, or stop it"
     mkdir -p "$folder"

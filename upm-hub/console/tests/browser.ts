@@ -128,6 +128,7 @@ export async function checkPage(page: Page, name: string) {
       .forEach((animation) => animation.finish()),
   );
   await screenshot(page, name);
+  if (process.env.UPM_HUB_TEST_SKIP_AXE) return;
   // The legacy mode only differs for frames from other origins, and saves opening a second page.
   const { violations } = await new AxeBuilder({ page })
     .setLegacyMode()

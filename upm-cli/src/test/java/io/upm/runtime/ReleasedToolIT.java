@@ -22,7 +22,7 @@ class ReleasedToolIT {
   static void requireTool() {
     assumeTrue(
         !JARS.isEmpty(),
-        "UPM_RELEASED_TOOL is not set: hack/upm/released-tool needs a clone with its history");
+        "UPM_RELEASED_TOOL is not set: hack/upm/previous-release needs a clone with its history");
   }
 
   @Test

@@ -7,22 +7,22 @@ import io.upm.hub.recorded.RecordedCluster;
 import io.upm.hub.recorded.RecordedHub;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the console's browser tests against a hub on the recorded cluster. */
-@Tag("quick")
 class ConsoleIT {
   private static final String SCRIPT = Path.of("../hack/console").toAbsolutePath().toString();
 
   @Test
   void passesTheBrowserTests(@TempDir Path folder) throws Exception {
-    runBrowserTests(folder, "tests/", Map.of());
+    runBrowserTests(folder, Map.of(), "tests/");
   }
 
-  static void runBrowserTests(Path folder, String files, Map<String, String> variables)
+  /** Runs the tests that these arguments of Vitest select, and returns its output. */
+  static String runBrowserTests(Path folder, Map<String, String> variables, String... selection)
       throws Exception {
     var settings = Map.of("UPM_HUB_CONSOLE_DIRECTORY", "console/dist");
     try (RecordedCluster cluster = RecordedCluster.open()) {
@@ -30,12 +30,14 @@ class ConsoleIT {
       assertThat(build.exitCode()).as(build.output()).isZero();
       try (var hub = RecordedHub.start(cluster, folder, cluster.url(), settings);
           var link = BrowserTestLink.start(hub, folder)) {
-        var command = new ProcessBuilder(SCRIPT, "npm", "run", "test:browser", "--", files);
+        var command = new ProcessBuilder(SCRIPT, "npm", "run", "test:browser", "--");
+        command.command().addAll(List.of(selection));
         command.environment().putAll(variables);
         command.environment().putAll(link.browserTestVariables());
         command.environment().put("NO_COLOR", "1");
         var tests = TestProgram.run(command, Duration.ofMinutes(20));
         assertThat(tests.exitCode()).as(tests.output()).isZero();
+        return tests.output();
       }
     }
   }

@@ -16,17 +16,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Measures what a client that indexes and searches notices of faults and changes. {@code
- * bench/elasticsearch/run} starts it.
+ * bench/elasticsearch/run} runs more rounds.
  */
 @Tag("elasticsearch")
-@EnabledIfSystemProperty(
-    named = "upm.elasticsearch.rounds",
-    matches = "\\d+",
-    disabledReason = "a benchmark: bench/elasticsearch/run starts it")
+@Lengthy
 class ElasticsearchFaultsIT {
   private static final int ATTEMPTS = 8;
   private static final int TIMEOUT_MILLIS = 2000;
@@ -107,7 +103,7 @@ class ElasticsearchFaultsIT {
       try (var connection = new ElasticsearchSession(set.login(), TIMEOUT_MILLIS);
           var writer =
               NumberedWriter.start(new RetryingClient(connection.typed()), TIMEOUT_MILLIS)) {
-        for (int round = 0; round < Integer.getInteger("upm.elasticsearch.rounds"); round++) {
+        for (int round = 0; round < Integer.getInteger("upm.elasticsearch.rounds", 1); round++) {
           measure("killed master", set, writer, 3, () -> kill(set, set.master()));
           measure(
               "killed data node",
@@ -172,6 +168,8 @@ class ElasticsearchFaultsIT {
     table.append(
         "%n%d documents were acknowledged, and %d requests failed.%n"
             .formatted(writer.acknowledgedSoFar(), writer.errors().size()));
-    Files.writeString(Path.of(System.getProperty("upm.elasticsearch.results")), table);
+    Files.writeString(
+        Path.of(System.getProperty("upm.elasticsearch.results", "target/elasticsearch-faults.md")),
+        table);
   }
 }

@@ -24,6 +24,14 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class FailoverScenario {
+  static final Set<StagedFault> SYNCHRONOUS_REPLICATION_FAULTS =
+      EnumSet.of(
+          StagedFault.POD_KILLED,
+          StagedFault.SERVER_FROZEN,
+          StagedFault.NETWORK_CUT_ONE_WAY,
+          StagedFault.RUNTIME_KILLED_IN_FAILOVER,
+          StagedFault.SOURCE_AND_REPLICA_CUT);
+
   private final Replicated defaultMode;
   private final Set<StagedFault> defaultFaults;
   private final FaultFigures figures = new FaultFigures();

@@ -35,18 +35,74 @@ final class HostStore implements AutoCloseable {
    * @param directory the directory for its objects and its log
    */
   static HostStore start(String host, Path directory) throws IOException {
-    String program = System.getenv().getOrDefault("UPM_S3_SERVER", "");
-    Assumptions.assumeFalse(program.isEmpty(), "UPM_S3_SERVER names no S3 server");
+    String program = program("UPM_S3_SERVER");
+    return start(
+        host,
+        directory,
+        (address, folder, secretKey) -> {
+          var builder =
+              new ProcessBuilder(program, "--quiet", "--port", address, "posix", folder.toString());
+          builder
+              .environment()
+              .putAll(Map.of("ROOT_ACCESS_KEY", ACCESS_KEY, "ROOT_SECRET_KEY", secretKey));
+          return builder;
+        });
+  }
+
+  /**
+   * Starts MinIO, which needn't be compiled. Its objects are no plain files, so {@link #file}
+   * doesn't find them.
+   */
+  static HostStore startPackaged(String host, Path directory) throws IOException {
+    String program = program("UPM_MINIO_SERVER");
+    return start(
+        host,
+        directory,
+        (address, folder, secretKey) -> {
+          var builder =
+              new ProcessBuilder(
+                  program,
+                  "server",
+                  "--quiet",
+                  "--certs-dir",
+                  directory.resolve("certs").toString(),
+                  "--address",
+                  address,
+                  folder.toString());
+          builder
+              .environment()
+              .putAll(
+                  Map.of(
+                      "MINIO_ROOT_USER",
+                      ACCESS_KEY,
+                      "MINIO_ROOT_PASSWORD",
+                      secretKey,
+                      "MINIO_UPDATE",
+                      "off",
+                      "MINIO_BROWSER",
+                      "off"));
+          return builder;
+        });
+  }
+
+  private interface ServerCommand {
+    ProcessBuilder build(String address, Path folder, String secretKey);
+  }
+
+  private static String program(String variable) {
+    String program = System.getenv().getOrDefault(variable, "");
+    Assumptions.assumeFalse(program.isEmpty(), variable + " names no S3 server");
+    return program;
+  }
+
+  private static HostStore start(String host, Path directory, ServerCommand command)
+      throws IOException {
     Path folder = Files.createDirectories(directory.resolve("store"));
     Files.createDirectories(folder.resolve(BUCKET));
     int port = HostProgram.freePort(host);
     String address = host + ":" + port;
     String secretKey = "store-" + UUID.randomUUID();
-    var builder =
-        new ProcessBuilder(program, "--quiet", "--port", address, "posix", folder.toString());
-    builder
-        .environment()
-        .putAll(Map.of("ROOT_ACCESS_KEY", ACCESS_KEY, "ROOT_SECRET_KEY", secretKey));
+    ProcessBuilder builder = command.build(address, folder, secretKey);
     return new HostStore(
         address,
         secretKey,

@@ -11,17 +11,13 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Measures how faults and changes affect a producer, with UPM's defaults. {@code bench/kafka/run}
- * starts it.
+ * runs more rounds.
  */
 @Tag("kafka")
-@EnabledIfSystemProperty(
-    named = "upm.kafka.rounds",
-    matches = "\\d+",
-    disabledReason = "a benchmark: bench/kafka/run starts it")
+@Lengthy
 class KafkaFaultsIT {
   /** The number of kills of each kind in a round. Their write gaps vary the most. */
   private static final int KILLS = 4;
@@ -40,7 +36,7 @@ class KafkaFaultsIT {
         var set = new KafkaSet(cluster, KafkaSet.apart(KafkaSet.example("")))) {
       cluster.await(
           "three voters", () -> cluster.is(KafkaSet.KIND, KafkaSet.QUORUM, "TopologyReady"));
-      for (int round = 0; round < 2 * Integer.getInteger("upm.kafka.rounds"); round++) {
+      for (int round = 0; round < 2 * Integer.getInteger("upm.kafka.rounds", 1); round++) {
         measure(
             set,
             "controller of its own killed",
@@ -56,7 +52,7 @@ class KafkaFaultsIT {
   private void combined() throws IOException {
     try (Cluster cluster = Cluster.inNamespace("acceptance-kafka-faults");
         var set = new KafkaSet(cluster, KafkaSet.example(""))) {
-      for (int round = 0; round < Integer.getInteger("upm.kafka.rounds"); round++) {
+      for (int round = 0; round < Integer.getInteger("upm.kafka.rounds", 1); round++) {
         for (int kill = 0; kill < KILLS; kill++) {
           measure(set, "broker killed", () -> set.kill("Voter"));
           measure(set, "active controller killed", () -> set.kill("ActiveController"));
@@ -86,7 +82,7 @@ class KafkaFaultsIT {
                     share(all, 0.95),
                     share(all, 1))));
     Files.writeString(
-        Path.of(System.getProperty("upm.kafka.results")),
+        Path.of(System.getProperty("upm.kafka.results", "target/kafka-faults.md")),
         table
             + "\n%s records, none lost or twice; no write failed.\n"
                 .formatted(records.values().stream().mapToInt(Integer::intValue).sum()));

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
  * The topic is created on one broker, and gets three replicas because the set grows. The client
  * uses node ports, because it can't resolve the names of Pods. All connections use TLS.
  */
+@Tag("side-by-side")
 @Tag("kafka")
 class KafkaGrowthIT extends GrowthScenario {
   KafkaGrowthIT() {

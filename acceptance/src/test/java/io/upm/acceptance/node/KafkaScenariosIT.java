@@ -160,8 +160,11 @@ class KafkaScenariosIT extends NodeScenarios {
     });
   }
 
-/** The writer's topic has three replicas. */
-@Override public int minimumUnitsWithData() { return 3; }
+  /** The writer's topic has three replicas. */
+  @Override
+  public int minimumUnitsWithData() {
+    return 3;
+  }
 
   @Override
   public Applicability<FileDamage> fileDamage() {

@@ -4,6 +4,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /** The first write to a new database of this engine. */
+@Tag("side-by-side")
 @Tag("mysql")
 class MysqlFirstWriteIT extends FirstWrite {
   MysqlFirstWriteIT() {

@@ -2,6 +2,7 @@ package io.upm.acceptance.node;
 
 import org.junit.jupiter.api.Tag;
 
+@Tag("side-by-side")
 @Tag("mysql")
 class MysqlGrowthIT extends GrowthScenario {
   MysqlGrowthIT() {

@@ -106,7 +106,11 @@ class MysqlScenariosIT extends SqlScenarios {
     });
   }
 
-@Override public Applicability<UnitOperation> logArchiving() { return Applicability.of((set, _) -> operate(set, "backup", set.name(), "--action", "binlog-backup").requireSuccess()); }
+  @Override
+  public Applicability<UnitOperation> logArchiving() {
+    return Applicability.of((set, _) ->
+        operate(set, "backup", set.name(), "--action", "binlog-backup").requireSuccess());
+  }
 
   @Override
   public Applicability<FileDamage> fileDamage() {

@@ -45,7 +45,7 @@ class MysqlSmokeIT extends SmokeScenario {
         cluster, ledger(DatabaseClient.ofUnit(cluster, survivor)), acknowledged);
 
     String host = URI.create(cluster.client.getConfiguration().getMasterUrl()).getHost();
-    try (var store = HostStore.start(host, storeDirectory)) {
+    try (var store = HostStore.startPackaged(host, storeDirectory)) {
       cluster.apply(store.secret("store", ENCRYPTION_KEY));
       String backup = takeBackup(cluster, survivor, store);
       cluster.apply(restoredSetManifest(backup, store));

@@ -1,6 +1,5 @@
 package io.upm.acceptance.node;
 
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.Config;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import javax.net.ssl.SSLSocket;
@@ -118,7 +118,9 @@ abstract class NodeScenarios extends ScenarioSuite {
 
   @Override
   protected CommandResult operate(ScenarioSet set, String... arguments) {
-    Tool.Result result = new Tool(set.namespace()).runInProcess(arguments[0], Arrays.copyOfRange(arguments, 1, arguments.length));
+    Tool.Result result =
+        new Tool(set.namespace())
+            .runInProcess(arguments[0], Arrays.copyOfRange(arguments, 1, arguments.length));
     return new CommandResult(result.code(), result.out() + result.err());
   }
 }

@@ -66,9 +66,14 @@ class ObservedContainerIT {
 
   private static void oomKillIsReported(ElasticsearchSet set) {
     Cluster cluster = set.cluster();
-    // tail keeps a whole line in memory, and this one is longer than the container's limit.
+    // tail keeps a whole line in memory, and this one is longer than the container's limit. It runs
+    // in the background, because the kernel may reclaim memory for minutes.
     cluster.exec(
-        "search-0", ElasticsearchSet.ENGINE, "sh", "-c", "head -c 2G /dev/zero | tail >/dev/null");
+        "search-0",
+        ElasticsearchSet.ENGINE,
+        "sh",
+        "-c",
+        "(head -c 2G /dev/zero | tail) </dev/null >/dev/null 2>&1 &");
 
     set.awaitStatus("Warning: Unit search-0 ran out of memory");
     assertThat(cluster.client.v1().events().inNamespace(cluster.namespace).list().getItems())

@@ -3,6 +3,7 @@ package io.upm.acceptance.node;
 import org.junit.jupiter.api.Tag;
 
 /** The first write to a new database of this engine. */
+@Tag("side-by-side")
 @Tag("pgbouncer")
 @Tag("postgresql")
 class PgbouncerFirstWriteIT extends FirstWrite {

@@ -1,16 +1,18 @@
 package io.upm.acceptance.node;
 
+import java.util.EnumSet;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Injects faults into PostgreSQL with synchronous replication, for the benchmark only. */
+/**
+ * Injects faults into PostgreSQL with synchronous replication. The gate injects only the partition.
+ */
 @Tag("postgresql")
-@EnabledIfSystemProperty(
-    named = "upm.failover.engine",
-    matches = "POSTGRESQL",
-    disabledReason = "a benchmark: bench/failover/run starts it")
 class PostgresFaultsIT extends FailoverScenario {
   PostgresFaultsIT() {
-    super(Replicated.POSTGRESQL, StagedFault.allFor(Replicated.POSTGRESQL));
+    super(
+        Replicated.POSTGRESQL,
+        Boolean.getBoolean("upm.failover.partitionOnly")
+            ? EnumSet.of(StagedFault.NETWORK_CUT_ONE_WAY)
+            : SYNCHRONOUS_REPLICATION_FAULTS);
   }
 }

@@ -111,7 +111,10 @@ class PostgresScenariosIT extends SqlScenarios {
     });
   }
 
-@Override public Applicability<UnitOperation> logArchiving() { return Applicability.of(sql("SELECT pg_switch_wal()")); }
+  @Override
+  public Applicability<UnitOperation> logArchiving() {
+    return Applicability.of(sql("SELECT pg_switch_wal()"));
+  }
 
   @Override
   public Applicability<FileDamage> fileDamage() {

@@ -123,8 +123,11 @@ class RedisScenariosIT extends NodeScenarios {
     });
   }
 
-/** The writer waits until a replica confirms each write. */
-@Override public int minimumUnitsWithData() { return 2; }
+  /** The writer waits until a replica confirms each write. */
+  @Override
+  public int minimumUnitsWithData() {
+    return 2;
+  }
 
   @Override
   public Applicability<FileDamage> fileDamage() {

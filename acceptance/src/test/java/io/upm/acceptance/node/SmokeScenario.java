@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The smoke test that every engine passes in the default test run. It applies the engine's example,
- * kills the primary's Pod while a client writes, and finds every acknowledged write.
+ * kills the primary while a client writes, keeps it down until another unit has taken over, and
+ * finds every acknowledged write.
  *
  * <p>A subclass names the example and the client. It declares its tags itself, because the test
  * runner reads them from the subclass's source file.
@@ -36,6 +37,22 @@ abstract class SmokeScenario {
       done
       """;
 
+  /**
+   * Suspends the agent, so that it can't restart the engine, and kills all but it and process 1.
+   */
+  private static final String KILL_ENGINE_FOR_GOOD =
+      """
+      for pid in $(pidof java); do
+        if grep -q agent.args /proc/$pid/cmdline; then agent=$pid; fi
+      done
+      kill -STOP "$agent" || exit
+      cd /proc
+      for pid in [0-9]*; do
+        case $pid in 1 | "$$" | "$agent") ;; *) kill -KILL "$pid" ;; esac
+      done
+      echo The engine is killed.
+      """;
+
   final String setName;
   private final String engine;
   private final String topologyKind;
@@ -58,7 +75,7 @@ abstract class SmokeScenario {
   abstract Ledger client(Cluster cluster);
 
   /** Returns the name of the Pod that accepts the client's writes. */
-  String primary(Cluster cluster) throws Exception {
+  String primary(Cluster cluster) {
     return (String)
         Cluster.at(cluster.find(topologyKind, setName).orElseThrow(), "status", "source");
   }
@@ -76,7 +93,7 @@ abstract class SmokeScenario {
   }
 
   @Test
-  void losesNoAcknowledgedWriteWhenThePrimaryPodIsKilled() throws Exception {
+  void failsOverWithEveryAcknowledgedWriteWhenThePrimaryIsKilled() throws Exception {
     try (Cluster cluster = Cluster.inNamespace("acceptance-smoke-" + engine)) {
       cluster.apply(withSmallCpuRequest(manifest()));
       awaitReady(cluster);
@@ -87,6 +104,15 @@ abstract class SmokeScenario {
 
         String primary = primary(cluster);
         long lastBeforeKill = writer.newest();
+        assertThat(cluster.exec(primary, engine, "/bin/sh", "-c", KILL_ENGINE_FOR_GOOD))
+            .contains("The engine is killed.");
+        cluster.await(
+            "another unit takes over from " + primary,
+            () -> {
+              String now = primary(cluster);
+              return now != null && now.startsWith(setName) && !now.equals(primary);
+            });
+        awaitMoreWrites(cluster, writer, "while the old primary is down");
         killAndAwaitReplacement(cluster, primary);
         long lastBeforeReplacement = writer.newest();
         awaitMoreWrites(cluster, writer, "after the kill");

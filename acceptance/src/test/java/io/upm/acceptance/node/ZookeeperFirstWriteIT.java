@@ -3,6 +3,7 @@ package io.upm.acceptance.node;
 import org.junit.jupiter.api.Tag;
 
 /** The first write to a new database of this engine. */
+@Tag("side-by-side")
 @Tag("zookeeper")
 class ZookeeperFirstWriteIT extends FirstWrite {
   ZookeeperFirstWriteIT() {

@@ -24,13 +24,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The topology loops with a toy plugin, toy databases and a real API server. */
 @Timeout(180)
-@Tag("quick")
 final class TopologyLoopsIT extends TopologyScene {
   @Test
   void setsUpReplicationAndLeadsClientsToIt() {

@@ -50,7 +50,7 @@ final class BackgroundWriter implements AutoCloseable {
     while (!closed) {
       try (EngineAdapter.IdWriter writer = connect.call()) {
         while (!closed) {
-writeNextId(writer);
+          writeNextId(writer);
           LockSupport.parkNanos(WRITE_INTERVAL.toNanos());
         }
       } catch (Exception | AssertionError e) {

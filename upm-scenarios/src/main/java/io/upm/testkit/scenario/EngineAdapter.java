@@ -84,7 +84,9 @@ public interface EngineAdapter {
     set.followAdviceIfGiven("^upm restart unitset/");
   }
 
-  /** Returns what makes a set with {@code spec.backup} archive its logs now. It gets the primary. */
+  /**
+   * Returns what makes a set with {@code spec.backup} archive its logs now. It gets the primary.
+   */
   default Applicability<UnitOperation> logArchiving() {
     return Applicability.notApplicable("The engine archives no logs.");
   }

@@ -1,28 +1,30 @@
 package io.upm.testkit.scenario;
 
-import java.util.concurrent.Executors;
-import io.upm.testkit.DataSafetyError;
-import java.util.List;
-import io.upm.testkit.DataSafety;
-import java.util.concurrent.TimeUnit;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.concurrent.TimeoutException;
-import java.time.Instant;
-import java.util.stream.Collectors;
-import java.util.LinkedHashMap;
-import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.time.temporal.ChronoUnit;
-import java.util.concurrent.ExecutorService;
-import java.util.ArrayList;
-import org.awaitility.core.ConditionTimeoutException;
-import java.util.Set;
-import java.util.Iterator;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.function.BooleanSupplier;
+
+import io.upm.testkit.DataSafety;
+import io.upm.testkit.DataSafetyError;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.assertj.core.api.Assertions;
+import org.awaitility.core.ConditionTimeoutException;
+
 /**
  * Starts a second operation during a first, step after step, while a client writes.
  *
@@ -43,7 +45,8 @@ final class OverlapWalk {
   private final WalkClient client;
   private final WalkCommands commands;
   private final List<WalkStep> taken = new ArrayList<>();
-  private final ExecutorService users = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("scenario-user").factory());
+  private final ExecutorService users =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("scenario-user").factory());
 
   /** The ids that every unit had before the current step. */
   private volatile Set<Long> replicated = Set.of();
@@ -66,7 +69,8 @@ final class OverlapWalk {
 
   void walkRandomly(long seed, Duration duration) throws Exception {
     Instant end = Instant.now().plus(duration);
-    walk("The walk with UPM_WALK_SEED=" + seed,
+    walk(
+        "The walk with UPM_WALK_SEED=" + seed,
         () -> {
           Iterator<WalkStep> steps = WalkStep.random(seed, commands.supported()).iterator();
           do {
@@ -76,7 +80,8 @@ final class OverlapWalk {
   }
 
   void replay(List<WalkStep> steps) throws Exception {
-    walk("The walk",
+    walk(
+        "The walk",
         () -> {
           for (WalkStep step : steps) {
             if (commands.supported().containsAll(step.operations())) {
@@ -101,8 +106,13 @@ final class OverlapWalk {
       // Without its cause, a timeout isn't retried: here it means that an operation hangs.
       String message =
           "%s failed: %s%nTo repeat it, set UPM_WALK_UNITS=%d UPM_WALK_STEPS=%s"
-              .formatted(title, e.getMessage(), units, taken.stream().map(WalkStep::toString).collect(Collectors.joining(",")));
-      AssertionError failure = e instanceof DataSafetyError ? new DataSafetyError(message) : new AssertionError(message);
+              .formatted(
+                  title,
+                  e.getMessage(),
+                  units,
+                  taken.stream().map(WalkStep::toString).collect(Collectors.joining(",")));
+      AssertionError failure =
+          e instanceof DataSafetyError ? new DataSafetyError(message) : new AssertionError(message);
       failure.setStackTrace(e.getStackTrace());
       throw failure;
     } finally {
@@ -134,7 +144,9 @@ final class OverlapWalk {
     started.put(step.first(), first);
     awaitAtMost(first, Duration.ofSeconds(step.delaySeconds()));
     // The delay also decides whether both concern the same replica, so that a step's text says all.
-    started.put(step.second(), start(step.second(), primary, replicas.get(step.delaySeconds() % replicas.size())));
+    started.put(
+        step.second(),
+        start(step.second(), primary, replicas.get(step.delaySeconds() % replicas.size())));
     if (step.operations().stream().anyMatch(WalkOperation::lastsUntilStarted)) {
       started.forEach((operation, result) -> {
         if (operation.lastsUntilStarted()) {
@@ -147,13 +159,15 @@ final class OverlapWalk {
       requireSuccess("upm start", users.submit(commands::startSet));
     }
     var unsuccessful = new ArrayList<WalkOperation>();
-    started.forEach((operation, result) -> awaitFailure(operation.toString(), result).ifPresent(_ -> unsuccessful.add(operation)));
+    started.forEach((operation, result) ->
+        awaitFailure(operation.toString(), result).ifPresent(_ -> unsuccessful.add(operation)));
     return unsuccessful;
   }
 
   private void performAlone(WalkOperation operation) {
     String replica = set.replicaOrOnlyUnit();
-    Optional<String> refusal = awaitFailure(operation + " alone", start(operation, set.primary(), replica));
+    Optional<String> refusal =
+        awaitFailure(operation + " alone", start(operation, set.primary(), replica));
     if (refusal.isPresent()) {
       List<String> advice = Terminal.commandsIn(refusal.get());
       assertThat(advice).as("advised commands in: %s", refusal.get()).isNotEmpty();
@@ -186,7 +200,9 @@ final class OverlapWalk {
     Terminal.commandsIn(set.status()).stream()
         .filter(command -> command.startsWith("upm restart unitset/"))
         .findFirst()
-        .ifPresent(command -> requireSuccess(command, users.submit(() -> run.terminal.paste(command).requireSuccess())));
+        .ifPresent(command ->
+            requireSuccess(
+                command, users.submit(() -> run.terminal.paste(command).requireSuccess())));
     int writes = set.acknowledged.size();
     await("a write is acknowledged", () -> set.acknowledged.size() > writes);
     Set<Long> acknowledged = Set.copyOf(set.acknowledged);
@@ -243,6 +259,8 @@ final class OverlapWalk {
   }
 
   private void print(String text) {
-    System.out.printf("%s %s walk %s%n", Instant.now().truncatedTo(ChronoUnit.SECONDS), run.engine.displayName(), text);
+    System.out.printf(
+        "%s %s walk %s%n",
+        Instant.now().truncatedTo(ChronoUnit.SECONDS), run.engine.displayName(), text);
   }
 }

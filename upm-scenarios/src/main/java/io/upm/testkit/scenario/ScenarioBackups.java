@@ -38,7 +38,22 @@ final class ScenarioBackups {
 
   /** Gives a set that doesn't exist yet the engine's default backups and log archiving. */
   void turnOnFor(ScenarioSet set) {
-    run.namespace.apply("BackupStore", secret, Map.of("spec", Map.of("bucket", bucket.bucket(), "prefix", "scenarios", "endpoint", bucket.endpoint(), "encryption", "AES256", "secretRef", Map.of("name", secret))));
+    run.namespace.apply(
+        "BackupStore",
+        secret,
+        Map.of(
+            "spec",
+            Map.of(
+                "bucket",
+                bucket.bucket(),
+                "prefix",
+                "scenarios",
+                "endpoint",
+                bucket.endpoint(),
+                "encryption",
+                "AES256",
+                "secretRef",
+                Map.of("name", secret))));
     set.manifest.setField("backup", Map.of("store", secret));
   }
 

@@ -1,7 +1,5 @@
 package io.upm.testkit.scenario;
 
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -12,10 +10,12 @@ import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,11 @@ final class ScenarioNamespace implements AutoCloseable {
 
   /** Returns the names of an engine's actions. */
   List<String> actionsOf(String type) {
-    return client.genericKubernetesResources(apiVersion("Engine"), "Engine").list().getItems().stream()
+    return client
+        .genericKubernetesResources(apiVersion("Engine"), "Engine")
+        .list()
+        .getItems()
+        .stream()
         .<JsonNode>map(JSON::valueToTree)
         .filter(engine -> engine.at("/spec/type").asText().equals(type))
         .flatMap(engine -> engine.at("/spec/actions").valueStream())
@@ -88,7 +92,9 @@ final class ScenarioNamespace implements AutoCloseable {
             Map.of(
                 "metadata", Map.of("annotations", Map.of(annotation, Instant.now().toString()))));
     try {
-    resources(kind).withName(object).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+      resources(kind)
+          .withName(object)
+          .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
         throw e;

@@ -78,7 +78,7 @@ final class ScenarioRun implements AutoCloseable {
   void deleteExtraSets() {
     for (ScenarioSet set : List.copyOf(sets)) {
       if (!set.equals(shared)) {
-deleteSet(set);
+        deleteSet(set);
       }
     }
   }

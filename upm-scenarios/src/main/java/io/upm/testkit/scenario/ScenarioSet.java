@@ -1,13 +1,13 @@
 package io.upm.testkit.scenario;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.nio.file.Path;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.testkit.DataSafety;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -194,7 +194,9 @@ public final class ScenarioSet {
     }
     Path file = Files.writeString(Files.createTempFile("upm-restore", ".yaml"), manifest.toYaml());
     try {
-      run.engine.operate(this, "restore", name(), "--from", source.name(), "--filename", file.toString()).requireSuccess();
+      run.engine
+          .operate(this, "restore", name(), "--from", source.name(), "--filename", file.toString())
+          .requireSuccess();
     } finally {
       Files.delete(file);
     }

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs the scenarios in a cluster that has UPM and the engine's plugin. A test class extends
- * this class and implements {@link EngineAdapter}.
+ * Runs the scenarios in a cluster that has UPM and the engine's plugin. A test class extends this
+ * class and implements {@link EngineAdapter}.
  *
  * <p>The variable {@code UPM_KUBECONFIG} must name the cluster, so that an IDE never runs the suite
  * in somebody's default cluster. {@code UPM_CONTEXT} may name a context. The suite changes only a
@@ -28,7 +28,8 @@ public abstract class ScenarioSuite
         ConfigurationScenarios,
         FailoverScenarios,
         AdviceScenarios,
-        ScalingScenarios, OverlapScenarios {
+        ScalingScenarios,
+        OverlapScenarios {
 
   /**
    * Returns the bucket for backups. By default {@code UPM_SCENARIO_BUCKET} names a properties file

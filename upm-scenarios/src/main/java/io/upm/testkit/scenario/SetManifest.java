@@ -53,7 +53,16 @@ final class SetManifest {
   }
 
   String toYaml() throws IOException {
-    return YAML.writeValueAsString(Map.of("apiVersion", ScenarioNamespace.apiVersion("UnitSet"), "kind", "UnitSet", "metadata", Map.of("name", name), "spec", spec));
+    return YAML.writeValueAsString(
+        Map.of(
+            "apiVersion",
+            ScenarioNamespace.apiVersion("UnitSet"),
+            "kind",
+            "UnitSet",
+            "metadata",
+            Map.of("name", name),
+            "spec",
+            spec));
   }
 
   void setField(String field, Object value) {

@@ -1,17 +1,18 @@
 package io.upm.testkit.scenario;
 
-import java.util.concurrent.Executors;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.List;
 import io.upm.testkit.DataSafety;
-import java.util.concurrent.TimeUnit;
-import java.util.Optional;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The application of a walk. It writes all the time, and notices if a set that has been Ready for
  * 15 s accepts no write. During a password rotation it tries both passwords.
@@ -65,7 +66,9 @@ final class WalkClient implements AutoCloseable {
       // The writer may still wait on an old connection, so only a new one proves anything.
       Optional<String> error = writeOnNewConnection();
       if (error.isPresent() && isReadyWithoutNewWrites()) {
-        violation = "%s has been Ready since %s, but accepts no write: %s".formatted(set.name(), silentSince, error.get());
+        violation =
+            "%s has been Ready since %s, but accepts no write: %s"
+                .formatted(set.name(), silentSince, error.get());
       }
     }
   }

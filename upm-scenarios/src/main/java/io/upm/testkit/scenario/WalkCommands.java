@@ -1,12 +1,13 @@
 package io.upm.testkit.scenario;
 
-import java.util.stream.Collectors;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import java.util.UUID;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * Performs a {@link WalkOperation} as a user does. Each method returns when the operation is done,
  * and throws if it was refused or failed.
@@ -82,27 +83,40 @@ final class WalkCommands {
   void verifyEffect(WalkOperation operation) {
     Optional<EngineAdapter.UnitOperation> check =
         switch (operation) {
-          case PARAMETER_CHANGE -> run.engine.parameterSamples().value().filter(_ -> parametersSet).map(EngineAdapter.ParameterSamples::assertInForce);
-          case PASSWORD_ROTATION -> run.engine.administrator().value().map(EngineAdapter.Administrator::logIn);
+          case PARAMETER_CHANGE ->
+              run.engine
+                  .parameterSamples()
+                  .value()
+                  .filter(_ -> parametersSet)
+                  .map(EngineAdapter.ParameterSamples::assertInForce);
+          case PASSWORD_ROTATION ->
+              run.engine.administrator().value().map(EngineAdapter.Administrator::logIn);
           case CERTIFICATE_ROTATION -> run.engine.tlsHandshake().value();
           default -> Optional.empty();
         };
     for (String unit : set.units()) {
-      check.ifPresent(effect -> Eventually.passes("the %s is in force on %s".formatted(operation, unit), () -> effect.run(set, unit)));
+      check.ifPresent(effect ->
+          Eventually.passes(
+              "the %s is in force on %s".formatted(operation, unit), () -> effect.run(set, unit)));
     }
   }
 
   private void toggleParameters() {
     var arguments = new ArrayList<>(List.of("set", set.name()));
-    run.engine.parameterSamples().require().accepted()
-        .forEach((name, value) -> arguments.add(parametersSet ? "--unset=" + name : name + "=" + value));
+    run.engine
+        .parameterSamples()
+        .require()
+        .accepted()
+        .forEach(
+            (name, value) -> arguments.add(parametersSet ? "--unset=" + name : name + "=" + value));
     boolean changed = !parametersSet;
     upm(arguments.toArray(String[]::new));
     parametersSet = changed;
   }
 
   private void rotatePasswords() {
-    set.manifest.passwords.replaceAll((_, _) -> "Walk-" + UUID.randomUUID().toString().substring(0, 13));
+    set.manifest.passwords.replaceAll(
+        (_, _) -> "Walk-" + UUID.randomUUID().toString().substring(0, 13));
     set.applySecret(set.manifest.secretName(), set.manifest.passwords);
     Eventually.passes(
         "the new password is accepted",
@@ -114,7 +128,8 @@ final class WalkCommands {
     String secret = certificateSecret().orElseThrow();
     String before = set.secretValue(secret, "tls.crt");
     run.namespace.delete("Secret", secret);
-    Eventually.holds("a new certificate is issued", () -> !set.secretValue(secret, "tls.crt").equals(before));
+    Eventually.holds(
+        "a new certificate is issued", () -> !set.secretValue(secret, "tls.crt").equals(before));
     set.refreshMountedSecrets();
   }
 

@@ -1,8 +1,9 @@
 package io.upm.testkit.scenario;
 
-import java.util.stream.Stream;
-import java.util.Locale;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
 /** Lists what a user or the platform does to a running set in an {@link OverlapWalk}. */
 enum WalkOperation {
   BACKUP,
@@ -22,10 +23,13 @@ enum WalkOperation {
 
   static WalkOperation parse(String text) {
     return Stream.of(values())
-        .filter(operation -> operation.toString().equalsIgnoreCase(text.strip().replaceAll("[_ ]+", "-")))
+        .filter(operation ->
+            operation.toString().equalsIgnoreCase(text.strip().replaceAll("[_ ]+", "-")))
         .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException(
-            "There is no operation \"%s\". Choose from %s.".formatted(text.strip(), List.of(values()))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "There is no operation \"%s\". Choose from %s."
+                    .formatted(text.strip(), List.of(values()))));
   }
 
   /** Whether the set stays in this state until the user starts it again. */

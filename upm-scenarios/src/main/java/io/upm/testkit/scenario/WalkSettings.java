@@ -1,10 +1,11 @@
 package io.upm.testkit.scenario;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.time.Duration;
+
 /**
  * The settings of the random walk, from the variables {@code UPM_WALK_*}.
  *
@@ -29,7 +30,8 @@ record WalkSettings(long seed, Duration duration, int units, List<WalkStep> step
       return Optional.empty();
     }
     if (!value.matches("0*[1-9]\\d{0,8}")) {
-      throw new IllegalArgumentException("%s is \"%s\", but must be a whole number from 1 to 999999999.".formatted(name, value));
+      throw new IllegalArgumentException(
+          "%s is \"%s\", but must be a whole number from 1 to 999999999.".formatted(name, value));
     }
     return Optional.of(Integer.parseInt(value));
   }

@@ -1,12 +1,13 @@
 package io.upm.testkit.scenario;
 
-import java.util.Random;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Collections;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /**
  * Two operations that overlap. Its text, such as {@code backup+switchover+2}, can be parsed again.
  *
@@ -33,7 +34,10 @@ record WalkStep(WalkOperation first, WalkOperation second, int delaySeconds) {
     var steps = new ArrayList<WalkStep>();
     for (int index = 1; index < shuffled.size(); index += 2) {
       WalkOperation first = shuffled.get(index - 1);
-      int delay = first.lastsUntilStarted() && random.nextBoolean() ? LONGEST_DELAY : DELAYS.get(random.nextInt(DELAYS.size()));
+      int delay =
+          first.lastsUntilStarted() && random.nextBoolean()
+              ? LONGEST_DELAY
+              : DELAYS.get(random.nextInt(DELAYS.size()));
       steps.add(new WalkStep(first, shuffled.get(index), delay));
     }
     return steps;
@@ -43,9 +47,13 @@ record WalkStep(WalkOperation first, WalkOperation second, int delaySeconds) {
     String[] parts = text.split("\\+", -1);
     if (parts.length != 3 || !parts[2].strip().matches("\\d{1,3}")) {
       throw new IllegalArgumentException(
-          "\"%s\" is not a step. Write two operations and the seconds between them, such as backup+switchover+2.".formatted(text.strip()));
+          "\"%s\" is not a step. Write two operations and the seconds between them, such as backup+switchover+2."
+              .formatted(text.strip()));
     }
-    return new WalkStep(WalkOperation.parse(parts[0]), WalkOperation.parse(parts[1]), Integer.parseInt(parts[2].strip()));
+    return new WalkStep(
+        WalkOperation.parse(parts[0]),
+        WalkOperation.parse(parts[1]),
+        Integer.parseInt(parts[2].strip()));
   }
 
   List<WalkOperation> operations() {

@@ -1,12 +1,14 @@
 package io.upm.testkit.scenario;
 
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
 class WalkStepTest {
   @Test
   void theSeedAloneDecidesTheSteps() {
@@ -15,7 +17,9 @@ class WalkStepTest {
 
   @Test
   void oneRoundHasEveryOperation() {
-    assertThat(steps(7, WalkOperation.values().length / 2)).flatMap(WalkStep::operations).containsExactlyInAnyOrder(WalkOperation.values());
+    assertThat(steps(7, WalkOperation.values().length / 2))
+        .flatMap(WalkStep::operations)
+        .containsExactlyInAnyOrder(WalkOperation.values());
   }
 
   @Test
@@ -24,14 +28,17 @@ class WalkStepTest {
     String printed = steps.stream().map(WalkStep::toString).collect(Collectors.joining(","));
 
     assertThat(WalkSettings.from(Map.of("UPM_WALK_STEPS", printed)).steps()).isEqualTo(steps);
-    assertThat(WalkStep.parse(" Scale_In + log archiving + 2")).hasToString("scale-in+log-archiving+2");
+    assertThat(WalkStep.parse(" Scale_In + log archiving + 2"))
+        .hasToString("scale-in+log-archiving+2");
   }
 
   @Test
   void aWrongSettingIsRefusedWithWhatIsAllowed() {
-    assertThatThrownBy(() -> WalkSettings.from(Map.of("UPM_WALK_MINUTES", "0"))).hasMessageContainingAll("UPM_WALK_MINUTES", "from 1");
+    assertThatThrownBy(() -> WalkSettings.from(Map.of("UPM_WALK_MINUTES", "0")))
+        .hasMessageContainingAll("UPM_WALK_MINUTES", "from 1");
     assertThatThrownBy(() -> WalkStep.parse("backup")).hasMessageContaining("backup+switchover+2");
-    assertThatThrownBy(() -> WalkStep.parse("backup+reboot+1")).hasMessageContainingAll("reboot", "restart");
+    assertThatThrownBy(() -> WalkStep.parse("backup+reboot+1"))
+        .hasMessageContainingAll("reboot", "restart");
   }
 
   private static List<WalkStep> steps(long seed, int count) {

@@ -1,0 +1,63 @@
+# shellcheck shell=bash
+# Sourced by ./check: tests of gate.sh and durations.sh.
+
+# gate_after FILE [COMMAND]: prints what the gate adds to the default tier after a change of the file, and what it defers.
+gate_after() {
+  suites "read_catalogue; declare -A CHOSEN=(); GATE=1; print_inputs() { cat $WORK/inputs; }; ${2:-:}; choose_gate $1"'
+    printf "runs %s\n" "${!CHOSEN[@]}"; printf "defers %s\n" "${DEFERRED[@]}"'
+}
+
+shards_have_every_target_once() {
+  diff <(suites 'read_catalogue; printf "%s\n" "${TARGETS[@]}"' | sort) \
+    <(suites 'for shard in 1/3 " 2 / 3" 03/3; do parse_test_options --all --shard "$shard"; printf "%s\n" "${!CHOSEN[@]}"; done' | sort)
+}
+
+# The number of shards is the one that the manual names.
+shards_fit_into_an_hour() {
+  suites 'count=$(grep -m1 -oP -- "--shard 1/\K\d+" "$REPO/docs/internals/testing.md")
+    for index in $(seq "$count"); do
+      parse_test_options --all "--shard=$index/$count"; seconds=$SETUP_SECONDS
+      for target in "${!CHOSEN[@]}"; do seconds=$((seconds + ${COST[$target]})); done
+      ((seconds < 3600)) || die "Shard $index/$count takes $seconds s."
+    done'
+}
+
+recorded_targets_exist() {
+  local target
+  while read -r target _; do
+    grep -q "^${target%:short} " "$WORK/inputs" || { echo "There is no target $target."; return 1; }
+  done < <(grep -v '^#\|\*' "$TREE/hack/upm/durations")
+}
+
+records_a_duration() {
+  mkdir -p "$WORK"/recorded/{outcomes,reports/hub/failsafe-reports}
+  echo '<testsuite name="a.ConsoleIT" time="11.5">' >"$WORK/recorded/reports/hub/failsafe-reports/TEST-a.ConsoleIT.xml"
+  suites "LOGS=$WORK/recorded; DUE=(hub/ConsoleIT); count hub/ConsoleIT 1 0; record_durations" &&
+    [[ $(grep '^hub/ConsoleIT ' "$TREE/hack/upm/durations") == "hub/ConsoleIT 12" ]]
+}
+
+SHARED_BACKUP=plugins/kit/src/main/java/io/upm/plugin/kit/backup/Place.java
+GATE_FOR_PAGE=$(gate_after docs/mysql/failover.md)
+GATE_FOR_BACKUP=$(gate_after "$SHARED_BACKUP" GATE_SECONDS=99999)
+GATE_FOR_REDIS=$(gate_after plugins/redis/src/main/java/io/upm/plugin/redis/replication/RedisDecide.java GATE_SECONDS=99999)
+GATE_WITHOUT_TIME=$(gate_after "$SHARED_BACKUP" GATE_SECONDS=0)
+
+check "after a change in a page, the gate runs only its core and the walk" test "$(grep -c ^runs <<<"$GATE_FOR_PAGE")" = 6
+check "a change in shared code runs its feature on the reference engine" says "runs nodes/PostgresDisasterRecoveryIT" echo "$GATE_FOR_BACKUP"
+check "… and defers other engines" says "defers nodes/MysqlDisasterRecoveryIT" echo "$GATE_FOR_BACKUP"
+check "… and other features" says "defers postgresql/PostgresProvisionIT" echo "$GATE_FOR_BACKUP"
+check "a change in a plugin runs its feature on that engine" says "runs alone/RedisFaultsIT" echo "$GATE_FOR_REDIS"
+check "… and walks on it" says "runs nodes/RedisScenariosIT" echo "$GATE_FOR_REDIS"
+check "what doesn't fit is deferred" says "defers nodes/PostgresDisasterRecoveryIT" echo "$GATE_WITHOUT_TIME"
+check "… but never the core" says "runs nodes/CliIT" echo "$GATE_WITHOUT_TIME"
+check "a change in the console runs the browser tests" says "runs hub/ConsoleIT" gate_after upm-hub/console/package.json
+check "a change in a script runs the scripts' checks" says "runs scripts" gate_after hack/upm/plan.sh
+check "the gate's walk doesn't count as a pass of the scenario suite" says "due: 1" \
+  verdict nodes/RedisScenariosIT 'GATE=1; plan_targets ignore-cache; remember_result nodes/RedisScenariosIT passed 1; GATE=0'
+check "the gate refuses another selection" says "--gate chooses its own tests" listed --gate redis
+check "the shards have every target once" shards_have_every_target_once
+check "by the durations, each shard fits into an hour" shards_fit_into_an_hour
+check "a shard that doesn't exist is refused" says 'is "4/3", but must be I/N' listed --all --shard 4/3
+check "a missing shard is refused" says 'must be I/N' listed --all --shard
+check "every recorded duration belongs to a target" recorded_targets_exist
+check "a measured duration replaces the recorded one" records_a_duration
