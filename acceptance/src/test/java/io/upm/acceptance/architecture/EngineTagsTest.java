@@ -114,8 +114,8 @@ class EngineTagsTest {
       folders.forEach(folder -> PLUGINS.add(String.valueOf(folder.getFileName())));
     }
     PLUGINS.removeAll(LIBRARIES);
-    try (var files = Files.newDirectoryStream(TESTS, "*IT.java")) {
-      for (Path file : files) {
+    try (var files = Files.walk(TESTS)) {
+      for (Path file : files.filter(path -> path.toString().endsWith("IT.java")).toList()) {
         NODE_TESTS.add(NodeTest.parse(String.valueOf(file.getFileName()), Files.readString(file)));
       }
     }

@@ -1,0 +1,94 @@
+package io.upm.acceptance.node.elasticsearch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.upm.acceptance.node.support.Cluster;
+import io.upm.acceptance.node.support.ElasticsearchLedger;
+import io.upm.acceptance.node.support.ElasticsearchSet;
+import io.upm.acceptance.node.support.NumberedWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Upgrades clusters of several UnitSets while a client writes. */
+@Tag("side-by-side")
+@Tag("elasticsearch")
+@Tag("elasticsearch-7")
+@Tag("elasticsearch-8")
+@Tag("opensearch-2")
+@Tag("opensearch-3")
+class ElasticsearchUpgradeIT {
+  private static final String REMOVED_IN_8 = "cluster.routing.allocation.disk.include_relocations";
+
+  @ParameterizedTest
+  @CsvSource({"8.19.21, 9.5.3", "7.17.29, 8.19.21", "2.19.4, 3.4.0"})
+  void dataNodesAreUpgradedBeforeTheMaster(String from, String to) {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-search-from-" + from.charAt(0))) {
+      var masters = new ElasticsearchSet(cluster, "masters").apply(from, "master", 1);
+      var hot = new ElasticsearchSet(cluster, "hot").apply(from, "data_hot", 2, masters.joined());
+      hot.awaitSettled(2);
+      hot.send(
+          "PUT /ledger?wait_for_active_shards=all {'settings': {'number_of_shards': 2, 'number_of_replicas': 1}}");
+      if (from.startsWith("7.")) {
+        masters.editParameters(all -> all.put(REMOVED_IN_8, true));
+        hot.awaitPassing(
+            "the setting is in force", () -> assertThat(hot.settings()).contains(REMOVED_IN_8));
+      }
+      var ledger = new ElasticsearchLedger(hot.login());
+      try (var writer = NumberedWriter.start(ledger, 10_000)) {
+        hot.awaitMoreWrites(writer);
+        masters.set("version", to);
+        masters.awaitStatus(
+            "UnitSet hot of the same cluster must run version %s first".formatted(to));
+        hot.set("version", to);
+        // Each restart has its own timeout, because one can take minutes on a busy machine.
+        hot.awaitPassing("a node is upgraded", () -> assertThat(versions(hot)).contains(to));
+        hot.awaitSettled(2);
+        if (from.startsWith("7.")) {
+          archivedSettingGoesWithItsParameter(masters);
+        }
+        masters.awaitSettled(1);
+        hot.awaitSettled(2);
+        hot.awaitMoreWrites(writer);
+        NumberedWriter.awaitRows(cluster, ledger, writer.stop());
+      }
+      assertThat(versions(hot)).containsExactly(to, to, to);
+      Map<String, Long> started = hot.startTimes();
+      assertThat(started.get("masters-0"))
+          .isGreaterThan(started.get("hot-0"))
+          .isGreaterThan(started.get("hot-1"));
+      assertThatThrownBy(() -> hot.set("version", from)).hasMessageContaining("no downgrade");
+      if (from.startsWith("7.")) {
+        indexOfVersion7StopsTheUpgradeTo9UntilItIsReverted(hot, to);
+      }
+    }
+  }
+
+  private static List<String> versions(ElasticsearchSet set) {
+    return set.send("GET /_cat/nodes?h=version&format=json").findValuesAsText("version");
+  }
+
+  private static void archivedSettingGoesWithItsParameter(ElasticsearchSet set) {
+    set.awaitStatus("An upgrade has archived the setting " + REMOVED_IN_8);
+    set.editParameters(all -> all.remove(REMOVED_IN_8));
+    set.awaitPassing(
+        "the archived setting is removed",
+        () -> assertThat(set.settings()).doesNotContain(REMOVED_IN_8));
+  }
+
+  private static void indexOfVersion7StopsTheUpgradeTo9UntilItIsReverted(
+      ElasticsearchSet set, String running) {
+    Set<Long> acknowledged = set.writeSome();
+    set.set("version", ElasticsearchSet.NEWEST);
+    set.awaitStatus("during its last start");
+    set.awaitStatus("The index [ledger");
+
+    set.set("version", running);
+    set.awaitSettled(2);
+    NumberedWriter.awaitRows(set.cluster(), new ElasticsearchLedger(set.login()), acknowledged);
+  }
+}

@@ -1,0 +1,168 @@
+package io.upm.acceptance.node.support;
+
+import io.upm.testkit.scenario.BackupBucket;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Assumptions;
+
+/**
+ * A real S3 server on this machine that Pods can reach and that stores its objects in a folder.
+ * {@code UPM_S3_SERVER} names the program.
+ */
+public final class HostStore implements AutoCloseable {
+  public static final String BUCKET = "backups";
+  private static final String ACCESS_KEY = "acceptance";
+
+  private final String address;
+  private final String secretKey;
+  private final Path folder;
+  private final HostProgram program;
+
+  private HostStore(String address, String secretKey, Path folder, HostProgram program) {
+    this.address = address;
+    this.secretKey = secretKey;
+    this.folder = folder;
+    this.program = program;
+  }
+
+  /**
+   * Starts a server.
+   *
+   * @param host this machine's address in the nodes' network
+   * @param directory the directory for its objects and its log
+   */
+  public static HostStore start(String host, Path directory) throws IOException {
+    String program = program("UPM_S3_SERVER");
+    return start(
+        host,
+        directory,
+        (address, folder, secretKey) -> {
+          var builder =
+              new ProcessBuilder(program, "--quiet", "--port", address, "posix", folder.toString());
+          builder
+              .environment()
+              .putAll(Map.of("ROOT_ACCESS_KEY", ACCESS_KEY, "ROOT_SECRET_KEY", secretKey));
+          return builder;
+        });
+  }
+
+  /**
+   * Starts MinIO, which needn't be compiled. Its objects are no plain files, so {@link #file}
+   * doesn't find them.
+   */
+  public static HostStore startPackaged(String host, Path directory) throws IOException {
+    String program = program("UPM_MINIO_SERVER");
+    return start(
+        host,
+        directory,
+        (address, folder, secretKey) -> {
+          var builder =
+              new ProcessBuilder(
+                  program,
+                  "server",
+                  "--quiet",
+                  "--certs-dir",
+                  directory.resolve("certs").toString(),
+                  "--address",
+                  address,
+                  folder.toString());
+          builder
+              .environment()
+              .putAll(
+                  Map.of(
+                      "MINIO_ROOT_USER",
+                      ACCESS_KEY,
+                      "MINIO_ROOT_PASSWORD",
+                      secretKey,
+                      "MINIO_UPDATE",
+                      "off",
+                      "MINIO_BROWSER",
+                      "off"));
+          return builder;
+        });
+  }
+
+  private interface ServerCommand {
+    ProcessBuilder build(String address, Path folder, String secretKey);
+  }
+
+  private static String program(String variable) {
+    String program = System.getenv().getOrDefault(variable, "");
+    Assumptions.assumeFalse(program.isEmpty(), variable + " names no S3 server");
+    return program;
+  }
+
+  private static HostStore start(String host, Path directory, ServerCommand command)
+      throws IOException {
+    Path folder = Files.createDirectories(directory.resolve("store"));
+    Files.createDirectories(folder.resolve(BUCKET));
+    int port = HostProgram.freePort(host);
+    String address = host + ":" + port;
+    String secretKey = "store-" + UUID.randomUUID();
+    ProcessBuilder builder = command.build(address, folder, secretKey);
+    return new HostStore(
+        address,
+        secretKey,
+        folder,
+        HostProgram.start(builder, host, port, directory.resolve("log")));
+  }
+
+  public String endpoint() {
+    return "http://" + address;
+  }
+
+  public BackupBucket bucket() {
+    return new BackupBucket(endpoint(), BUCKET, ACCESS_KEY, secretKey);
+  }
+
+  /** Returns the secret key, which is unique to this server. */
+  public String secretKey() {
+    return secretKey;
+  }
+
+  /** Returns the id of the server process, whose environment contains the keys. */
+  public long pid() {
+    return program.pid();
+  }
+
+  /** Returns the file that holds an object under an {@code s3://} location. */
+  public Path file(String place, String name) {
+    return folder.resolve(place.substring("s3://".length())).resolve(name);
+  }
+
+  /** Returns the manifest of a Secret with the access keys and an encryption key. */
+  public String secret(String name, String encryptionKey) {
+    return """
+    apiVersion: v1
+    kind: Secret
+    metadata: {name: %s}
+    stringData: {accessKey: %s, secretKey: %s, encryptionKey: "%s"}
+    """
+        .formatted(name, ACCESS_KEY, secretKey, encryptionKey);
+  }
+
+  /** Suspends the server. Connections still succeed, but get no response until {@link #thaw}. */
+  public void freeze() throws IOException, InterruptedException {
+    signal("STOP");
+  }
+
+  public void thaw() throws IOException, InterruptedException {
+    signal("CONT");
+  }
+
+  private void signal(String name) throws IOException, InterruptedException {
+    int code =
+        new ProcessBuilder("kill", "-" + name, String.valueOf(program.pid())).start().waitFor();
+    if (code != 0) {
+      throw new IllegalStateException("the store is gone");
+    }
+  }
+
+  @Override
+  public void close() {
+    program.close();
+  }
+}
