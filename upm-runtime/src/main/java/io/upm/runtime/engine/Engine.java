@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One engine, provided by one loaded plugin. Calls go into the plugin, and are counted and
@@ -58,6 +59,19 @@ public interface Engine {
   /** See {@link io.upm.spi.EnginePlugin#edition}. */
   default Optional<String> edition(EngineVersion version) {
     return Optional.empty();
+  }
+
+  /**
+   * Whether an image is the standard edition's, with an edition in its tag. That is what a set got
+   * before the plugin declared that edition, and such a set keeps getting its images so.
+   */
+  default boolean hasEditionInTag(String image, EngineVersion version, @Nullable String edition) {
+    if (edition == null || !image.contains("-" + edition)) {
+      return false;
+    }
+    var tagged =
+        new EngineVersion(version.numbers(), version.unqualified().suffix() + "-" + edition);
+    return descriptor().seriesOf(tagged).isPresent() && ImageName.isSame(image, image(tagged));
   }
 
   /** See {@link io.upm.spi.EnginePlugin#editions}. */

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param hosts the hostname labels of nodes, by node name
  * @param legacyLabels what the manifest implies outside its spec
  * @param defaults the values that the spec has in place of omitted fields
- * @param keepsShortImageName whether {@code spec.image} is used as written, even without a registry
+ * @param imageNaming how the existing units' images are named
  */
 public record SetPlan(
     UnitSet set,
@@ -42,7 +42,15 @@ public record SetPlan(
     Map<String, String> hosts,
     LegacyLabels legacyLabels,
     DefaultsStatus defaults,
-    boolean keepsShortImageName) {
+    ImageNaming imageNaming) {
+
+  /**
+   * The ways of naming images that a set keeps from an earlier release.
+   *
+   * @param keepsShortName whether {@code spec.image} is used as written, even without a registry
+   * @param editionInTag see {@link Engine#hasEditionInTag}
+   */
+  public record ImageNaming(boolean keepsShortName, boolean editionInTag) {}
 
   /** Creates a plan in which each node's hostname label equals its name. */
   public SetPlan(
@@ -55,22 +63,20 @@ public record SetPlan(
         Map.of(),
         LegacyLabels.NONE,
         DefaultsStatus.NONE,
-        /* keepsShortImageName= */ false);
+        new ImageNaming(/* keepsShortName= */ false, /* editionInTag= */ false));
   }
 
   SetPlan withHosts(Map<String, String> labels) {
     return new SetPlan(
-        set, engine, version, sharedPorts, labels, legacyLabels, defaults, keepsShortImageName);
+        set, engine, version, sharedPorts, labels, legacyLabels, defaults, imageNaming);
   }
 
   SetPlan withLegacyLabels(LegacyLabels others) {
-    return new SetPlan(
-        set, engine, version, sharedPorts, hosts, others, defaults, keepsShortImageName);
+    return new SetPlan(set, engine, version, sharedPorts, hosts, others, defaults, imageNaming);
   }
 
   SetPlan withDefaults(DefaultsStatus others) {
-    return new SetPlan(
-        set, engine, version, sharedPorts, hosts, legacyLabels, others, keepsShortImageName);
+    return new SetPlan(set, engine, version, sharedPorts, hosts, legacyLabels, others, imageNaming);
   }
 
   /**
@@ -82,8 +88,22 @@ public record SetPlan(
         units.stream()
             .map(UnitObjects::image)
             .anyMatch(image -> !image.equals(ImageName.fullyQualified(image)));
+    boolean editionInTag =
+        units.stream()
+            .anyMatch(unit ->
+                EngineVersion.tryParse(UnitObjects.version(unit))
+                    .filter(declared ->
+                        engine.hasEditionInTag(UnitObjects.image(unit), declared, spec().edition()))
+                    .isPresent());
     return new SetPlan(
-        set, engine, version, sharedPorts, hosts, legacyLabels, defaults, hasShortName);
+        set,
+        engine,
+        version,
+        sharedPorts,
+        hosts,
+        legacyLabels,
+        defaults,
+        new ImageNaming(hasShortName, editionInTag));
   }
 
   /** Returns the Secret with the passwords, or null if there is none. */
@@ -115,7 +135,7 @@ public record SetPlan(
   /** Returns the image for the version. */
   String image() {
     return ownImage()
-        .map(image -> keepsShortImageName ? image : ImageName.fullyQualified(image))
+        .map(image -> imageNaming.keepsShortName() ? image : ImageName.fullyQualified(image))
         .orElseGet(() -> engine.image(imageVersion()));
   }
 
@@ -132,12 +152,17 @@ public record SetPlan(
   /** The edition is part of the tag, unless it is the community edition or has its own images. */
   private EngineVersion imageVersion() {
     String edition = spec().edition();
+    EngineVersion tagged =
+        imageNaming.editionInTag()
+                && engine.descriptor().seriesOf(version.unqualified()).isPresent()
+            ? version.unqualified()
+            : version;
     return edition == null
             || edition.isEmpty()
             || edition.equals("community")
-            || engine.edition(version).isPresent()
+            || engine.edition(tagged).isPresent()
         ? version
-        : new EngineVersion(version.numbers(), version.suffix() + "-" + edition);
+        : new EngineVersion(tagged.numbers(), tagged.suffix() + "-" + edition);
   }
 
   /** Returns the node that a unit is pinned to, or null. */

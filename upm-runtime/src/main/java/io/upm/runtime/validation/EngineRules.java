@@ -55,7 +55,7 @@ public final class EngineRules {
     }
     subject
         .supportedVersion()
-        .flatMap(served -> checkEdition(spec, served))
+        .flatMap(served -> checkEdition(subject, served))
         .ifPresent(problems::add);
     problems.addAll(ParameterValues.checkScalars("spec.parameters", spec.parameters()));
     subject
@@ -77,7 +77,8 @@ public final class EngineRules {
    * that edition.
    */
   private static Optional<Problem> checkEdition(
-      UnitSetSpec spec, SetSubject.SupportedVersion served) {
+      SetSubject subject, SetSubject.SupportedVersion served) {
+    UnitSetSpec spec = subject.spec();
     Engine engine = served.engine();
     String given = Objects.requireNonNullElse(spec.edition(), "");
     Optional<String> required = engine.edition(served.version());
@@ -92,8 +93,8 @@ public final class EngineRules {
     }
     String series =
         engine.descriptor().series().stream()
-            // Before a plugin declared such an edition, it may have run from spec.image.
-            .filter(one -> spec.image() == null || one.since().qualifier().isEmpty())
+            // Before a plugin declared such an edition, it may have run from the user's image.
+            .filter(one -> !hasOwnImage(subject, engine) || one.since().qualifier().isEmpty())
             .filter(
                 one -> !given.isEmpty() && engine.edition(one.since()).equals(Optional.of(given)))
             .map(EngineRules::range)
@@ -105,6 +106,13 @@ public final class EngineRules {
                 "spec.version",
                 spec.version(),
                 "use a version of the edition %s: %s".formatted(given, series)));
+  }
+
+  private static boolean hasOwnImage(SetSubject subject, Engine engine) {
+    return subject.spec().image() != null
+        || subject.surroundings().images().stream()
+            .anyMatch(image ->
+                engine.hasEditionInTag(image.name(), image.declared(), subject.spec().edition()));
   }
 
   /** Returns the problems of the parameters, each with a hint. */
@@ -222,7 +230,8 @@ public final class EngineRules {
       SetSubject subject, SetSubject.SupportedVersion served) {
     UnitSetSpec spec = subject.spec();
     return subject.surroundings().versions().stream()
-        .filter(one -> spec.image() == null || !one.equals(served.version().unqualified()))
+        .filter(one ->
+            !hasOwnImage(subject, served.engine()) || !one.equals(served.version().unqualified()))
         .sorted()
         .flatMap(one -> served.engine().versionObstacle(one, served.version()).stream())
         .findFirst()

@@ -9,6 +9,7 @@ import io.upm.api.SyncState;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,22 @@ class EditionsAndEndOfLifeTest {
 
     assertThat(world.step().problems()).isEmpty();
     assertThat(world.changing()).isEmpty();
+  }
+
+  @Test
+  void aSetWhoseEditionWasATagSuffixKeepsThatImageAfterThePluginDeclaresTheEdition() {
+    for (String version : List.of("1.5", "2.5")) {
+      String field = "spec/version='%s'".formatted(version);
+      var world = new SetWorld(field, TWIN);
+      world.run();
+      world.engine.withTwinEdition();
+
+      assertThat(world.step().problems()).isEmpty();
+      assertThat(world.changing()).isEmpty();
+
+      world.edit(field, TWIN, "spec/units=4").run();
+      assertThat(UnitObjects.image(world.unit(3))).isEqualTo("acme:%s-twin".formatted(version));
+    }
   }
 
   @Test
