@@ -48,8 +48,9 @@ public abstract class UpmResource<S, T> extends CustomResource<S, T> {
   }
 
   /**
-   * Says why nobody may act on this object, if that is so. An unreadable value reads as absent, so
-   * a new retention policy would pass for the default, and a finished restore for a new one.
+   * Says why this object must not be reconciled, if that is so. An unreadable value reads as
+   * absent, so a new retention policy would pass for the default, and a finished restore for a new
+   * one.
    */
   public Optional<String> whyUnreadable() {
     return blockingValues().stream()

@@ -18,8 +18,6 @@ import io.upm.api.Plugin;
 import io.upm.api.Project;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
-import io.upm.api.UnknownFields;
-import io.upm.api.UpmResource;
 import io.upm.runtime.backup.BackupRules;
 import io.upm.runtime.backup.ScheduleRules;
 import io.upm.runtime.backup.SetBackupRules;
@@ -72,18 +70,6 @@ public final class AdmissionValidator {
           "storageClassName",
           "parameters",
           "topology");
-
-  private static final List<Class<? extends UpmResource<?, ?>>> KINDS =
-      List.of(
-          UnitSet.class,
-          Unit.class,
-          Project.class,
-          GrpcCall.class,
-          Backup.class,
-          BackupSchedule.class,
-          Database.class,
-          DatabaseUser.class,
-          Plugin.class);
 
   private final KubernetesSerialization serialization;
   private final EngineRegistry engines;
@@ -249,7 +235,7 @@ public final class AdmissionValidator {
       return List.of();
     }
     String kind = request.path("kind").path("kind").asText();
-    List<Problem> unreadable = unreadableValues(kind, object);
+    List<Problem> unreadable = UnknownFieldRules.unreadableValues(serialization, kind, object);
     if (!unreadable.isEmpty()) {
       return unreadable;
     }
@@ -265,39 +251,12 @@ public final class AdmissionValidator {
           checkProvisioned(request, DatabaseUser.class, old, ProvisionRules::check);
       case "Plugin" ->
           newProblems(object, old, Plugin.class, one -> PluginRules.check(one).stream());
-      default -> checkTopology(kind, object.path("spec"), old.path("spec"));
+      default ->
+          UnknownFieldRules.checkTopology(
+              spec -> topologies.apply(kind, map(spec)).orElse(List.of()),
+              object.path("spec"),
+              old.path("spec"));
     };
-  }
-
-  /** A newer CRD allows values with which this runtime would not reconcile the object. */
-  private List<Problem> unreadableValues(String kind, JsonNode object) {
-    return KINDS.stream()
-        .filter(type -> HasMetadata.getKind(type).equals(kind))
-        .flatMap(type -> serialization.convertValue(object, type).blockingValues().stream())
-        .filter(value -> value.field().startsWith("spec"))
-        .map(value ->
-            new Problem(
-                value.field(),
-                value.text(),
-                "this version of UPM doesn't know that value: choose another, or upgrade UPM"))
-        .toList();
-  }
-
-  /**
-   * A field that the plugin doesn't know is refused, unless the object has it already, as after the
-   * plugin's rollback. The value of such a problem is the field's name.
-   */
-  private List<Problem> checkTopology(String kind, JsonNode spec, JsonNode oldSpec) {
-    List<Problem> problems = topologies.apply(kind, map(spec)).orElse(List.of());
-    if (problems.isEmpty() || !oldSpec.isObject()) {
-      return problems;
-    }
-    Set<String> storedFields =
-        topologies.apply(kind, map(oldSpec)).orElse(List.of()).stream()
-            .map(Problem::value)
-            .filter(name -> oldSpec.findValue(name) != null)
-            .collect(Collectors.toSet());
-    return problems.stream().filter(problem -> !storedFields.contains(problem.value())).toList();
   }
 
   private static boolean unchanged(JsonNode object, JsonNode old) {
@@ -313,7 +272,7 @@ public final class AdmissionValidator {
     if (LegacyOperator.manages(written, List.of())) {
       return List.of();
     }
-    List<Problem> typos = typosInStorage(written, old);
+    List<Problem> typos = UnknownFieldRules.typosInStorage(written, old);
     if (!typos.isEmpty()) {
       return typos;
     }
@@ -335,20 +294,6 @@ public final class AdmissionValidator {
                       joining(set).flatMap(this::joinProblem).stream())
                   .toList();
     };
-  }
-
-  /** For unit-operator's sake, the CRD allows any field in the items of {@code spec.storage}. */
-  private static List<Problem> typosInStorage(UnitSet set, JsonNode old) {
-    UnknownFields items = set.unknownSpec().in("storage");
-    return items
-        .stored()
-        .valueStream()
-        .flatMap(JsonNode::propertyStream)
-        .map(Map.Entry::getKey)
-        .filter(name -> items.known().findValue(name) == null)
-        .filter(name -> old.at("/spec/storage").findValue(name) == null)
-        .map(name -> new Problem("spec.storage", name, "there is no such field"))
-        .toList();
   }
 
   private UnitSet effective(JsonNode request, JsonNode object) {
