@@ -188,6 +188,8 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
       StuckCommits.reconnectAtAppliedPosition(session, step);
       MysqlChanges.changeSource(session, state, step, login);
     });
+    // The last reconnect may have cost the acknowledgement of a new commit.
+    releasePendingCommits();
   }
 
   /** Returns the replication credential with the password that the source currently accepts. */
@@ -211,17 +213,21 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
   private void setSemiSyncReplica(boolean enabled) {
     alter((session, state) -> MysqlChanges.setSemiSyncReplica(session, state, step, enabled));
     if (enabled) {
-      nodes.on(
-          step.argument(MysqlSteps.SOURCE),
-          MysqlObserve.READ_TIMEOUT,
-          node -> {
-            try (MysqlSession session =
-                MysqlLogins.session(nodes, node, management, MysqlObserve.SESSION_TIMEOUT)) {
-              SemiSyncCheck.releasePendingCommits(session);
-            }
-            return true;
-          });
+      releasePendingCommits();
     }
+  }
+
+  private void releasePendingCommits() {
+    nodes.on(
+        step.argument(MysqlSteps.SOURCE),
+        MysqlObserve.READ_TIMEOUT,
+        node -> {
+          try (MysqlSession session =
+              MysqlLogins.session(nodes, node, management, MysqlObserve.SESSION_TIMEOUT)) {
+            SemiSyncCheck.releasePendingCommits(session);
+          }
+          return true;
+        });
   }
 
   private MysqlServerState readState(Node node) throws SQLException, UnsupportedServerException {
