@@ -87,19 +87,22 @@ final class ScenarioNamespace implements AutoCloseable {
 
   /** Sets an annotation to the current time, unless the object is gone. */
   void touch(String kind, String object, String annotation) {
-    JsonNode patch =
-        JSON.valueToTree(
-            Map.of(
-                "metadata", Map.of("annotations", Map.of(annotation, Instant.now().toString()))));
     try {
-      resources(kind)
-          .withName(object)
-          .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+      patch(
+          kind,
+          object,
+          Map.of("metadata", Map.of("annotations", Map.of(annotation, Instant.now().toString()))));
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
         throw e;
       }
     }
+  }
+
+  void patch(String kind, String object, Map<String, ?> changes) {
+    resources(kind)
+        .withName(object)
+        .patch(PatchContext.of(PatchType.JSON_MERGE), JSON.valueToTree(changes).toString());
   }
 
   void delete(String kind, String object) {

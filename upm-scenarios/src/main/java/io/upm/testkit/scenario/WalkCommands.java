@@ -2,6 +2,7 @@ package io.upm.testkit.scenario;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -123,11 +124,22 @@ final class WalkCommands {
         () -> run.engine.administrator().require().logIn().run(set, run.engine.primary(set)));
   }
 
-  /** UPM issues a new certificate when the Secret is gone, as it does for a renewal. */
+  /**
+   * Has UPM issue a certificate, as for a renewal. A cluster's certificate ignores {@code
+   * spec.tls}.
+   */
   private void rotateCertificate() {
     String secret = certificateSecret().orElseThrow();
     String before = set.secretValue(secret, "tls.crt");
-    run.namespace.delete("Secret", secret);
+    if (secret.endsWith("-server-tls")) {
+      run.namespace.patch(
+          "UnitSet",
+          set.name(),
+          Map.of(
+              "spec", Map.of("tls", Map.of("hosts", List.of(UUID.randomUUID() + ".example.com")))));
+    } else {
+      run.namespace.delete("Secret", secret);
+    }
     Eventually.holds(
         "a new certificate is issued", () -> !set.secretValue(secret, "tls.crt").equals(before));
     set.refreshMountedSecrets();
