@@ -5,6 +5,8 @@ DURATIONS=$REPO/hack/upm/durations
 # What a run needs before its first test on nodes, and for each image, once all is built.
 SETUP_SECONDS=180
 IMAGE_SECONDS=30
+# The estimate for a class that runs only with --long.
+LENGTHY_SECONDS=600
 
 # Fills COST with the seconds that each target adds to a run, and IS_ESTIMATED for those without a recorded duration.
 read_costs() {
@@ -19,6 +21,7 @@ read_costs() {
     name=$target
     if is_shortened "$target"; then name+=:short; fi
     seconds=${known[$name]:-}
+    if has_tag "${target#*/}" lengthy; then seconds=$((LONG ? LENGTHY_SECONDS : 0)); fi
     if [[ -z $seconds ]]; then
       IS_ESTIMATED[$target]=1
       seconds=${known["$(first_match "$name" "${patterns[@]}")"]}

@@ -21,7 +21,7 @@ declare -A FEATURE_SOURCES=([console]='^upm-hub/console/|/openapi\.yaml$' [scrip
   [cli]='^upm-(cli|view)/')
 declare -A FEATURE_TESTS=([console]='/Console' [scripts]='^scripts$' [hub]='^hub/|/Hub|TwoClusters'
   [backup]='Backup|Restore|Recovery|PointInTime|Snapshot|Archive|Binlog|Clone|Import|Mover|Calls|Action'
-  [failover]='Fault|Failover|Replicat|Topology|Election|Crashed|Promotion|Lost|Sentinel|Cluster|Ensemble|Withdrawn|Standby|Source|CutLog|DataLoss'
+  [failover]='OnlyReplica|Fault|Failover|Replicat|Topology|Election|Crashed|Promotion|Lost|Sentinel|Cluster|Ensemble|Withdrawn|Standby|Source|CutLog|DataLoss'
   [provisioning]='Provision|Declared|Password|Accounts|Lockout|Secret|Tls|Projects' [plugins]='^authors/|Plugin|Swap|Reload|Canary|Registry'
   [cli]='^cli/|Cli|Advice|FirstWrite|SelfTest')
 
@@ -53,7 +53,7 @@ gate_candidates() {
   local files=$1 features target feature rank
   features=" $(changed_features <<<"$files" | xargs) "
   for target in "${@:2}"; do
-    if is_quick "$target" || is_shortened_by_gate "$target"; then continue; fi
+    if is_quick "$target" || is_shortened_by_gate "$target" || has_tag "${target#*/}" lengthy; then continue; fi
     feature=$(feature_of FEATURE_TESTS "$target")
     if [[ $features == *" $(engine_of "$target"):$feature "* || $files == *"/${target#*/}.java"* ]]; then
       for rank in "${!FEATURE_PRIORITY[@]}"; do

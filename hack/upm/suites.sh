@@ -109,7 +109,7 @@ read_catalogue() {
   done
 }
 
-# integration_tests FOLDER: prints "FILE TAG…" for each, with a tag "uses:CLASS" for each integration test that its code names.
+# integration_tests FOLDER: prints "FILE TAG…" for each, with the tag "lengthy" for @Lengthy, and "uses:CLASS" for each integration test that its code names.
 integration_tests() (
   cd "$REPO" || return
   [[ -d $1/src/test/java ]] || return 0
@@ -117,6 +117,7 @@ integration_tests() (
   find "$1/src/test/java" -name '*IT.java' -print0 | sort -z | xargs -0r awk -F'"' '
     FNR == 1 { printf "%s%s", (NR > 1 ? "\n" : ""), FILENAME }
     /^@Tag\("/ { printf " %s", $2 }
+    /^@Lengthy/ { printf " lengthy" }
     !/^ *(\/?\*|\/\/)/ {
       for (rest = $0; match(rest, /[A-Z][A-Za-z0-9]*IT[^A-Za-z0-9_]/); rest = substr(rest, RSTART + RLENGTH)) {
         class = substr(rest, RSTART, RLENGTH - 1)
