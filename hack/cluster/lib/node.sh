@@ -164,6 +164,9 @@ make_cgroups() {
   local folder file
   for folder in $(cgroup_folders "$1"); do
     mkdir -p "$folder"
+    # By default all Pods together would get the CPU share of one process of the host, and their probes would fail beside a build.
+    if [[ -e $folder/cpu.shares ]]; then echo 3072 >"$folder/cpu.shares"; fi
+    if [[ -e $folder/cpu.weight ]]; then echo 300 >"$folder/cpu.weight"; fi
     # In version 1 no process can enter a cpuset before it has both.
     for file in cpuset.cpus cpuset.mems; do
       if [[ -e $folder/$file && ! -e /sys/fs/cgroup/cgroup.controllers && -z $(<"$folder/$file") ]]; then
