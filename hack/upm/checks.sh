@@ -17,6 +17,13 @@ check() {
   fi
 }
 
+# required WHAT COMMAND…: a check without which the later ones mean nothing.
+required() {
+  echo "> $1"
+  check "$@"
+  ((failed == 0)) || end_checks
+}
+
 # says TEXT COMMAND…: whether the command says it; not_says: that it doesn't.
 says() {
   local output

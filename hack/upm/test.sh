@@ -16,6 +16,7 @@ run_gate() {
   if ((!NO_CACHE)) && [[ -e $(default_tier_stamp) ]]; then note "The default tier has passed with these sources already."; else run_chosen; fi
   CHOSEN=() STEPS=() STEP_STATE=() DEFAULT_TIER=0 WHOLE_TIER=0
   if ((!NO_CACHE)); then CACHE_USE=use-cache; fi
+  if ((SECONDS + GATE_SECONDS > 3600)); then GATE_SECONDS=$((3600 - SECONDS)); fi
   choose_gate "$files"
   run_chosen
 }
