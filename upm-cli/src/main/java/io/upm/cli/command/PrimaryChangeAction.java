@@ -55,6 +55,10 @@ final class PrimaryChangeAction {
       TopologyProgress before = finder.progress(topology);
       String to = requested.orElseGet(before::bestSwitchoverTarget);
       if (before.isReadySource(to)) {
+        if (before.hasPendingSwitchoverAwayFrom(to)) {
+          finder.apply(topology, TopologyEdit.switchover(topology.object(), to));
+          print("the pending switchover is withdrawn");
+        }
         print("%s is already the primary".formatted(to));
         return ExitCodes.OK;
       }
@@ -77,7 +81,10 @@ final class PrimaryChangeAction {
     }
   }
 
-  /** Checks progress, and fails if the operation has been abandoned since it was requested. */
+  /**
+   * Checks progress, and fails if the operation has been abandoned or superseded since it was
+   * requested.
+   */
   private Poller.Result<TopologyProgress> checkProgress(
       TopologyFinder finder, Found now, String to, long startEpoch) {
     Poller.Result<TopologyProgress> result = finder.progress(now).ofPrimaryChange(to);
@@ -91,8 +98,13 @@ final class PrimaryChangeAction {
             .filter(record -> record.result() == Result.ABANDONED)
             .findFirst();
     if (abandoned.isPresent()) {
-      throw new CliException(ExitCodes.FAILURE, abandoned.get().message());
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "%s did not become the primary: %s. To see what happens next, run: upm status %s -n %s"
+              .formatted(
+                  to, abandoned.get().message(), name, now.object().getMetadata().getNamespace()));
     }
+    result.value().requireNotSuperseded(to, startEpoch);
     return result;
   }
 

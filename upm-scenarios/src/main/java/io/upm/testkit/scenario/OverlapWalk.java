@@ -196,7 +196,12 @@ final class OverlapWalk {
   /** Waits until the set is healthy with all data. A restart that status asks for is done. */
   private void settle() {
     set.adoptUnitCount();
-    await(set.name() + " is ready", set::isReady);
+    await(
+        set.name() + " is ready",
+        () -> {
+          commands.withdrawAbandonedSwitchover();
+          return set.isReady();
+        });
     Terminal.commandsIn(set.status()).stream()
         .filter(command -> command.startsWith("upm restart unitset/"))
         .findFirst()

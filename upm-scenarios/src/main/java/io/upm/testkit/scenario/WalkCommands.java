@@ -72,6 +72,15 @@ final class WalkCommands {
     }
   }
 
+  /**
+   * Follows the advice of status, because UPM retries an abandoned switchover only after minutes.
+   */
+  void withdrawAbandonedSwitchover() {
+    if (run.upmChoosesPrimary() && set.topologyStatus().findValue("abandonedSwitchover") != null) {
+      upm("switchover", set.name(), "--to", set.primary());
+    }
+  }
+
   void startSet() {
     upm("start", set.name());
   }

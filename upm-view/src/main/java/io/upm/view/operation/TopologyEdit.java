@@ -40,8 +40,14 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
         .isPresent();
   }
 
+  /** Whether the spec names the node as the preferred primary. */
+  static boolean prefers(GenericKubernetesResource object, String node) {
+    return node.equals(preferredSource(object))
+        || node.equals(Fields.at(object, "spec", "primary"));
+  }
+
   /** Returns the name of the preferred source; empty for a kind without one. */
-  private static String preferredSource(GenericKubernetesResource object) {
+  static String preferredSource(GenericKubernetesResource object) {
     return Fields.text(Fields.at(object, "spec", sourceField(object), "name"));
   }
 

@@ -26,6 +26,14 @@ public record TopologyProgress(
     return isSettledSource(name) && Boolean.TRUE.equals(node(name).get("ready"));
   }
 
+  /** Whether a switchover to another node than this one is requested, and has not happened yet. */
+  public boolean hasPendingSwitchoverAwayFrom(String name) {
+    String preferred = TopologyEdit.preferredSource(topology);
+    return !preferred.isEmpty()
+        && !preferred.equals(name)
+        && !Boolean.TRUE.equals(Fields.at(topology, "status", "ready"));
+  }
+
   /** Whether a node is the source, answers the runtime, and gets the clients' writes. */
   boolean servesWrites(String name) {
     return isReadySource(name)
@@ -71,6 +79,33 @@ public record TopologyProgress(
         predicate.isEmpty()
             ? Fields.text(Fields.at(topology, "status", "message"))
             : "until " + predicate);
+  }
+
+  /**
+   * Checks that a requested change of the primary can still happen.
+   *
+   * @param startEpoch the topology's epoch at the request
+   * @throws ViewException if a failover or another switchover has replaced the request
+   */
+  public void requireNotSuperseded(String to, long startEpoch) {
+    String source = Fields.text(Fields.at(topology, "status", "source"));
+    long epoch =
+        Objects.requireNonNullElse(
+            Fields.number(Fields.at(topology, "status", "epoch")), startEpoch);
+    if (epoch > startEpoch
+        && !source.equals(to)
+        && isObserved()
+        && servesWrites(source)
+        && TopologyEdit.prefers(topology, source)) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "a failover or another switchover has made %s the primary instead. To try again, run: upm switchover %s --to %s -n %s"
+              .formatted(
+                  source,
+                  topology.getMetadata().getName(),
+                  to,
+                  topology.getMetadata().getNamespace()));
+    }
   }
 
   /** The progress of fencing. An unreachable unit is not waited for: it may never come back. */

@@ -1,6 +1,7 @@
 package io.upm.view.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -60,6 +61,31 @@ class TopologyProgressTest {
         .isEqualTo("until db-2 is the primary");
     assertThat(progress(ready, "db-1").ofPrimaryChange("db-2").message())
         .isEqualTo("until db-2 is the primary");
+  }
+
+  @Test
+  void aSwitchoverEndsWhenAFailoverHasReplacedItsRequest() {
+    String preferring = DEGRADED + "  epoch: 5\nspec: {source: {name: %s}}\n";
+    TopologyProgress replaced = progress(preferring.formatted("db-1"), "db-1");
+
+    assertThatThrownBy(() -> replaced.requireNotSuperseded("db-2", 3))
+        .hasMessageContainingAll("made db-1 the primary", "upm switchover db --to db-2 -n shop");
+    assertThatCode(() -> replaced.requireNotSuperseded("db-2", 5)).doesNotThrowAnyException();
+    assertThatCode(
+            () -> progress(preferring.formatted("db-2"), "db-1").requireNotSuperseded("db-2", 3))
+        .doesNotThrowAnyException();
+  }
+
+  @Test
+  void aSwitchoverIsPendingWhileTheSpecPrefersAnotherNodeAndTheTopologyIsNotReady() {
+    String pending = DEGRADED + "spec: {primary: {name: db-2}}\n";
+
+    assertThat(progress(pending, "db-1").hasPendingSwitchoverAwayFrom("db-1")).isTrue();
+    assertThat(progress(pending, "db-1").hasPendingSwitchoverAwayFrom("db-2")).isFalse();
+    assertThat(
+            progress(pending.replace("\n  ready: false", "\n  ready: true"), "db-1")
+                .hasPendingSwitchoverAwayFrom("db-1"))
+        .isFalse();
   }
 
   @Test

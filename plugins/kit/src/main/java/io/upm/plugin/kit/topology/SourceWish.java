@@ -99,7 +99,7 @@ public record SourceWish(Memory memory) {
                 "the switchover to %s can be retried. The last attempt was abandoned: %s"
                     .formatted(preferred, memory.fact(ABANDONED_WHY).orElse("")),
                 retryAt,
-                "fix the cause, or set spec.source back"))
+                "fix the cause, or withdraw the request with a switchover to the current primary"))
         : Optional.empty();
   }
 
