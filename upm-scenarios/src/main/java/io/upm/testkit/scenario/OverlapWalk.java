@@ -185,7 +185,15 @@ final class OverlapWalk {
 
   private Future<?> start(WalkOperation operation, String primary, String replica) {
     return users.submit(() -> {
-      commands.perform(operation, primary, replica);
+      try {
+        commands.perform(operation, primary, replica);
+      } catch (AssertionError failure) {
+        if (operation == WalkOperation.SWITCHOVER) {
+          // A rollout would otherwise wait for its retry.
+          commands.withdrawAbandonedSwitchover();
+        }
+        throw failure;
+      }
       if (operation == WalkOperation.BACKUP || operation == WalkOperation.LOG_ARCHIVING) {
         backedUp = replicated;
       }

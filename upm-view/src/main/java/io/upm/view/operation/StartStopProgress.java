@@ -26,6 +26,17 @@ public final class StartStopProgress {
    * @param running whether they should be running
    */
   public static Poller.Result<Target> check(Target now, List<String> names, boolean running) {
+    // Someone else may have hibernated the set meanwhile, and a unit without a Pod reports no
+    // state.
+    if (now.hibernates()) {
+      if (running) {
+        throw new ViewException(
+            ViewException.Kind.REFUSED,
+            "%1$s was hibernated meanwhile. To start it, run: upm start %1$s -n %2$s"
+                .formatted(now.setName(), now.namespace()));
+      }
+      return checkHibernation(now);
+    }
     List<Unit> units =
         now.units().stream().filter(unit -> names.contains(unit.getMetadata().getName())).toList();
     boolean done = units.stream().allMatch(unit -> hasReachedState(unit, running));

@@ -3,8 +3,10 @@ package io.upm.view.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.TestManifests;
 import io.upm.api.Unit;
+import io.upm.api.UnitSet;
 import io.upm.view.ViewException;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +29,20 @@ class StartStopProgressTest {
         .isInstanceOf(ViewException.class)
         .hasMessage(
             "UnitSet db has not lost any data, so --accept-data-loss doesn't apply. Run: upm start db");
+  }
+
+  @Test
+  void endsIfTheSetIsHibernatedMeanwhile() {
+    UnitSet set =
+        Serialization.unmarshal(
+            "metadata: {name: db}\nspec: {type: acme, units: 1, hibernate: true}", UnitSet.class);
+    var now =
+        new Target(
+            "demo", "db-0", Optional.of(set), false, List.of(unit(0, "Hibernated")), List.of(), "");
+
+    assertThat(StartStopProgress.check(now, List.of("db-0"), /* running= */ false).done()).isTrue();
+    assertThatThrownBy(() -> StartStopProgress.check(now, List.of("db-0"), /* running= */ true))
+        .hasMessageContaining("upm start db -n demo");
   }
 
   private static Target whole(Unit... units) {
