@@ -128,7 +128,10 @@ class DeclaredDatabasesIT {
     awaitGone();
     assertThatThrownBy(() -> application(SECOND).read("SELECT 1"))
         .isInstanceOf(SQLException.class)
-        .hasMessageContaining("denied");
+        // For an unknown user the server pretends a random authentication plugin, which may not be
+        // loaded.
+        .hasMessageMatching(".*(denied|is not loaded).*");
+    assertThat(set.readwrite().read("SELECT user FROM mysql.user")).doesNotContain("app");
     assertThat(set.readwrite().read("SHOW DATABASES")).doesNotContain("shop_eu");
   }
 

@@ -36,7 +36,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests the replay of archived binary logs by the applier of each release series. */
+/**
+ * Tests the replay of archived binary logs by the applier of the oldest release series, and of each
+ * with upm.long.
+ */
 @Tag("side-by-side")
 @ParameterizedClass(name = "{0}")
 @MethodSource("images")
@@ -56,7 +59,7 @@ class BinlogReplayIT {
   }
 
   static List<String> images() {
-    return new LocalImages("mysql").all();
+    return new LocalImages("mysql").oldestUnlessLong();
   }
 
   @BeforeEach
