@@ -82,6 +82,24 @@ abstract class AccessApiCases extends OnRecordedHub {
   }
 
   @Test
+  void revealsAUsersSecretThatIsAnAdministratorsTooOnlyToOwners() {
+    String secret = "/api/v1/namespaces/shop/secrets/orders-reader-connection";
+    String owners = "{'metadata':{'ownerReferences':%s}}";
+    String uid = server.get(pathOf("shop/unitsets/orders")).orThrow().at("/metadata/uid").asText();
+    String set =
+        "[{'apiVersion':'upm.syntropycloud.io/v1alpha2','kind':'UnitSet','name':'orders','uid':'%s'}]"
+            .formatted(uid);
+    String request = json("{'secret':'orders-reader-connection'}");
+    server.patch(secret, json(owners.formatted(set))).orThrow();
+    try {
+      hub.as("dev").send("POST", ORDERS + "/connection/reveal", request).problem(Reason.FORBIDDEN);
+      hub.as("olivia").send("POST", ORDERS + "/connection/reveal", request).ok();
+    } finally {
+      server.patch(secret, json(owners.formatted("null"))).orThrow();
+    }
+  }
+
+  @Test
   void refusesAndAuditsTheChangesOfAViewer() {
     addUnusedStore(server);
 

@@ -168,6 +168,68 @@ class ShortManifestIT extends WithControllers {
         .noneMatch(call -> call.getSpec().action().equals("dismiss"));
   }
 
+  @Test
+  void aUserAndAnAdministratorNeverShareAConnectionSecret() {
+    String later = declareUser("shop-admin");
+    assertThat(values("shop-admin-connection")).containsEntry("username", "root");
+    assertThat(values(later)).containsEntry("username", "shop-admin");
+
+    assertThat(declareUser("other-admin")).isEqualTo("other-admin-connection");
+    cluster.apply("other", SHORT);
+    scene.awaitReady("other", 1);
+    assertThat(values("other-admin-connection")).containsEntry("username", "other-admin");
+    assertThat(values("other-admin-connection.unitset")).containsEntry("username", "root");
+  }
+
+  @Test
+  void aConnectionSecretThatAnEarlierReleaseSharedGoesToTheUser() {
+    DatabaseUser user = createUser("shop-admin");
+    cluster
+        .client()
+        .resource(cluster.get(Secret.class, "shop-admin-connection"))
+        .accept(secret -> secret.addOwnerReference(user));
+
+    assertThat(awaitConnectionSecret("shop-admin")).isEqualTo("shop-admin-connection");
+    cluster.apply("shop", SHORT, "spec/tls={hosts: [db.example.com]}");
+    scene.awaitReady("shop", 1);
+
+    String administrators = values("shop-secret").get("root");
+    assertThat(values("shop-admin-connection").values())
+        .noneMatch(value -> value.contains(administrators));
+    assertThat(values("shop-admin-connection.unitset")).containsEntry("password", administrators);
+  }
+
+  private String declareUser(String name) {
+    createUser(name);
+    return awaitConnectionSecret(name);
+  }
+
+  private DatabaseUser createUser(String name) {
+    cluster
+        .client()
+        .resource(
+            """
+            apiVersion: upm.syntropycloud.io/v1alpha1
+            kind: DatabaseUser
+            metadata: {name: %s, namespace: %s}
+            spec: {unitSet: shop}
+            """
+                .formatted(name, cluster.namespace()))
+        .create();
+    return cluster.get(DatabaseUser.class, name);
+  }
+
+  private String awaitConnectionSecret(String user) {
+    succeed("invite");
+    return await()
+        .atMost(SOON)
+        .ignoreExceptions()
+        .until(
+            () ->
+                requireNonNull(cluster.get(DatabaseUser.class, user).getStatus().binding()).name(),
+            name -> !name.isEmpty());
+  }
+
   private boolean isReady() {
     return Conditions.isTrue(cluster.get(Database.class, "app").getStatus().conditions(), "Ready");
   }

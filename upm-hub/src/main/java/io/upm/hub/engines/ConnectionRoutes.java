@@ -88,6 +88,11 @@ record ConnectionRoutes(RequestedSet.Finder sets, SetStatusReader statuses, Audi
         .toList();
   }
 
+  private static boolean isOwnedByASet(Secret secret) {
+    return secret.getMetadata().getOwnerReferences().stream()
+        .anyMatch(owner -> owner.getKind().equals("UnitSet"));
+  }
+
   private ApiReply reveal(ApiCall call) {
     String name = call.fields("secret").requiredText("secret");
     RequestedSet set = sets.of(call);
@@ -114,9 +119,17 @@ record ConnectionRoutes(RequestedSet.Finder sets, SetStatusReader statuses, Audi
                 "Revealing %s needs the role %s in project %s."
                     .formatted(name, login.administrator() ? "owner" : "developer", set.project()));
           }
+          Secret secret = set.cluster().require(Secret.class, set.project(), name);
+          // A runtime of 0.2.0 writes a user's login and an administrator's into one Secret if
+          // their names collide.
+          if (isOwnedByASet(secret) && !set.may(HubPermission.OWN)) {
+            throw new ApiProblem(
+                ApiProblem.Reason.FORBIDDEN,
+                "Revealing %s needs the role owner in project %s, because it is an administrator's Secret too."
+                    .formatted(name, set.project()));
+          }
           var entries = new TreeMap<String, String>();
-          set.cluster()
-              .require(Secret.class, set.project(), name)
+          secret
               .getData()
               .forEach((key, value) ->
                   entries.put(

@@ -7,16 +7,22 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.BindingStatus;
 import io.upm.api.CertificateProfileSpec;
 import io.upm.api.CertificateSecretSpec;
+import io.upm.api.DatabaseUser;
 import io.upm.api.Names;
+import io.upm.api.ProvisionStatus;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
+import io.upm.api.UnitSetStatus;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.RefusableWrites;
 import io.upm.runtime.kube.SharedConfig;
 import io.upm.runtime.validation.AccountUsers;
+import io.upm.spi.engine.ConnectionProfile;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,36 +68,47 @@ public final class ConnectionSecrets {
     return publish(
         set,
         Names.adminConnectionSecret(set.getMetadata().getName()),
+        Optional.ofNullable(set.getStatus()).map(UnitSetStatus::binding),
         endpoint.entries(new Login(user, password, ""), caCertificate(set, groupCa)));
   }
 
   /** Writes the Secret of a DatabaseUser. */
   public Optional<BindingStatus> publishForUser(
-      HasMetadata user, UnitSet set, Engine engine, Login login) {
-    var endpoint = new ClientEndpoint(set, engine, sharedPorts(set));
+      DatabaseUser user, UnitSet set, Engine engine, Login login, Optional<String> directUri) {
+    var entries =
+        new ClientEndpoint(set, engine, sharedPorts(set))
+            .entries(
+                login,
+                caCertificate(
+                    set, Optional.of(Names.caCertificateSecret(set.getMetadata().getName()))));
+    directUri.ifPresent(uri -> entries.put("direct-uri", uri));
     return publish(
         user,
         Names.connectionSecret(user.getMetadata().getName()),
-        endpoint.entries(
-            login,
-            caCertificate(
-                set, Optional.of(Names.caCertificateSecret(set.getMetadata().getName())))));
+        Optional.ofNullable(user.getStatus()).map(ProvisionStatus::binding),
+        entries);
   }
 
-  /** Returns empty if the Secret is refused, or if its name is taken. */
+  /**
+   * Returns the URI that bypasses a database's proxy, for migrations and dumps, which leave state
+   * in pooled sessions.
+   */
+  public Optional<String> directUri(UnitSet database, Engine engine, Login login) {
+    return Optional.ofNullable(database.getSpec().proxy())
+        .map(_ ->
+            new ClientEndpoint(database, engine, sharedPorts(database))
+                .entries(login, Optional.empty())
+                .get(ConnectionProfile.URI));
+  }
+
+  /**
+   * Returns empty if the Secret is refused, or if a Secret that UPM didn't generate has its name.
+   */
   private Optional<BindingStatus> publish(
-      HasMetadata owner, String name, Map<String, String> entries) {
+      HasMetadata owner, String name, Optional<BindingStatus> last, Map<String, String> entries) {
     var writes = new RefusableWrites();
-    writes.run(
-        "the Secret " + name,
-        () -> {
-          Optional<Secret> live = secrets.findGenerated(owner, name);
-          Secret desired = GeneratedSecrets.build(owner, name, "connection", entries);
-          // A Secret's type can't be changed.
-          desired.setType(
-              live.map(Secret::getType).orElse("servicebinding.io/" + entries.get("type")));
-          secrets.apply(desired, live);
-        });
+    var written = new AtomicReference<BindingStatus>();
+    writes.run("the Secret " + name, () -> written.set(write(owner, name, last, entries)));
     writes
         .failures()
         .forEach(failure ->
@@ -101,7 +118,42 @@ public final class ConnectionSecrets {
                 owner.getMetadata().getNamespace(),
                 owner.getMetadata().getName(),
                 failure));
-    return writes.failures().isEmpty() ? Optional.of(new BindingStatus(name)) : Optional.empty();
+    return Optional.ofNullable(written.get());
+  }
+
+  /**
+   * The DatabaseUser {@code x-admin} and the UnitSet {@code x} derive the same name. The first of
+   * them keeps it, and the other appends its kind for good. A Secret that both own goes to the
+   * user, so that no application gets the administrator's password.
+   */
+  private BindingStatus write(
+      HasMetadata owner,
+      String usualName,
+      Optional<BindingStatus> last,
+      Map<String, String> entries) {
+    String otherName = usualName + "." + owner.getKind().toLowerCase(Locale.ROOT);
+    String name = last.map(BindingStatus::name).filter(otherName::equals).orElse(usualName);
+    Optional<Secret> live = secrets.findGenerated(owner, name);
+    if (live.filter(secret -> hasOtherLogin(secret, owner)).isPresent()) {
+      if (owner instanceof DatabaseUser && live.get().hasOwnerReferenceFor(owner)) {
+        live = Optional.of(secrets.replaceOwnersAndValues(live.get(), owner, entries));
+      } else {
+        name = otherName;
+        live = secrets.findGenerated(owner, name);
+      }
+    }
+    Secret desired = GeneratedSecrets.build(owner, name, "connection", entries);
+    // A Secret's type can't be changed.
+    desired.setType(live.map(Secret::getType).orElse("servicebinding.io/" + entries.get("type")));
+    secrets.apply(desired, live);
+    return new BindingStatus(name);
+  }
+
+  private static boolean hasOtherLogin(Secret secret, HasMetadata owner) {
+    String otherKind =
+        HasMetadata.getKind(owner instanceof UnitSet ? DatabaseUser.class : UnitSet.class);
+    return secret.getMetadata().getOwnerReferences().stream()
+        .anyMatch(reference -> reference.getKind().equals(otherKind));
   }
 
   private Optional<String> caCertificate(UnitSet set, Optional<String> otherwise) {

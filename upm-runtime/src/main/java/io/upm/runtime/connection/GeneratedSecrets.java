@@ -117,6 +117,23 @@ public final class GeneratedSecrets {
     client.resource(live).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
   }
 
+  /** Also removes what other field managers have written, which {@link #apply} would keep. */
+  Secret replaceOwnersAndValues(Secret live, HasMetadata owner, Map<String, String> values) {
+    var patch =
+        List.of(
+            Map.of(
+                "op",
+                "replace",
+                "path",
+                "/metadata/ownerReferences",
+                "value",
+                List.of(Owners.reference(owner))),
+            Map.of("op", "add", "path", "/data", "value", encode(values)));
+    return client
+        .resource(live)
+        .patch(PatchContext.of(PatchType.JSON), CanonicalJson.tree(patch).toString());
+  }
+
   static boolean isGenerated(Secret secret) {
     return secret.getMetadata().getLabels() != null
         && secret.getMetadata().getLabels().containsKey(Names.LABEL_GENERATED);

@@ -1,6 +1,7 @@
 package io.upm.runtime.provision;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.DatabaseUser;
 import io.upm.api.DatabaseUserSpec;
 import io.upm.api.DatabaseUserSpec.GrantSpec;
 import io.upm.api.DatabaseUserSpec.PasswordReference;
@@ -76,7 +77,13 @@ final class UserAccess implements ClientAccess {
                           .map(serving ->
                               new Outcome(
                                   connections.publishForUser(
-                                      declared.object(), set.get(), serving, login),
+                                      (DatabaseUser) declared.object(),
+                                      set.get(),
+                                      serving,
+                                      login,
+                                      find(declared, spec(declared).unitSet())
+                                          .flatMap(database ->
+                                              connections.directUri(database, engine, login))),
                                   Optional.empty())));
           outcome.ifPresent(result -> published.put(declared.object(), inputs, result));
           return outcome.orElseGet(() -> Outcome.unchanged(declared));
