@@ -56,6 +56,11 @@ public final class ConditionTypes {
   public static final String RUNNING_VERSION = "RunningVersion";
 
   /**
+   * How far a primary's log archive reaches. The message is {@code now}, {@code backup} or a time.
+   */
+  public static final String RESTORABLE_UNTIL = "RestorableUntil";
+
+  /**
    * Present on a Unit for a day after the kernel killed a process of its engine's container for
    * lack of memory. It is true, and its transition time is that of the latest kill.
    */

@@ -76,6 +76,15 @@ public final class Names {
    */
   public static final String ANNOTATION_BACKUP_TARGET = "upm.io/backup-target";
 
+  /** On a backup's GrpcCall: the spec and the declared objects of its UnitSet, as JSON. */
+  public static final String ANNOTATION_DEFINITION = "upm.io/definition";
+
+  /** On the PVCs of a set's first unit: the unit that was its primary last. */
+  public static final String ANNOTATION_LAST_PRIMARY = "upm.io/last-primary";
+
+  /** On a UnitSet: {@code true} allows its deletion although other sets need its data. */
+  public static final String ANNOTATION_ALLOW_DATA_LOSS = "upm.io/allow-data-loss";
+
   /** On a Unit: the actions that its set's {@code spec.backup} runs, separated by commas. */
   public static final String ANNOTATION_BACKUP_ACTIONS = "upm.io/backup-actions";
 

@@ -30,6 +30,27 @@ public record BackupDescriptor(String discard) {
   /** The parameter of the deleting action that gets the location. */
   public static final String SOURCE = "source";
 
+  /**
+   * The key of the UnitSet's spec and declared objects, as JSON without passwords. The host passes
+   * it to a backup action with its {@linkplain ActionContext#secret secrets}. The action stores it
+   * in the manifest's position, for a restore after the loss of the cluster.
+   */
+  public static final String DEFINITION = "upm:definition";
+
+  /** The result value and position key of the mode that a set needs to restore this backup. */
+  public static final String RESTORE_MODE = "restoreMode";
+
+  /** Likewise, the number of units that a restored set gets by default. */
+  public static final String RESTORE_UNITS = "restoreUnits";
+
+  /** Likewise, why a copy of the set that took the backup can't hold it. */
+  public static final String RESTORE_OBSTACLE = "restoreObstacle";
+
+  /**
+   * A log backup has this result value if logs are missing between the previous one and its base.
+   */
+  public static final String LOG_GAP = "logGap";
+
   public BackupDescriptor {
     Objects.requireNonNull(discard, "discard");
   }

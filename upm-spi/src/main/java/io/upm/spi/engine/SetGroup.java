@@ -37,6 +37,9 @@ public record SetGroup(String name, Role role, int upgradeOrder) {
   /** The key with a random token that members and clients share. */
   public static final String CLIENT_TOKEN = "client-token";
 
+  /** The key that lists the member sets. Each line has a name, a space and the upgrade order. */
+  public static final String MEMBERS = "members";
+
   /** A set's role in the cluster. */
   public enum Role {
     /** Its certificate identifies it to other members, as a server and as a client. */

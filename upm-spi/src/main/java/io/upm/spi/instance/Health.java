@@ -54,6 +54,13 @@ public record Health(
    */
   public static final String RUNNING_VERSION = "runningVersion";
 
+  /**
+   * The fact with which a primary that archives its logs by itself reports how far they can be
+   * restored: {@code now}, or, while archiving is behind, a time in ISO 8601, or {@code backup} if
+   * only the newest backup is known to be restorable.
+   */
+  public static final String RESTORABLE_UNTIL = "restorableUntil";
+
   /** In {@linkplain #ADVICE advice}, the host replaces this with the name of the Pod's node. */
   public static final String NODE_NAME = "{node}";
 

@@ -2,6 +2,7 @@ package io.upm.plugin.kit.backup;
 
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.ProcessSpec;
@@ -12,6 +13,7 @@ import io.upm.spi.store.Feed;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoredObject;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +71,27 @@ public record FoundBackup(
           "spec.secretRef: the backup %s is encrypted with the key %s (add it as %s); %s of the Secret is %s"
               .formatted(place, id, Place.PREVIOUS_KEYS, Place.ENCRYPTION_KEY, current));
     }
-    return new FoundBackup(place, manifest, store, key);
+    return new FoundBackup(place, withoutDefinition(manifest), store, key);
+  }
+
+  /** Actions report the position in their results, where the set's definition doesn't belong. */
+  private static BackupManifest withoutDefinition(BackupManifest manifest) {
+    var position = new HashMap<>(manifest.position());
+    position.remove(BackupDescriptor.DEFINITION);
+    return new BackupManifest(
+        manifest.format(),
+        manifest.engine(),
+        manifest.version(),
+        manifest.method(),
+        manifest.namespace(),
+        manifest.set(),
+        manifest.unit(),
+        manifest.began(),
+        manifest.ended(),
+        position,
+        manifest.compression(),
+        manifest.keyId(),
+        manifest.objects());
   }
 
   /**

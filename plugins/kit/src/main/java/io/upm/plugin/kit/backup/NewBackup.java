@@ -1,6 +1,7 @@
 package io.upm.plugin.kit.backup;
 
 import io.upm.plugin.kit.FileWork;
+import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -159,6 +160,12 @@ public final class NewBackup implements AutoCloseable {
   public void publish(Map<String, String> position, Instant ended) {
     Instance instance = context.instance();
     Instance.Identity identity = instance.identity();
+    var values = new HashMap<>(position);
+    context
+        .secret(BackupDescriptor.DEFINITION)
+        .map(Password::reveal)
+        .filter(text -> text.startsWith("{"))
+        .ifPresent(text -> values.put(BackupDescriptor.DEFINITION, text));
     // The manifest may be stored even if the response is lost.
     unfinished = true;
     store.publish(
@@ -173,7 +180,7 @@ public final class NewBackup implements AutoCloseable {
             identity.unit(),
             startedAt.toString(),
             ended.truncatedTo(ChronoUnit.SECONDS).toString(),
-            position,
+            values,
             encoding.compression(),
             encoding.keyId(),
             objects));

@@ -150,6 +150,17 @@ public class SqlSession implements AutoCloseable {
     return row(sql).map(row -> row.values().iterator().next()).orElse("");
   }
 
+  /** Returns a column of the first row without decoding it. Columns count from 1. */
+  public final byte[] bytes(String sql, int column) throws SQLException {
+    applyDeadline();
+    try (Statement statement = connection.createStatement();
+        ResultSet result = statement.executeQuery(sql)) {
+      byte[] value = result.next() ? result.getBytes(column) : null;
+      possiblyBroken = false;
+      return value == null ? new byte[0] : value;
+    }
+  }
+
   /** Returns two columns as a map with lower-case keys, such as variables and their values. */
   public final Map<String, String> pairs(String sql) throws SQLException {
     var pairs = new LinkedHashMap<String, String>();

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The result of the check before an import. Each finding is a message of complete sentences. */
 public final class ImportFindings {
@@ -76,6 +78,15 @@ public final class ImportFindings {
     return names.size() > LISTED_NAMES
         ? "%s and %d more".formatted(first, names.size() - LISTED_NAMES)
         : first;
+  }
+
+  /** Returns the sorted keys whose values differ, or that only one map has. */
+  public static List<String> differingKeys(Map<String, ?> one, Map<String, ?> other) {
+    return Stream.concat(one.keySet().stream(), other.keySet().stream())
+        .filter(key -> !Objects.equals(one.get(key), other.get(key)))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** Formats a number of bytes. */
