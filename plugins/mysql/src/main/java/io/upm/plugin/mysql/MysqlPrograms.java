@@ -20,10 +20,16 @@ public final class MysqlPrograms {
     return List.of(
         program("mysqld"),
         program("mysql")
-            .forActions(MysqlRestore.NAME, RestoreDatabase.NAME, CloneUnit.NAME, IMPORT),
+            .forActions(
+                MysqlRestore.NAME,
+                RestoreDatabase.NAME,
+                CloneUnit.NAME,
+                LogicalBackup.NAME,
+                IMPORT),
         program("mysqladmin").forActions(MysqlRestore.NAME, CloneUnit.NAME),
         program("mysqldump").forActions(LogicalBackup.NAME, IMPORT),
-        program("bash").forActions(IMPORT),
-        program("cat").forActions(BinlogBackup.NAME));
+        program("bash").forActions(LogicalBackup.NAME, IMPORT),
+        program("sed").forActions(MysqlRestore.NAME, RestoreDatabase.NAME, IMPORT),
+        program("cat").forActions(BinlogBackup.NAME, LogicalBackup.NAME, IMPORT));
   }
 }

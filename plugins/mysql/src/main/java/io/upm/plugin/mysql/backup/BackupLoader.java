@@ -4,12 +4,12 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.dump.DumpRepair;
 import io.upm.plugin.mysql.engine.DataDirectoryInitializer;
 import io.upm.plugin.mysql.engine.TimeZones;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.instance.Instance;
-import io.upm.spi.store.Feed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +60,7 @@ final class BackupLoader {
         .initialize(newData, staging, new byte[0]);
     try (PrivateServer server =
         PrivateServer.open(instance, context.processes(), newData, staging)) {
-      source.get(LogicalBackup.DATA, Feed.of(server.client()), progress);
+      source.get(LogicalBackup.DATA, DumpRepair.into(server.client()), progress);
       server.stop("");
     }
     // A dump contains the grant tables of its server, and an earlier release of the same series may

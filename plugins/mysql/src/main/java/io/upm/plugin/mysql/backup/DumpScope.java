@@ -143,18 +143,19 @@ public record DumpScope(String database, List<String> tables) {
   /**
    * Returns mysqldump's arguments. The dump omits CREATE DATABASE, so it can be restored under
    * another name.
+   *
+   * @param skipped the tables that mysqldump must not dump
    */
-  List<String> arguments() {
+  List<String> arguments(List<String> skipped) {
     var arguments = new ArrayList<String>();
-    // The target server has its own GTID history. Without gtid_purged, the load is also written to
-    // the binary log, so that it replicates.
-    arguments.add("--set-gtid-purged=OFF");
     if (tables.isEmpty()) {
-      arguments.addAll(List.of("--routines", "--events"));
+      arguments.add("--routines");
+    } else if (skipped.containsAll(tables)) {
+      // Without a table's name it would dump the whole database.
+      arguments.addAll(List.of("--no-data", "--no-create-info", "--skip-triggers"));
     }
-    arguments.add("--");
-    arguments.add(database);
-    arguments.addAll(tables);
+    arguments.addAll(List.of("--", database));
+    tables.stream().filter(table -> !skipped.contains(table)).forEach(arguments::add);
     return arguments;
   }
 }

@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.backup;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
@@ -13,14 +14,10 @@ import io.upm.plugin.mysql.event.DisabledEvents;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.FormField;
-import io.upm.spi.instance.Instance;
-import io.upm.spi.instance.ProcessSpec;
-import io.upm.spi.store.Feed;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.sql.SQLException;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,15 +26,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Streams a consistent dump of all databases and accounts, or of one database, from a running
- * server into an object store. The log position is taken from the dump itself.
+ * server into an object store.
  */
 public final class LogicalBackup extends BackupAction<LogicalBackup.Parameters> {
   public static final String NAME = "logical-backup";
   public static final String DATA = "data.sql";
   public static final String GTID_SET = "gtidExecuted";
-
-  private static final List<String> ALL =
-      List.of("--all-databases", "--set-gtid-purged=ON", "--routines", "--events");
 
   /**
    * The action's parameters.
@@ -105,44 +99,30 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Parameters> 
             ? begin(DumpScope.METHOD, DumpScope::folder, parameters.common(), context)
             : begin(parameters.common(), context)) {
       Preflight facts = LocalMysql.query(context, session -> facts(part, session));
-      ProcessSpec dump = dump(part, facts, context.instance());
+      var dump = new StoredDump(part, facts.lost(), facts.bytes(), context);
       DisabledEvents idle = DisabledEvents.read(context);
-      String head =
-          store(backup, new Feed(dump, ClientOptions.of(context), facts.bytes()), context);
+
       var position = new LinkedHashMap<>(facts.known());
-      position.putAll(DumpHead.position(head));
+      position.putAll(
+          FileWork.get("the dump's files can't be written", () -> dump.storeIn(backup)));
       backup.publish(idle.addTo(position));
       return backup.result(
-          "backup %s is complete%s%s"
+          "backup %s is complete%s%s%s"
               .formatted(
                   backup.place(),
                   listIfAny(", without these invalid views: ", facts.lost()),
                   listIfAny(
                       "; these non-transactional tables may include later changes: ",
-                      facts.loose())),
+                      facts.loose()),
+                  position.containsKey(StoredDump.PREPARED)
+                      ? "; it lacks the prepared transactions that XA RECOVER lists, so take another one when they have ended"
+                      : ""),
           position);
     }
   }
 
   private static String listIfAny(String prefix, List<String> names) {
     return names.isEmpty() ? "" : prefix + String.join(", ", names);
-  }
-
-  /** Stores the dump and returns its header. */
-  private static String store(NewBackup backup, Feed feed, ActionContext context) {
-    try (SessionDefaults defaults = SessionDefaults.forDump(context)) {
-      return backup.put(
-          DATA,
-          feed,
-          bytes -> {
-            if (bytes > 0) {
-              // Output shows that mysqldump has opened its session.
-              defaults.restore();
-            }
-            context.progress(
-                new ActionContext.Progress(bytes, Math.max(bytes, feed.estimate()), "dumps"));
-          });
-    }
   }
 
   /**
@@ -173,28 +153,5 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Parameters> 
         Map.of(),
         InvalidViews.of(part, session),
         loose);
-  }
-
-  /**
-   * Uses a single transaction, so that writers are blocked only while it starts (<a
-   * href="https://dev.mysql.com/doc/refman/8.4/en/mysqldump.html">manual, 6.5.4</a>). The log
-   * position is recorded at that moment.
-   */
-  private static ProcessSpec dump(Optional<DumpScope> part, Preflight facts, Instance instance) {
-    var command =
-        new ArrayList<>(
-            List.of(
-                "mysqldump",
-                "--defaults-file=/dev/stdin",
-                "--single-transaction",
-                "--quick",
-                "--source-data=2",
-                "--triggers",
-                "--hex-blob",
-                "--default-character-set=utf8mb4",
-                "--max-allowed-packet=1G"));
-    facts.lost().forEach(view -> command.add("--ignore-table=" + view));
-    command.addAll(part.map(DumpScope::arguments).orElse(ALL));
-    return new ProcessSpec(command, Map.of(), instance.layout().data());
   }
 }

@@ -129,7 +129,13 @@ public final class PrivateServer implements AutoCloseable {
 
   /** Returns a client process that reads statements from its standard input. */
   public ProcessSpec client() {
-    return program("mysql", List.of("--binary-mode", "--max-allowed-packet=1G"));
+    return program(
+        "mysql",
+        List.of(
+            "--binary-mode",
+            "--comments",
+            "--default-character-set=utf8mb4",
+            "--max-allowed-packet=1G"));
   }
 
   /**

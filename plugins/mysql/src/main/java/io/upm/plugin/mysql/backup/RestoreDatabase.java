@@ -14,6 +14,7 @@ import io.upm.plugin.mysql.backup.pitr.RestoredEvents;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.client.WritableServer;
+import io.upm.plugin.mysql.dump.DumpRepair;
 import io.upm.plugin.mysql.event.DisabledEvents;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -23,7 +24,6 @@ import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.FormField;
 import io.upm.spi.instance.ProcessSpec;
-import io.upm.spi.store.Feed;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.io.IOException;
@@ -198,12 +198,14 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
             "mysql",
             "--defaults-file=" + options,
             "--binary-mode",
+            "--comments",
+            "--default-character-set=utf8mb4",
             "--max-allowed-packet=1G",
             "--database=" + target);
     try (SessionDefaults defaults = SessionDefaults.forLoad(context)) {
       source.get(
           LogicalBackup.DATA,
-          Feed.of(new ProcessSpec(client, Map.of(), run)),
+          DumpRepair.into(new ProcessSpec(client, Map.of(), run)),
           bytes -> context.progress(new ActionContext.Progress(bytes, source.bytes(), "loads")));
     } finally {
       Files.delete(options);

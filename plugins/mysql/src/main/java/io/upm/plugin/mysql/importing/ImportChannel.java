@@ -4,11 +4,15 @@ import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportSource;
 import io.upm.plugin.kit.importing.WritePause;
 import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.dump.SourcePosition;
 import io.upm.spi.PluginException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -19,6 +23,11 @@ import java.util.stream.Collectors;
  * after a restart it runs again only through {@link #start}.
  */
 record ImportChannel(MysqlImportServers servers, SqlSession target) {
+
+  /** Matches the failure of DDL for a routine, and captures the routine's database. */
+  private static final Pattern MISSING_DATABASE =
+      Pattern.compile(
+          "(?s)[^;]*; Error '(?:Unknown database '([^']+)'|(?:PROCEDURE|FUNCTION) ([^.]+)\\.\\S+ does not exist)' on query.*");
 
   void create(SourcePosition position, String gtidMode) throws SQLException {
     ImportSource source = servers.source();
@@ -57,6 +66,48 @@ record ImportChannel(MysqlImportServers servers, SqlSession target) {
           "Replication can't be started: %s.".formatted(MysqlFailure.describeWithoutServerText(e)),
           null);
     }
+  }
+
+  /**
+   * Skips a failed statement about a database that isn't imported. The filter is for tables, so it
+   * lets the DDL of routines and events through. A filter for databases would drop DDL with
+   * qualified names.
+   *
+   * @return whether it skipped one; the channel must then be started
+   */
+  boolean skipForeignStatement(ImportedDatabases databases) throws SQLException {
+    for (Map<String, String> worker :
+        target.rows(
+            "SELECT last_error_message AS error, applying_transaction AS gtid FROM performance_schema.replication_applier_status_by_worker WHERE channel_name = ?",
+            servers.name())) {
+      Matcher error = MISSING_DATABASE.matcher(worker.getOrDefault("error", ""));
+      if (error.matches()
+          && !databases
+              .names()
+              .contains(Objects.requireNonNullElse(error.group(1), error.group(2)))) {
+        stop();
+        skip(worker.getOrDefault("gtid", ""));
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void skip(String gtid) throws SQLException {
+    boolean assignsGtids =
+        !target
+            .rows(
+                "SELECT 1 FROM mysql.slave_relay_log_info WHERE channel_name = ? AND assign_gtids_to_anonymous_transactions_type <> 'OFF'",
+                servers.name())
+            .isEmpty();
+    if (assignsGtids) {
+      target.run("SET GLOBAL sql_replica_skip_counter = 1");
+      return;
+    }
+    target.run("SET gtid_next = ?", gtid);
+    target.run("BEGIN");
+    target.run("COMMIT");
+    target.run("SET gtid_next = AUTOMATIC");
   }
 
   void stop() throws SQLException {

@@ -8,6 +8,8 @@ import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
+import io.upm.plugin.mysql.dump.DumpedTable;
+import io.upm.plugin.mysql.dump.TableDefinition;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.EngineVersion;
@@ -193,6 +195,14 @@ final class MysqlImportCheck {
     findings.blockFor(
         databases.tables(source, "engine <> 'InnoDB'"),
         "These tables don't use InnoDB, so they can't be copied consistently: %s. Run for each: ALTER TABLE … ENGINE = InnoDB.");
+    if (target.global("log_bin_trust_function_creators").equals("0")) {
+      findings.blockFor(
+          column(
+              source,
+              "SELECT CONCAT(routine_schema, '.', routine_name) FROM information_schema.routines WHERE routine_type = 'FUNCTION' AND is_deterministic = 'NO' AND sql_data_access IN ('CONTAINS SQL', 'MODIFIES SQL DATA') AND "
+                  + databases.contain("routine_schema")),
+          "The UnitSet refuses these functions, which are declared neither deterministic nor read-only: %s. Set log_bin_trust_function_creators to ON in its spec.parameters.");
+    }
     var definers =
         new ArrayList<>(
             column(
@@ -248,12 +258,14 @@ final class MysqlImportCheck {
             "SELECT CONCAT(event_schema, '.', event_name) FROM information_schema.events WHERE status = 'ENABLED' AND "
                 + databases.contain("event_schema")),
         "These events stay disabled on the target until the cutover: %s.");
+    var inexact = new ArrayList<String>();
+    for (DumpedTable table :
+        DumpedTable.find(source, (database, _) -> databases.names().contains(database))) {
+      inexact.addAll(TableDefinition.read(table, source).inexactColumns());
+    }
     findings.omitFor(
-        column(
-            source,
-            "SELECT CONCAT_WS('.', table_schema, table_name, column_name) FROM information_schema.columns WHERE data_type = 'float' AND "
-                + databases.contain("table_schema")),
-        "The dump keeps only six significant digits of these FLOAT columns: %s. To keep all, change them to DOUBLE first.");
+        inexact,
+        "The definitions of these columns lose any emoji in their ENUM or SET: %s. To keep them, grant CREATE TEMPORARY TABLES to the import's user.");
   }
 
   private String global(String variable) throws SQLException {

@@ -42,6 +42,7 @@ record MysqlImportComparison(
 
   private TableComparison compare(SqlSession source, SqlSession target) throws SQLException {
     var comparison = new TableComparison();
+    MysqlSchemaComparison.requireEqual(source, target, databases);
     var onSource = new HashSet<>(databases.tables(source));
     var onTarget = new HashSet<>(databases.tables(target));
     var tables = new TreeSet<>(onSource);
@@ -61,15 +62,13 @@ record MysqlImportComparison(
     return comparison;
   }
 
-  /**
-   * A dump changes the spelling of JSON numbers, such as 1.50, so only a document's length counts.
-   */
+  /** The text of a FLOAT has only six digits. */
   private static String checksumQuery(String table, List<Map<String, String>> columns) {
     String values =
         columns.stream()
             .map(column ->
-                ("json".equals(column.get("type"))
-                        ? ", IFNULL(JSON_LENGTH(%s), -1)"
+                ("float".equals(column.get("type"))
+                        ? ", IFNULL(CRC32(CAST(%s AS DOUBLE)), -1)"
                         : ", IFNULL(CRC32(%s), -1)")
                     .formatted(Sql.quoted(column.getOrDefault("name", ""))))
             .collect(Collectors.joining());

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.WritePause;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.dump.SourcePosition;
 import io.upm.plugin.mysql.event.ScheduledEvent;
 import io.upm.plugin.mysql.importing.MysqlImportRecord.Phase;
 import io.upm.spi.PluginException;
@@ -23,6 +24,8 @@ record MysqlImportCutover(MysqlImportServers servers, ImportedDatabases database
       }
       var channel = new ImportChannel(servers, target);
       channel.awaitSmallLag(source);
+      // The comparison of the rows may have taken hours.
+      MysqlSchemaComparison.requireEqual(source, target, databases);
       MysqlImportRecord.enter(target, servers.name(), Phase.FENCING);
       var pause = new WritePause(maxPause);
       try {

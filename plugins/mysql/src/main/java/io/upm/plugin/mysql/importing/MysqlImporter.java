@@ -12,6 +12,7 @@ import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
+import io.upm.plugin.mysql.dump.SourcePosition;
 import io.upm.plugin.mysql.importing.MysqlImportRecord.Phase;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -116,9 +117,16 @@ public final class MysqlImporter implements Importer {
     if (!ImportChannel.isRunning(channel.status().orElseThrow())) {
       channel.start(databases);
     }
-    long start = System.nanoTime();
-    if (channel.awaitApplied(SourcePosition.current(source), LAG_TIMEOUT)) {
-      return ImportStatus.following(Duration.ofNanos(System.nanoTime() - start).toMillis() + " ms");
+    while (true) {
+      long start = System.nanoTime();
+      if (channel.awaitApplied(SourcePosition.current(source), LAG_TIMEOUT)) {
+        return ImportStatus.following(
+            Duration.ofNanos(System.nanoTime() - start).toMillis() + " ms");
+      }
+      if (!channel.skipForeignStatement(databases)) {
+        break;
+      }
+      channel.start(databases);
     }
     Map<String, String> row = channel.status().orElseThrow();
     if (ImportChannel.isRunning(row)) {

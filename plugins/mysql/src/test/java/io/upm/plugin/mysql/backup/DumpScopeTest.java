@@ -41,11 +41,11 @@ class DumpScopeTest {
 
   @Test
   void isDumpedWithoutAnOptionThatANameWouldBe() {
-    assertThat(new DumpScope("--all-databases", List.of("--help")).arguments())
+    assertThat(new DumpScope("--all-databases", List.of("--help")).arguments(List.of()))
         .containsSubsequence("--", "--all-databases", "--help")
         .doesNotContain("--routines", "--events");
-    assertThat(new DumpScope("shop", List.of()).arguments())
-        .containsExactly("--set-gtid-purged=OFF", "--routines", "--events", "--", "shop");
+    assertThat(new DumpScope("shop", List.of()).arguments(List.of()))
+        .containsExactly("--routines", "--", "shop");
   }
 
   @Test

@@ -78,8 +78,7 @@ class MysqlImportIT {
     create("shop");
     source.run("CREATE DATABASE other");
     target.run("CREATE DATABASE shop CHARACTER SET latin1");
-    assertThat(run("check", "shop").get("omissions"))
-        .contains("Accounts", "shop.tick", "shop.kinds.f");
+    assertThat(run("check", "shop").get("omissions")).contains("Accounts", "shop.tick");
     MysqlWriter writer = MysqlWriter.to(List.of(source, target), 10_000);
     try (writer) {
       assertThat(run("start", "shop")).containsEntry("state", "following");
@@ -129,11 +128,62 @@ class MysqlImportIT {
   }
 
   @Test
+  void importsTheAwkwardDatabaseExactly() throws Exception {
+    MysqlAwkwardDatabase.run("create", source);
+    source.run(
+        "GRANT SELECT, SHOW VIEW, TRIGGER, EVENT, LOCK TABLES, ALTER, EXECUTE ON awkward.* TO mover");
+    String omissions = run("check", "awkward").get("omissions");
+    source.run("GRANT CREATE TEMPORARY TABLES ON awkward.* TO mover");
+
+    run("start", "awkward");
+    MysqlAwkwardDatabase.run("change", source);
+    List<String> original = MysqlAwkwardDatabase.fingerprintOfDatabase(source);
+    changeRoutinesOfAnotherDatabase("awkward");
+    run("cutover", "awkward");
+
+    assertThat(MysqlAwkwardDatabase.fingerprintOfDatabase(target))
+        .containsExactlyElementsOf(original);
+    assertThat(omissions).contains("awkward.votes.vote", "CREATE TEMPORARY TABLES");
+  }
+
+  @Test
+  void refusesTheCutoverForAnUnloggedChange() throws Exception {
+    create("drift");
+    source.run("SET GLOBAL log_bin_trust_function_creators = ON");
+    source.run("CREATE FUNCTION drift.untrusted () RETURNS INT RETURN 1");
+    String blockers = run("check", "drift").get("blockers");
+    target.run("SET GLOBAL log_bin_trust_function_creators = ON");
+    run("start", "drift");
+    try (MysqlSession session = source.admin()) {
+      session.within(Duration.ofMinutes(3));
+      session.run("SET sql_log_bin = 0");
+      session.run("CREATE UNIQUE INDEX unlogged ON drift.orders (note(9))");
+      assertThatThrownBy(() -> run("cutover", "drift"))
+          .hasMessageContaining("drift.orders.unlogged");
+      session.run("DROP INDEX unlogged ON drift.orders");
+      session.run("UPDATE drift.kinds SET j = JSON_SET(j, '$.a', 2)");
+      assertThatThrownBy(() -> run("cutover", "drift")).hasMessageContaining("`drift`.`kinds`");
+    } finally {
+      run("abort", "drift");
+    }
+    assertThat(blockers).contains("drift.untrusted", "log_bin_trust_function_creators");
+  }
+
+  private void changeRoutinesOfAnotherDatabase(String imported) {
+    source.run("CREATE DATABASE elsewhere");
+    source.run("CREATE PROCEDURE elsewhere.p () DO 1");
+    source.run("DROP PROCEDURE elsewhere.p");
+    source.run("DROP DATABASE elsewhere");
+    awaitFollowing(imported);
+  }
+
+  @Test
   void importsFromASourceWithoutGtids() throws Exception {
     create("plain_db");
     setGtidModes("ON_PERMISSIVE", "OFF_PERMISSIVE", "OFF");
     try {
       run("start", "plain_db");
+      changeRoutinesOfAnotherDatabase("plain_db");
       source.run("INSERT INTO plain_db.orders VALUES (9001, 'late')");
       run("cutover", "plain_db");
     } finally {
@@ -220,6 +270,7 @@ class MysqlImportIT {
 
   private void awaitFollowing(String database) {
     await()
+        .atMost(Duration.ofMinutes(1))
         .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(
             () -> assertThat(run("status", database)).containsEntry("state", "following"));

@@ -78,6 +78,9 @@ public final class BinlogBackup extends BackupAction<BackupParameters> {
       GtidSet archived = archive.archivedGtids(base);
       Pending pending = LocalMysql.query(context, session -> findPending(base, archived, session));
       Map<String, String> position = position(base, pending, upload(backup, pending, context));
+      if (!pending.files().isEmpty() && !archived.contains(pending.since())) {
+        position.put(BackupDescriptor.LOG_GAP, "true");
+      }
       backup.publish(position);
       return backup.result(
           "%d transactions are archived in %s; any time from %s to %s can be restored"

@@ -1,15 +1,15 @@
-package io.upm.plugin.mysql.importing;
+package io.upm.plugin.mysql.dump;
 
 import io.upm.plugin.kit.client.SqlSession;
 import java.sql.SQLException;
 import java.util.Map;
 
 /** A position in the source's binary log. */
-record SourcePosition(String file, long offset) {
+public record SourcePosition(String file, long offset) {
   private static final int SYNTAX_ERROR = 1064;
 
   /** Returns the end of the log. MySQL 8.2 has renamed the statement. */
-  static SourcePosition current(SqlSession source) throws SQLException {
+  public static SourcePosition current(SqlSession source) throws SQLException {
     Map<String, String> row;
     try {
       row = source.row("SHOW BINARY LOG STATUS").orElseThrow();

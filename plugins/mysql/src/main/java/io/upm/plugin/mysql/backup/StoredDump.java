@@ -1,0 +1,172 @@
+package io.upm.plugin.mysql.backup;
+
+import io.upm.plugin.kit.OwnerOnly;
+import io.upm.plugin.kit.backup.NewBackup;
+import io.upm.plugin.mysql.client.LocalMysql;
+import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.client.Sql;
+import io.upm.plugin.mysql.dump.DumpScripts;
+import io.upm.plugin.mysql.dump.DumpedTable;
+import io.upm.plugin.mysql.dump.ExactDump;
+import io.upm.plugin.mysql.dump.SourcePosition;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.store.Feed;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+
+/**
+ * Dumps the local server into a backup. Writers are blocked only while the dump takes its snapshot,
+ * and the log position is recorded at that moment.
+ *
+ * @param part the scope of the dump; empty for the whole server
+ * @param estimate roughly how many bytes the dump has
+ */
+record StoredDump(
+    Optional<DumpScope> part, List<String> invalidViews, long estimate, ActionContext context) {
+  private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration SETUP_TIMEOUT = Duration.ofHours(1);
+  private static final int XA_ATTEMPTS = 20;
+
+  /** mysqldump omits general tablespaces, without which their tables can't be created. */
+  private static final String TABLESPACES =
+      "SELECT name, IF(zip_page_size = 0, page_size, zip_page_size) AS size FROM information_schema.innodb_tablespaces WHERE space_type = 'General' AND name <> 'mysql'";
+
+  /** The position key for the number of prepared XA transactions, which a dump can't contain. */
+  static final String PREPARED = "preparedTransactions";
+
+  /** Returns the log position. */
+  Map<String, String> storeIn(NewBackup backup) throws IOException {
+    try (MysqlSession server = LocalMysql.open(context);
+        SessionDefaults defaults = SessionDefaults.forDump(context)) {
+      server.within(SETUP_TIMEOUT);
+      // A replica must not log the dump's temporary tables, whatever its binlog_format is.
+      server.run("SET SESSION sql_log_bin = 0");
+      try (var dump = new ExactDump(server, this::includes, context.instance().layout().run())) {
+        OwnerOnly.write(dump.sourceOptions(), ClientOptions.of(context));
+        Future<String> upload =
+            dump.start(
+                arguments(dump.tables()),
+                shell ->
+                    backup.put(
+                        LogicalBackup.DATA, new Feed(shell, new byte[0], estimate), this::report));
+        Map<String, String> position = takeSnapshots(dump, upload);
+        defaults.restore();
+        dump.proceed(scripts -> addContents(scripts, dump.tables(), position, server));
+        upload.get();
+        return position;
+      }
+    } catch (SQLException e) {
+      throw MysqlFailure.queryFailed(e);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof PluginException failure
+          ? failure
+          : PluginException.retryable("The dump failed: " + e.getCause(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw PluginException.retryable("The dump was interrupted.", e);
+    }
+  }
+
+  private boolean includes(String database, String table) {
+    return part.map(scope -> scope.includes(database, table)).orElse(true);
+  }
+
+  private List<String> arguments(List<DumpedTable> skipped) {
+    var arguments = new ArrayList<String>();
+    invalidViews.forEach(view -> arguments.add("--ignore-table=" + view));
+    arguments.addAll(
+        part.map(scope -> scope.arguments(skipped.stream().map(DumpedTable::name).toList()))
+            .orElse(List.of("--all-databases", "--routines", "--events")));
+    return arguments;
+  }
+
+  private void report(long bytes) {
+    context.progress(new ActionContext.Progress(bytes, Math.max(bytes, estimate), "dumps"));
+  }
+
+  private Map<String, String> takeSnapshots(ExactDump dump, Future<?> upload)
+      throws IOException, SQLException {
+    var position = new LinkedHashMap<String, String>();
+    try (MysqlSession locker = LocalMysql.open(context)) {
+      int prepared = lockWithoutPreparedTransactions(locker);
+      locker.within(LOCK_TIMEOUT);
+      long deadline = System.nanoTime() + LOCK_TIMEOUT.toNanos();
+      dump.takeSnapshots(
+          upload,
+          () -> {
+            if (System.nanoTime() - deadline > 0) {
+              throw PluginException.retryable(
+                  "The dump could not log in within a minute. Check that the server has four free connections.",
+                  null);
+            }
+          });
+      if (part.isEmpty()) {
+        position.put(LogicalBackup.GTID_SET, locker.executed().toString());
+      }
+      if (prepared > 0) {
+        position.put(PREPARED, Integer.toString(prepared));
+      }
+      SourcePosition log = SourcePosition.current(locker);
+      position.put("binaryLogFile", log.file());
+      position.put("binaryLogOffset", Long.toString(log.offset()));
+      // This fails if the session, and with it the lock, was lost in the meantime.
+      locker.run("UNLOCK TABLES");
+    }
+    return position;
+  }
+
+  /** Returns how many XA transactions are still prepared after the last attempt. */
+  private static int lockWithoutPreparedTransactions(MysqlSession locker) throws SQLException {
+    locker.within(SETUP_TIMEOUT);
+    // This waits for long queries without blocking the writers of other tables.
+    locker.run("FLUSH LOCAL TABLES");
+    locker.run("SET SESSION lock_wait_timeout = ?", LOCK_TIMEOUT.toSeconds());
+    for (int attempt = 1; ; attempt++) {
+      locker.run("FLUSH TABLES WITH READ LOCK");
+      int prepared = locker.rows("XA RECOVER").size();
+      if (prepared == 0 || attempt == XA_ATTEMPTS) {
+        return prepared;
+      }
+      locker.run("UNLOCK TABLES");
+      locker.pause(Duration.ofMillis(250));
+    }
+  }
+
+  /**
+   * A partial dump sets no GTIDs, because its target has its own history, and must replicate the
+   * load.
+   */
+  private void addContents(
+      DumpScripts scripts,
+      List<DumpedTable> tables,
+      Map<String, String> position,
+      MysqlSession server)
+      throws IOException, SQLException {
+    if (part.isPresent()) {
+      scripts.add(tables);
+      if (part.get().tables().isEmpty()) {
+        scripts.addEvents(part.get().database());
+      }
+      return;
+    }
+    scripts.addToHead(
+        "SET @@SESSION.SQL_LOG_BIN = 0;\nSET @@GLOBAL.GTID_PURGED = '+%s';\n"
+            .formatted(position.get(LogicalBackup.GTID_SET)));
+    for (Map<String, String> space : server.rows(TABLESPACES)) {
+      scripts.addToHead(
+          "CREATE TABLESPACE %s FILE_BLOCK_SIZE = %s;\n"
+              .formatted(Sql.quoted(space.getOrDefault("name", "")), space.get("size")));
+    }
+    scripts.addWithDatabases(tables);
+  }
+}

@@ -1,0 +1,53 @@
+package io.upm.plugin.mysql.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.spi.instance.ProcessRunner;
+import io.upm.spi.instance.ProcessSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Runs the scripts of the awkward database with MySQL's own client. */
+final class MysqlAwkwardDatabase {
+  private MysqlAwkwardDatabase() {}
+
+  /** Returns the lines that the script prints. */
+  static List<String> run(String script, MysqlUnit unit) throws IOException {
+    Path options = unit.box().root().resolve("awkward.cnf");
+    Files.writeString(
+        options,
+        "[client]\nuser=root\nprotocol=tcp\nhost=%s\nport=%d\npassword=\"%s\"\n"
+            .formatted(
+                unit.box().address(),
+                unit.box().port(),
+                Objects.requireNonNull(unit.passwords().get("root"))
+                    .replace("\\", "\\\\")
+                    .replace("\"", "\\\"")));
+    ProcessRunner.Result result =
+        unit.box()
+            .run(
+                new ProcessSpec(
+                    List.of(
+                        "mysql",
+                        "--defaults-file=" + options,
+                        "--comments",
+                        "--default-character-set=utf8mb4",
+                        "--skip-column-names"),
+                    Map.of(),
+                    unit.box().root()),
+                Files.readAllBytes(Path.of("src/test/resources/awkward", script + ".sql")),
+                Duration.ofMinutes(3));
+    assertThat(result.succeeded()).as(result.output()).isTrue();
+    return result.output().lines().toList();
+  }
+
+  /** Returns the fingerprint without the server's accounts. */
+  static List<String> fingerprintOfDatabase(MysqlUnit unit) throws IOException {
+    return run("fingerprint", unit).stream().filter(line -> !line.startsWith("account")).toList();
+  }
+}
