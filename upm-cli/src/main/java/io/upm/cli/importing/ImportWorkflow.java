@@ -2,10 +2,14 @@ package io.upm.cli.importing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.api.Backup;
+import io.upm.api.BackupSchedule;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
 import io.upm.api.GrpcCall;
@@ -122,6 +126,43 @@ record ImportWorkflow(
             + result.values().get("unfence"));
     client.resource(secret).delete();
     reapplyDeclarations();
+    startFullBackup();
+  }
+
+  /**
+   * Until then, a restore would have to replay the whole import. The backup expires with the
+   * scheduled ones.
+   */
+  private void startFullBackup() {
+    String name = set.getMetadata().getName();
+    String namespace = set.getMetadata().getNamespace();
+    if (set.getSpec().backup() == null) {
+      return;
+    }
+    try {
+      BackupSchedule schedule =
+          client
+              .resources(BackupSchedule.class)
+              .inNamespace(namespace)
+              .withName(Names.backupSchedule(name))
+              .require();
+      var backup = new Backup();
+      backup.setMetadata(
+          new ObjectMetaBuilder()
+              .withGenerateName(name + "-import-")
+              .withNamespace(namespace)
+              .addToLabels(Names.LABEL_BACKUP_SCHEDULE, Names.backupSchedule(name))
+              .build());
+      backup.setSpec(schedule.getSpec().backup());
+      print(
+          "Backup %s of the imported data has started. To follow it, run: upm status %s -n %s"
+              .formatted(
+                  client.resource(backup).create().getMetadata().getName(), name, namespace));
+    } catch (KubernetesClientException e) {
+      print(
+          "Warning: no full backup could be started. To take one, run: upm backup %s -n %s"
+              .formatted(name, namespace));
+    }
   }
 
   void abort(Secret secret) throws InterruptedException {

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -40,6 +41,9 @@ public final class WalArchiver implements AutoCloseable {
   /** Half of the time that a Pod's grace period leaves after the server has stopped. */
   private static final Duration FINAL_UPLOAD_TIMEOUT = Duration.ofSeconds(10);
 
+  /** Archiving is behind once a segment has waited for this long. */
+  private static final Duration MAX_DELAY = Duration.ofMinutes(1);
+
   private final AgentContext agent;
   private final AtomicLong failures = new AtomicLong();
   private @Nullable ScheduledExecutorService thread;
@@ -49,6 +53,9 @@ public final class WalArchiver implements AutoCloseable {
 
   /** The result of the last audit; null before the first one, and on a standby. */
   private volatile @Nullable String auditResult;
+
+  /** When the segment that is being uploaded was completed; null if there is none. */
+  private volatile @Nullable Instant pendingSince;
 
   private Instant nextAttempt = Instant.MIN;
   private Instant nextAudit = Instant.MIN;
@@ -85,6 +92,7 @@ public final class WalArchiver implements AutoCloseable {
           nextAttempt = agent.clock().instant().plus(RETRY_INTERVAL);
         }
       }
+      pendingSince = null;
       if (ready.isStandby() || !PostgresLayout.of(settings.instance()).exchange().hasData()) {
         auditResult = null;
         nextAudit = Instant.MIN;
@@ -109,12 +117,16 @@ public final class WalArchiver implements AutoCloseable {
     }
     var uploader = new WalUploader(settings, ready, agent);
     for (String name : names) {
+      Instant now = agent.clock().instant();
+      Instant completed = now.minus(ready.waitingTime(name, now));
+      pendingSince = completed;
       if (!FileWork.get("a file in pg_wal can't be read", () -> uploader.archiveFile(name))) {
         return false;
       }
       failure = "";
       if (name.matches(LocalWal.SEGMENT) && ready.equals(ReadyWal.of(settings.instance()))) {
         knownRelease = name;
+        new ArchivedTime(settings.instance()).record(completed);
       }
     }
     return true;
@@ -147,10 +159,32 @@ public final class WalArchiver implements AutoCloseable {
     return failure;
   }
 
-  /** Adds {@link #FACT} if something is wrong. */
+  /** Adds how far the data can be restored, and {@link #FACT} if something is wrong. */
   public Health report(Health health) {
     String problem = failure.isEmpty() ? Objects.requireNonNullElse(auditResult, "") : failure;
-    return problem.isEmpty() ? health : health.withFact(FACT, problem);
+    Health reported =
+        restorableUntil().map(end -> health.withFact(Health.RESTORABLE_UNTIL, end)).orElse(health);
+    return problem.isEmpty() ? reported : reported.withFact(FACT, problem);
+  }
+
+  /** Returns empty on a standby, and before the first contact with the object store has ended. */
+  private Optional<String> restorableUntil() {
+    Instance current = instance;
+    String audit = auditResult;
+    Instant pending = pendingSince;
+    boolean isBehind =
+        !failure.isEmpty()
+            || (pending != null && pending.plus(MAX_DELAY).isBefore(agent.clock().instant()));
+    if (current == null || (audit == null && !isBehind) || ReadyWal.of(current).isStandby()) {
+      return Optional.empty();
+    }
+    if (audit != null && !audit.isEmpty()) {
+      return Optional.of("backup");
+    }
+    return Optional.of(
+        isBehind
+            ? new ArchivedTime(current).read().map(Instant::toString).orElse("backup")
+            : "now");
   }
 
   /**

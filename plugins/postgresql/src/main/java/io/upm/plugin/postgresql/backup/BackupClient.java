@@ -29,7 +29,8 @@ final class BackupClient {
     environment.put("PGDATABASE", database);
     environment.put("PGPASSFILE", Passfile.write(instance, context.accounts()).toString());
     environment.put(
-        "PGOPTIONS", "-c statement_timeout=0 -c lock_timeout=0 -c idle_session_timeout=0");
+        "PGOPTIONS",
+        "-c statement_timeout=0 -c lock_timeout=0 -c idle_session_timeout=0 -c role=none -c default_transaction_read_only=off");
     return new ProcessSpec(spec.command(), environment, spec.directory());
   }
 }

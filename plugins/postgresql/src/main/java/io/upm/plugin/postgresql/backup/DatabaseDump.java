@@ -20,11 +20,18 @@ import jakarta.validation.constraints.Pattern;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The action {@code logical-backup}, which dumps one database in pg_dump's custom format. */
+/**
+ * The action {@code logical-backup}, which dumps one database, or each database and the roles, in
+ * pg_dump's custom format. With several databases, the names of their objects and manifest values
+ * start with a number and a dot.
+ */
 public final class DatabaseDump extends BackupAction<DatabaseDump.Parameters> {
   static final String NAME = "logical-backup";
   static final String DATA = "data.dump";
@@ -59,7 +66,9 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Parameters> {
           @Pattern(regexp = WantedEncoding.ENCRYPTION, message = WantedEncoding.ENCRYPTION_WORDS)
           @FormField(advanced = true)
           @Nullable String encryption,
-      @JsonPropertyDescription("Name of the database.") @NotNull String database) {}
+      @JsonPropertyDescription(
+              "Name of the database. If omitted, all databases and the roles are dumped.")
+          @Nullable String database) {}
 
   public DatabaseDump(InstantSource clock) {
     super(PostgresEngine.DESCRIPTOR, NAME, Parameters.class, clock);
@@ -67,14 +76,14 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Parameters> {
 
   @Override
   public String description() {
-    return "Dumps one database to an object store while the server is running.";
+    return "Dumps one database, or all with the roles, to an object store while the server is running.";
   }
 
   @Override
   public ActionResult run(Parameters parameters, ActionContext context) {
     BackupSource.requireCurrentData(context);
-    Map<String, String> database = describe(parameters.database(), context);
-    String omitted = unloggedTablesOnStandby(parameters.database(), context);
+    String named = Objects.requireNonNullElse(parameters.database(), "");
+    List<String> names = named.isBlank() ? allDatabases(context) : List.of(named);
     var common =
         new BackupParameters(
             parameters.destination(),
@@ -83,19 +92,58 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Parameters> {
             parameters.compression(),
             parameters.encryption());
     try (NewBackup backup = begin(NAME, set -> set.below("databases"), common, context)) {
-      List<String> arguments = List.of("--format=custom", "--compress=0", "--no-subscriptions");
-      Feed dump = Feed.of(BackupClient.spec(context, "pg_dump", parameters.database(), arguments));
-      backup.put(DATA, dump, bytes -> context.progress(new Progress(bytes, 0, "dumping")));
-      backup.publish(database);
-      if (omitted.equals("0")) {
-        return backup.result(Map.of("database", parameters.database()));
+      var position = new HashMap<String, String>();
+      long omitted = 0;
+      for (String name : names) {
+        String prefix = named.isBlank() ? names.indexOf(name) + "." : "";
+        describe(name, context).forEach((key, value) -> position.put(prefix + key, value));
+        omitted += Long.parseLong(unloggedTablesOnStandby(name, context));
+        Feed dump =
+            Feed.of(
+                BackupClient.spec(
+                    context,
+                    "pg_dump",
+                    name,
+                    List.of("--format=custom", "--compress=0", "--no-subscriptions")));
+        backup.put(
+            prefix + DATA,
+            dump,
+            bytes -> context.progress(new Progress(bytes, 0, "dumping " + name)));
+        DumpedGlobals.storeProperties(backup, prefix, name, context);
+      }
+      if (named.isBlank()) {
+        DumpedGlobals.storeRoles(backup, context);
+      }
+      backup.publish(position);
+      String dumped = String.join(", ", names);
+      if (omitted == 0) {
+        return backup.result(Map.of("database", dumped));
       }
       ActionResult result =
-          backup.result(Map.of("database", parameters.database(), "emptyUnloggedTables", omitted));
+          backup.result(Map.of("database", dumped, "emptyUnloggedTables", Long.toString(omitted)));
       return new ActionResult(
           "%s; it lacks the rows of %s unlogged tables, which only the primary has"
               .formatted(result.message(), omitted),
           result.values());
+    }
+  }
+
+  static boolean isDumpObject(String name) {
+    return Set.of(DATA, DumpedGlobals.PROPERTIES, DumpedGlobals.ROLES)
+        .contains(name.replaceFirst("^\\d+\\.", ""));
+  }
+
+  private static List<String> allDatabases(ActionContext context) {
+    try (PostgresSession session =
+        PostgresSession.openLocal(context.instance(), context.accounts(), Duration.ofMinutes(1))) {
+      return session
+          .rows(
+              "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND datname <> 'template1' ORDER BY 1")
+          .stream()
+          .map(row -> row.getOrDefault("datname", ""))
+          .toList();
+    } catch (SQLException e) {
+      throw PostgresFailure.queryFailed(e);
     }
   }
 

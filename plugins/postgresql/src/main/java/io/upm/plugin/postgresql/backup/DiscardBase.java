@@ -61,7 +61,8 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
   }
 
   private static boolean isBackupObject(String name) {
-    return Set.of(BaseBackup.DATA, BaseBackup.PG_MANIFEST, DatabaseDump.DATA).contains(name)
+    return Set.of(BaseBackup.DATA, BaseBackup.PG_MANIFEST).contains(name)
+        || DatabaseDump.isDumpObject(name)
         || name.matches(BaseBackup.BASE_MARKER_PREFIX + "[^/]+");
   }
 

@@ -25,6 +25,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +51,10 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
       @JsonPropertyDescription(BackupParameters.REGION) @FormField(advanced = true)
           @Nullable String region,
       @JsonPropertyDescription("Name of the database to create. The default is the original name.")
-          @Nullable String targetDatabase) {}
+          @Nullable String targetDatabase,
+      @JsonPropertyDescription(
+              "Database to restore from a dump of all databases. Its missing roles are created too.")
+          @Nullable String database) {}
 
   @Override
   public ActionDescriptor<Parameters> descriptor() {
@@ -81,16 +85,18 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
           "a dump of PostgreSQL %d or earlier; this one is from %s"
               .formatted(major, dump.version()));
     }
+    String prefix = findPrefix(dump, parameters.database());
     String requested = parameters.targetDatabase();
     String name =
         requested == null || requested.isBlank()
-            ? dump.manifest().position().getOrDefault("database", "")
+            ? dump.manifest().position().getOrDefault(prefix + "database", "")
             : requested;
     try (PostgresSession session =
         PostgresSession.openLocal(
             context.instance(), context.accounts(), PrivateRecovery.UNLIMITED)) {
       check(name, session, context);
-      load(dump, name, session, context);
+      DumpedGlobals.createMissingRoles(dump, session, context);
+      load(dump, prefix, name, session, context);
     } catch (SQLException e) {
       throw PostgresFailure.isServerError(e)
           ? PluginException.user("the database can't be created: " + PostgresFailure.message(e), e)
@@ -99,6 +105,26 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
     return new ActionResult(
         "backup %s is restored as database %s".formatted(dump.place(), name),
         Map.of("database", name));
+  }
+
+  /** Returns what precedes the names of a database's objects and manifest values. */
+  private static String findPrefix(FoundBackup dump, @Nullable String database) {
+    var prefixes = new TreeMap<String, String>();
+    dump.manifest()
+        .position()
+        .forEach((key, value) -> {
+          if (key.matches("(\\d+\\.)?database")) {
+            prefixes.put(value, key.replace("database", ""));
+          }
+        });
+    String prefix =
+        database == null || database.isBlank()
+            ? (prefixes.containsValue("") ? "" : null)
+            : prefixes.get(database);
+    if (prefix == null) {
+      throw Place.wrong("database", database, "one of " + String.join(", ", prefixes.keySet()));
+    }
+    return prefix;
   }
 
   private static void check(String name, PostgresSession session, ActionContext context)
@@ -115,20 +141,23 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
   }
 
   private static void load(
-      FoundBackup dump, String name, PostgresSession session, ActionContext context)
+      FoundBackup dump, String prefix, String name, PostgresSession session, ActionContext context)
       throws SQLException {
     session.run(DROP);
-    session.run(createDatabaseSql(dump.manifest().position()));
+    session.run(createDatabaseSql(dump.manifest().position(), prefix));
     try {
+      // The restore refreshes materialized views, which may depend on the settings.
+      DumpedGlobals.restoreProperties(dump, prefix, TEMPORARY_DATABASE, context);
       // A single transaction would need a lock on every table at once.
       List<String> arguments =
           List.of("--dbname=" + TEMPORARY_DATABASE, "--exit-on-error", "--no-tablespaces");
       Feed restore =
           Feed.of(BackupClient.spec(context, "pg_restore", TEMPORARY_DATABASE, arguments));
       dump.get(
-          DatabaseDump.DATA,
+          prefix + DatabaseDump.DATA,
           restore,
           bytes -> context.progress(new Progress(bytes, dump.bytes(), "loading")));
+
       session.run("ALTER DATABASE " + TEMPORARY_DATABASE + " CONNECTION LIMIT -1");
       session.run("ALTER DATABASE " + TEMPORARY_DATABASE + " RENAME TO " + Quoted.identifier(name));
     } finally {
@@ -146,17 +175,17 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
    * The database gets the original's collation. Only superusers can connect while it is being
    * loaded.
    */
-  private static String createDatabaseSql(Map<String, String> original) {
+  private static String createDatabaseSql(Map<String, String> original, String prefix) {
     var sql =
         new StringBuilder(
             "CREATE DATABASE " + TEMPORARY_DATABASE + " TEMPLATE template0 CONNECTION LIMIT 0");
-    sql.append(" OWNER ").append(Quoted.identifier(original.getOrDefault("owner", "")));
+    sql.append(" OWNER ").append(Quoted.identifier(original.getOrDefault(prefix + "owner", "")));
     String provider =
         Map.of("i", "icu", "b", "builtin")
-            .getOrDefault(original.getOrDefault("provider", ""), "libc");
+            .getOrDefault(original.getOrDefault(prefix + "provider", ""), "libc");
     sql.append(" LOCALE_PROVIDER ").append(provider);
     for (String option : List.of("encoding", "lc_collate", "lc_ctype", "locale", "icu_rules")) {
-      String value = original.getOrDefault(option, "");
+      String value = original.getOrDefault(prefix + option, "");
       if (!value.isEmpty()) {
         sql.append(' ')
             .append(option.equals("locale") ? provider + "_locale" : option)

@@ -40,6 +40,7 @@ record PostgresImageRequirements(Instance instance) {
         ImageRequirement.program("tee").forActions(BaseBackups.METHOD),
         ImageRequirement.program("tar").forActions(BaseBackups.METHOD, "restore"),
         postgresProgram("pg_dump").forActions("logical-backup", "import-start"),
+        postgresProgram("pg_dumpall").forActions("logical-backup"),
         postgresProgram("pg_restore").forActions("restore-database", "import-start"),
         postgresProgram("pg_amcheck").forActions("check-data"));
   }

@@ -49,6 +49,26 @@ final class ImportCatalog {
       """
           .formatted(RELATIONS, SCHEMAS);
 
+  /**
+   * Changes with the DDL that {@link #FINGERPRINT} misses, and also with some that has no effect.
+   * It covers the seconds between the last schema dump and the fence.
+   */
+  static final String ROW_VERSIONS =
+      """
+      WITH r AS (SELECT c.* %1$s)
+      SELECT sum(hashtext(version)) FROM (
+        SELECT concat(oid, reloptions, relforcerowsecurity, relreplident) FROM r
+        UNION ALL SELECT concat(datdba, datacl) FROM pg_database WHERE datname = current_database()
+        UNION ALL SELECT xmin::text FROM pg_namespace WHERE oid IN %2$s
+        UNION ALL SELECT xmin::text FROM pg_constraint WHERE connamespace IN %2$s
+        UNION ALL SELECT xmin::text FROM pg_type WHERE typnamespace IN %2$s
+        UNION ALL SELECT xmin::text FROM pg_trigger WHERE tgrelid IN (SELECT oid FROM r)
+        UNION ALL SELECT xmin::text FROM pg_inherits WHERE inhrelid IN (SELECT oid FROM r)
+        UNION ALL SELECT xmin::text FROM pg_default_acl
+        UNION ALL SELECT xmin::text FROM pg_auth_members) versions(version)
+      """
+          .formatted(RELATIONS, SCHEMAS);
+
   private ImportCatalog() {}
 
   /** Returns the quoted and qualified names of the relations that meet a condition on {@code c}. */

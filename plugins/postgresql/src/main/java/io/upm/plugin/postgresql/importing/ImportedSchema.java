@@ -15,7 +15,6 @@ import io.upm.spi.instance.Instance;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,27 +24,15 @@ import java.util.Optional;
  * the import's own name and then renamed, so an abort never mistakes a user's database for it.
  */
 final class ImportedSchema {
-  /**
-   * The roles that the database refers to, and their members. The bootstrap superuser has no
-   * dependencies.
-   */
-  private static final String ROLES =
-      """
-      WITH RECURSIVE here AS (SELECT oid FROM pg_database WHERE datname = current_database()),
-      used(oid) AS (
-        SELECT refobjid FROM pg_shdepend WHERE refclassid = 'pg_authid'::regclass
-          AND (dbid IN (TABLE here) OR classid = 'pg_database'::regclass AND objid IN (TABLE here))
-        UNION SELECT member FROM pg_auth_members JOIN used ON roleid = used.oid)
-      SELECT rolname FROM pg_roles WHERE rolname !~ '^pg_' AND (oid IN (TABLE used) OR oid = 10) ORDER BY 1
-      """;
 
   private static final String DATABASE_GRANTS =
       """
-      SELECT format('GRANT %%s ON DATABASE %s TO %%s', privilege_type, CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
+      SELECT format('GRANT %%s ON DATABASE %s TO %%s%%s', privilege_type, CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END,
+        CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END)
       FROM pg_database, aclexplode(coalesce(datacl, acldefault('d', datdba))) WHERE datname = current_database()
       """;
 
-  private static final String DATABASE_SETTINGS =
+  static final String DATABASE_SETTINGS =
       "SELECT unnest(setconfig) FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase WHERE setrole = 0 AND datname = current_database()";
 
   private final PostgresImportServers servers;
@@ -61,53 +48,24 @@ final class ImportedSchema {
     this.local = local;
   }
 
-  static List<String> roles(SqlSession source) throws SQLException {
-    return column(source, ROLES);
-  }
-
   void create() throws SQLException {
     String fingerprint = ImportCatalog.fingerprint(source);
-    createRoles();
+    new ImportedRoles(source, local).create();
     createDatabase();
-    copyDefinitions();
+    var definitions = new SourceDefinitions(servers, context, source);
+    Map<String, String> digests = copyDefinitions(definitions);
     try (SqlSession staging = servers.openLocal(servers.name())) {
       Optional<DeclaredOwner> owner = DeclaredOwner.find(source, local, servers.targetDatabase());
       if (owner.isPresent()) {
         owner.get().adoptObjects(staging);
       }
-      ImportMarker.create(staging, servers.name());
+      staging.run("CREATE SCHEMA " + servers.name());
+      definitions.save(digests, staging);
+      UnvalidatedConstraints.remove(staging, servers.name());
       ImportRecord.create(staging, servers.name(), fingerprint);
       copySettings(staging);
     }
     replaceEmptyDatabase();
-  }
-
-  /** A role that is privileged on the target, such as UPM's superuser, gets no new members. */
-  private void createRoles() throws SQLException {
-    List<String> roles = roles(source);
-    var created = new ArrayList<>(roles);
-    created.removeAll(column(local, "SELECT rolname FROM pg_roles"));
-    List<String> privileged =
-        column(
-            local,
-            "SELECT a.rolname FROM pg_roles a, pg_roles r WHERE (r.rolsuper OR r.rolreplication OR r.rolname ~ '^pg_.*_server_') AND pg_has_role(a.oid, r.oid, 'MEMBER')");
-    var statements =
-        new ArrayList<>(
-            created.stream().map(role -> "CREATE ROLE " + Quoted.identifier(role)).toList());
-    for (Map<String, String> row :
-        source.rows(
-            "SELECT DISTINCT pg_get_userbyid(roleid) AS role, pg_get_userbyid(member) AS member FROM pg_auth_members")) {
-      String role = row.getOrDefault("role", "");
-      String member = row.getOrDefault("member", "");
-      if (roles.contains(role)
-          && roles.contains(member)
-          && !privileged.contains(role)
-          && !privileged.contains(member)) {
-        statements.add(
-            "GRANT %s TO %s".formatted(Quoted.identifier(role), Quoted.identifier(member)));
-      }
-    }
-    local.run(String.join("; ", statements));
   }
 
   /** The connection limit keeps all but superusers out until the cutover. */
@@ -130,28 +88,13 @@ final class ImportedSchema {
             + String.join("; ", column(source, DATABASE_GRANTS.formatted(servers.name()))));
   }
 
-  private void copyDefinitions() {
+  private Map<String, String> copyDefinitions(SourceDefinitions definitions) throws SQLException {
     Instance instance = context.instance();
-    Path dump = instance.layout().data().resolve("import-schema.dump");
+    Path dump = definitions.dumpFile();
     Path passfile = instance.layout().run().resolve("import-pgpass");
     PostgresPrograms programs = PostgresPrograms.of(instance);
     try {
-      programs.run(
-          context.processes(),
-          "pg_dump",
-          List.of(
-              "--dbname=" + servers.sourceConninfo(passfile),
-              "--no-password",
-              "--schema-only",
-              "--format=custom",
-              "--no-publications",
-              "--no-subscriptions",
-              "--no-security-labels",
-              "--exclude-schema=upm_import_*",
-              "--lock-wait-timeout=60000",
-              "--file=" + dump),
-          "",
-          PostgresImportServers.UNLIMITED);
+      Map<String, String> digests = definitions.dumpTo(dump);
       PostgresLogin login =
           PostgresLogin.administrator(instance, context.accounts()).withDatabase(servers.name());
       Passfile.write(passfile, Map.of(login.user(), login.password()));
@@ -166,6 +109,7 @@ final class ImportedSchema {
               dump.toString()),
           "",
           PostgresImportServers.UNLIMITED);
+      return digests;
     } finally {
       FileWork.run(
           "the import's files can't be deleted",

@@ -9,6 +9,7 @@ import static io.upm.plugin.postgresql.importing.ImportCatalog.relations;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportFindings;
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.spi.instance.Instance;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +39,23 @@ final class PostgresImportCheck {
   private static final String MAY_REPLICATE =
       "EXISTS (SELECT FROM pg_roles WHERE rolname = current_user AND (rolsuper OR rolreplication)"
           + " OR rolname = 'rds_replication' AND pg_has_role(oid, 'USAGE'))";
+
+  /**
+   * The expressions that a subscription evaluates for each row, as far as they call functions of
+   * users.
+   */
+  private static final String EXPRESSIONS =
+      """
+      SELECT DISTINCT relation::regclass::text AS name, pg_get_expr(tree::pg_node_tree, relation) AS expression FROM (
+        SELECT d.tableoid, d.oid, adrelid, adbin FROM pg_attrdef d JOIN pg_attribute ON (attrelid, attnum) = (adrelid, adnum) WHERE attgenerated = 's'
+        UNION ALL SELECT tableoid, oid, conrelid, conbin FROM pg_constraint WHERE convalidated
+        UNION ALL SELECT 'pg_class'::regclass, indexrelid, indrelid, coalesce(indpred, indexprs) FROM pg_index) e(class, object, relation, tree)
+      WHERE tree IS NOT NULL AND relation <> 0 AND EXISTS (SELECT FROM pg_depend
+        WHERE refclassid = 'pg_proc'::regclass AND ((classid, objid) = (class, object) OR classid = 'pg_class'::regclass AND objid = relation))
+      """;
+
+  /** The SQL states for an undefined function or operator, table, and type. */
+  private static final List<String> UNDEFINED = List.of("42883", "42P01", "42704");
 
   private final PostgresImportServers servers;
   private final SqlSession source;
@@ -61,6 +80,7 @@ final class PostgresImportCheck {
     }
     checkServer();
     checkTables();
+    checkReplicability();
     checkImage();
     checkTargetDatabase();
     listOmissions();
@@ -138,6 +158,48 @@ final class PostgresImportCheck {
             + " Run for each: ALTER TABLE … NO FORCE ROW LEVEL SECURITY, and restore it on the target after the cutover.");
   }
 
+  /** Like a subscription, this session has no schema of users in its search_path. */
+  private void checkReplicability() throws SQLException {
+    var incomparable = new ArrayList<String>();
+    for (String table :
+        relations(
+            source,
+            REPLICATED
+                + " AND relreplident = 'f' AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisprimary AND indimmediate)")) {
+      findUndefined("EXPLAIN SELECT DISTINCT 1, * FROM ONLY " + table)
+          .ifPresent(error -> incomparable.add("%s (%s)".formatted(table, error)));
+    }
+    findings.blockFor(
+        incomparable,
+        "UPDATE and DELETE can't be replicated for these tables, because their rows can't be compared: %s. Add a primary key.");
+    var failing = new ArrayList<String>();
+    for (Map<String, String> row : source.rows(EXPRESSIONS)) {
+      findUndefined(
+              "SELECT md5(ROW(%s)::text) FROM ONLY %s LIMIT 100"
+                  .formatted(row.get("expression"), row.get("name")))
+          .ifPresent(error -> failing.add("%s (%s)".formatted(row.get("name"), error)));
+    }
+    findings.blockFor(
+        failing,
+        "A generated column, constraint or index of these tables calls a function that needs a search_path: %s. Run for it: ALTER FUNCTION … SET search_path = public.");
+  }
+
+  /**
+   * Returns the error if a query needs an undefined object. Other checks report missing privileges.
+   */
+  private Optional<String> findUndefined(String query) throws SQLException {
+    try {
+      source.rows(query);
+      return Optional.empty();
+    } catch (SQLException e) {
+      if (!PostgresFailure.isServerError(e)) {
+        throw e;
+      }
+      return Optional.of(PostgresFailure.message(e))
+          .filter(_ -> UNDEFINED.contains(e.getSQLState()));
+    }
+  }
+
   private void checkImage() throws SQLException {
     var extensions = new ArrayList<>(column(source, "SELECT extname FROM pg_extension ORDER BY 1"));
     extensions.removeAll(column(local, "SELECT name FROM pg_available_extensions"));
@@ -185,8 +247,16 @@ final class PostgresImportCheck {
     DeclaredOwner.find(source, local, servers.targetDatabase())
         .ifPresent(owner -> owner.report(findings));
     findings.omitFor(
-        ImportedSchema.roles(source),
-        "Roles come without their passwords, attributes and settings: %s. Declare a DatabaseUser for each one that logs in.");
+        ImportedRoles.names(source),
+        "Roles come without their passwords, settings, and attributes other than NOINHERIT: %s. Declare a DatabaseUser for each one that logs in.");
+    findings.omitFor(
+        new ImportedRoles(source, local).omittedMemberships(),
+        "These memberships are not copied: %s. Grant those that you need on the UnitSet.");
+    findings.omitFor(
+        column(
+            source,
+            "SELECT tgname FROM pg_trigger WHERE tgenabled IN ('A', 'R') AND tgname !~ '^upm_import_'"),
+        "These triggers also fire for the imported rows. If they change data, the cutover is refused: %s.");
     findings.omitFor(
         relations(source, "relkind = 'r' AND relpersistence = 'u'"),
         "These unlogged tables arrive empty: %s.");

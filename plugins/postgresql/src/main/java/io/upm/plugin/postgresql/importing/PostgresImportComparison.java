@@ -25,6 +25,7 @@ record PostgresImportComparison(
     try (SqlSession target = servers.openTarget();
         SqlSession source = servers.openSource();
         SqlSession locker = servers.openSource()) {
+      new SourceDefinitions(servers, context, source).requireUnchanged(target);
       // The source releases the lock by itself if this Pod is cut off.
       locker.run("SET idle_in_transaction_session_timeout = " + maxPause.plusSeconds(5).toMillis());
       PostgresImportCutover.awaitSmallLag(source, target, servers.name());

@@ -5,6 +5,7 @@ import io.upm.plugin.kit.importing.WritePause;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +16,8 @@ import java.util.stream.Collectors;
  * Moves the writes from the source to the target. All slow work is done before the source is
  * fenced.
  */
-record PostgresImportCutover(PostgresImportServers servers, ImportRecord state, Duration maxPause) {
+record PostgresImportCutover(
+    PostgresImportServers servers, ActionContext context, ImportRecord state, Duration maxPause) {
   static final String SCHEMA_CHANGED =
       "The source's schema has changed since it was copied, or its database has new settings or its first large object. Logical replication carries none of these. Abort the import and start it again.";
 
@@ -29,6 +31,8 @@ record PostgresImportCutover(PostgresImportServers servers, ImportRecord state, 
       prepareTarget(source, target);
       var fence = new SourceWriteFence(source, servers.name());
       fence.install();
+      String catalog = source.value(ImportCatalog.ROW_VERSIONS);
+      new SourceDefinitions(servers, context, source).requireUnchanged(target);
       awaitSmallLag(source, target, servers.name());
       var pause = new WritePause(maxPause);
       try {
@@ -36,6 +40,10 @@ record PostgresImportCutover(PostgresImportServers servers, ImportRecord state, 
         target.within(maxPause.plusSeconds(1));
         fence.close(pause);
         applyLastChanges(source, target, pause);
+        if (!source.value(ImportCatalog.ROW_VERSIONS).equals(catalog)) {
+          throw PluginException.user(
+              "DDL ran on the source during the cutover. Repeat the cutover.");
+        }
       } catch (SQLException | RuntimeException failure) {
         throw reopenSource(failure);
       }
@@ -56,13 +64,33 @@ record PostgresImportCutover(PostgresImportServers servers, ImportRecord state, 
   }
 
   /** The restore has created the views in the order of their dependencies. */
-  private static void prepareTarget(SqlSession source, SqlSession target) throws SQLException {
+  private void prepareTarget(SqlSession source, SqlSession target) throws SQLException {
     var views = new ArrayList<>(ImportCatalog.relations(target, "relkind = 'm'"));
     views.retainAll(ImportCatalog.relations(source, "relkind = 'm' AND relispopulated"));
-    for (String view : views) {
-      target.run("REFRESH MATERIALIZED VIEW " + view);
+    try (SqlSession session = servers.openTarget()) {
+      // A view's rows may depend on the time zone and other settings that the database gives its
+      // clients.
+      session.run(
+          "SET search_path = \"$user\", public; RESET lc_monetary; RESET extra_float_digits; RESET row_security");
+      for (String view : views) {
+        session.run(refreshStatement(view));
+      }
     }
     target.run("ANALYZE (SKIP_LOCKED)");
+  }
+
+  /** The settings last for this statement only, because the driver refuses some of them. */
+  private static String refreshStatement(String view) {
+    return "DO "
+        + Quoted.literal(
+            """
+            BEGIN
+              PERFORM pg_catalog.set_config(split_part(s, '=', 1), substr(s, strpos(s, '=') + 1), true) FROM (%s) settings(s)
+                WHERE s !~ '^(role|client_encoding|\\w+_timeout)=';
+              REFRESH MATERIALIZED VIEW %s;
+            END\
+            """
+                .formatted(ImportedSchema.DATABASE_SETTINGS, view));
   }
 
   private void applyLastChanges(SqlSession source, SqlSession target, WritePause pause)
@@ -93,8 +121,9 @@ record PostgresImportCutover(PostgresImportServers servers, ImportRecord state, 
     try {
       target.within(CATCH_UP_TIMEOUT);
       target.run(
-          "UPDATE %1$s.state SET cut_over = true; ALTER SUBSCRIPTION %1$s DISABLE; ALTER DATABASE %2$s CONNECTION LIMIT -1"
-              .formatted(servers.name(), Quoted.identifier(servers.targetDatabase())));
+          UnvalidatedConstraints.restoreStatement(servers.name())
+              + "; UPDATE %1$s.state SET cut_over = true; ALTER SUBSCRIPTION %1$s DISABLE; ALTER DATABASE %2$s CONNECTION LIMIT -1"
+                  .formatted(servers.name(), Quoted.identifier(servers.targetDatabase())));
     } catch (SQLException e) {
       throw PluginException.retryable(
           "The source stays read-only, because the target may have been opened: %s. Repeat the cutover, or abort the import."

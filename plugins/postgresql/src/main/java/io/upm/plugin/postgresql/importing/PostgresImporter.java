@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
  * before the cutover finds those.
  */
 public final class PostgresImporter implements Importer {
+  private static final int RETRY_SECONDS = 8;
   private static final Duration LAG_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration SLOT_RELEASE_TIMEOUT = Duration.ofSeconds(90);
 
@@ -59,14 +60,16 @@ public final class PostgresImporter implements Importer {
     try (SqlSession local = servers.openMaintenance();
         SqlSession source = servers.openSource()) {
       context.progress(new Progress(0, 0, "copying the schema"));
+      // This makes the user one of the database's roles, whose memberships the copy records.
+      source.run("CREATE SCHEMA " + name);
       new ImportedSchema(servers, context, source, local).create();
-      ImportMarker.create(source, name);
+
       // FOR ALL TABLES would need a superuser.
       source.run(
-          "CREATE PUBLICATION %1$s FOR TABLE %1$s.marker".formatted(name)
+          "CREATE PUBLICATION %s FOR TABLE ".formatted(name)
               + ImportCatalog.relations(source, ImportCatalog.REPLICATED).stream()
-                  .map(table -> ", ONLY " + table)
-                  .collect(Collectors.joining()));
+                  .map(table -> "ONLY " + table)
+                  .collect(Collectors.joining(", ")));
       context.progress(
           new Progress(
               0, 0, "creating a replication slot, which waits for the source's open transactions"));
@@ -141,12 +144,23 @@ public final class PostgresImporter implements Importer {
         target
             .row(
                 ("SELECT count(*) FILTER (WHERE srsubstate IN ('s', 'r')) AS copied, count(*) AS total FROM pg_subscription_rel"
-                        + " WHERE srrelid <> '%1$s.marker'::regclass")
+                        + " WHERE srrelid IS DISTINCT FROM to_regclass('%1$s.marker')")
                     .formatted(name))
             .orElseThrow();
     if (isTrue(target, "bool_or(srsubstate <> 'r') FROM pg_subscription_rel")) {
       // The last tables become ready only when the source sends something.
       ImportMarker.awaitCatchUp(source, target, name, Duration.ZERO);
+      if (keepsFailing(target, errorsQuery, errors)) {
+        return ImportStatus.of(
+            State.STALLED,
+            "The copy keeps failing for at least one of these tables: %s.%s"
+                .formatted(
+                    ImportFindings.list(
+                        ImportCatalog.column(
+                            target,
+                            "SELECT srrelid::regclass::text FROM pg_subscription_rel WHERE srsubstate IN ('i', 'd', 'f') ORDER BY srsubstate")),
+                    failures));
+      }
       long bytes = Long.parseLong(target.value("SELECT pg_database_size(current_database())"));
       return ImportStatus.of(
           State.COPYING,
@@ -165,16 +179,29 @@ public final class PostgresImporter implements Importer {
                     "SELECT pg_current_wal_lsn() - confirmed_flush_lsn FROM pg_replication_slots WHERE slot_name = '%s'"
                         .formatted(name))));
     String lag = "more than %d s (%s of WAL)".formatted(LAG_TIMEOUT.toSeconds(), backlog);
-    return isTrue(
-            target,
-            "bool_or(pid IS NOT NULL) FROM pg_stat_subscription WHERE subname = '%s'"
-                .formatted(name))
+    return !keepsFailing(target, errorsQuery, errors)
+            && isTrue(
+                target,
+                "bool_or(pid IS NOT NULL) FROM pg_stat_subscription WHERE subname = '%s'"
+                    .formatted(name))
         ? ImportStatus.following(lag)
         : new ImportStatus(
             State.STALLED,
             "The subscription is not running, and the source retains %s of WAL for it.%s"
                 .formatted(backlog, failures),
             lag);
+  }
+
+  /** A failed worker is restarted every five seconds, and looks healthy in between. */
+  private static boolean keepsFailing(SqlSession target, String errorsQuery, String errors)
+      throws SQLException {
+    for (int second = 0; second < RETRY_SECONDS && !errors.equals("0"); second++) {
+      if (!target.value(errorsQuery).equals(errors)) {
+        return true;
+      }
+      target.pause(Duration.ofSeconds(1));
+    }
+    return false;
   }
 
   @Override
@@ -184,7 +211,8 @@ public final class PostgresImporter implements Importer {
 
   @Override
   public Duration cutOver() throws SQLException {
-    return new PostgresImportCutover(servers, ImportRecord.find(servers).orElseThrow(), maxPause)
+    return new PostgresImportCutover(
+            servers, context, ImportRecord.find(servers).orElseThrow(), maxPause)
         .run();
   }
 
@@ -194,7 +222,9 @@ public final class PostgresImporter implements Importer {
         SqlSession source = servers.openSource()) {
       dropSubscription(target);
       dropSlotAndPublication(source);
-      source.run("DROP TABLE IF EXISTS %s.marker".formatted(name));
+      // An import that 0.2.0 has started has a marker table.
+      source.run(
+          "DROP TABLE IF EXISTS %1$s.marker; DROP SEQUENCE IF EXISTS %1$s.flush".formatted(name));
       target.run("DROP SCHEMA IF EXISTS %s CASCADE".formatted(name));
     }
     servers.deleteCaFile();

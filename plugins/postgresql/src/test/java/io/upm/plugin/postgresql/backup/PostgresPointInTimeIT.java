@@ -338,7 +338,7 @@ class PostgresPointInTimeIT {
           name ->
               unit.run(
                   "restore-database",
-                  new DumpRestore.Parameters(dump, bench.endpoint(unit), null, name),
+                  new DumpRestore.Parameters(dump, bench.endpoint(unit), null, name, null),
                   bench.context(unit));
 
       assertThatThrownBy(() -> restore.apply("")).hasMessageContaining("an unused database name");

@@ -9,6 +9,7 @@ import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.it.PostgresAwkwardDatabase;
 import io.upm.plugin.postgresql.it.PostgresLoop;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.spi.Password;
@@ -250,6 +251,107 @@ class PostgresImportIT {
         DROP SCHEMA sales CASCADE; DROP MATERIALIZED VIEW report; DROP TABLE orders, "Odd 'name'?%s";
         DROP FUNCTION twice; DROP SEQUENCE tickets; DROP TYPE mood, pair, span; DROP DOMAIN amount
         """);
+  }
+
+  @Test
+  void importsTheAwkwardDatabaseExactly() throws Exception {
+    PostgresAwkwardDatabase.run("create", source);
+    source.sql("GRANT awkward_owner TO admin", "GRANT pg_signal_backend TO awkward_lead");
+    String omissions = run("check", "awkward").get("omissions");
+    run("start", "awkward");
+    awaitFollowing(target, "awkward");
+    PostgresAwkwardDatabase.run("change", source);
+    List<String> original = PostgresAwkwardDatabase.run("fingerprint", source);
+
+    run("cutover", "awkward");
+
+    assertThat(PostgresAwkwardDatabase.run("fingerprint", target))
+        .containsExactlyElementsOf(original);
+    assertThat(omissions).contains("awkward_lead in pg_signal_backend");
+  }
+
+  @Test
+  void refusesTheCutoverUntilEachSchemaChangeIsReverted() throws Exception {
+    createShop("drift");
+    String change =
+        "SET ROLE owner; SET search_path = public; ALTER TABLE totals DROP CONSTRAINT IF EXISTS known, ADD CONSTRAINT known FOREIGN KEY (orders) REFERENCES orders ON DELETE %s; DROP INDEX IF EXISTS notes; CREATE %s notes ON orders (note);";
+    sql(source, "drift", change.formatted("CASCADE", "INDEX") + "CREATE VIEW v AS SELECT 1");
+    run("start", "drift");
+    awaitFollowing(target, "drift");
+    sql(
+        source,
+        "drift",
+        change.formatted("RESTRICT", "UNIQUE INDEX")
+            + "ALTER VIEW v SET (security_invoker); CREATE SCHEMA later; ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO app");
+    source.sql("GRANT owner TO app");
+    try {
+      assertThatThrownBy(() -> run("cutover", "drift"))
+          .hasMessageContainingAll(
+              "totals known",
+              "INDEX notes",
+              "VIEW v",
+              "SCHEMA later",
+              "DEFAULT PRIVILEGES",
+              "app in owner");
+    } finally {
+      source.sql("REVOKE owner FROM app");
+    }
+    sql(
+        source,
+        "drift",
+        change.formatted("CASCADE", "INDEX")
+            + "ALTER VIEW v RESET (security_invoker); DROP SCHEMA later; ALTER DEFAULT PRIVILEGES REVOKE SELECT ON TABLES FROM app");
+    assertThat(run("cutover", "drift")).containsEntry("state", "complete");
+  }
+
+  @Test
+  void publishesNothingToTheSourcesSubscribersAndReportsFailingChanges() throws Exception {
+    createShop("upstream");
+    sql(source, "upstream", "CREATE PUBLICATION everything FOR ALL TABLES");
+    String published =
+        "SELECT string_agg(tablename, ',' ORDER BY tablename) FROM pg_publication_tables WHERE pubname = 'everything'";
+    String before = query(source, "upstream", published);
+    run("start", "upstream");
+    try {
+      awaitFollowing(target, "upstream");
+      assertThat(query(source, "upstream", published)).isEqualTo(before);
+      sql(target, "upstream", "ALTER TABLE public.totals ADD CHECK (orders > 0)");
+      sql(source, "upstream", "UPDATE public.totals SET orders = 0");
+      await()
+          .atMost(PostgresUnit.PATIENCE)
+          .until(() -> "stalled".equals(run("status", "upstream").get("state")));
+    } finally {
+      run("abort", "upstream");
+    }
+  }
+
+  @Test
+  void namesTablesThatReplicationWouldFailOn() throws Exception {
+    createShop("stuck");
+    sql(
+        source,
+        "stuck",
+        """
+        SET ROLE owner; SET search_path = public;
+        CREATE TABLE documents (id int, j json); ALTER TABLE documents REPLICA IDENTITY FULL;
+        CREATE FUNCTION inner_one(int) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT $1';
+        CREATE FUNCTION outer_one(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN inner_one($1); END';
+        CREATE TABLE computed (id int PRIMARY KEY, n int GENERATED ALWAYS AS (outer_one(id)) STORED); INSERT INTO computed VALUES (1)
+        """);
+    assertThat(run("check", "stuck").get("blockers"))
+        .contains("public.documents (", "type json", "public.computed (", "inner_one");
+
+    sql(
+        source,
+        "stuck",
+        "ALTER TABLE public.documents ADD PRIMARY KEY (id); ALTER FUNCTION public.outer_one SET search_path = public");
+    run("start", "stuck");
+    awaitFollowing(target, "stuck");
+    sql(
+        source,
+        "stuck",
+        "INSERT INTO public.documents VALUES (1, '{}'); DELETE FROM public.documents");
+    assertThat(run("cutover", "stuck")).containsEntry("state", "complete");
   }
 
   @Test

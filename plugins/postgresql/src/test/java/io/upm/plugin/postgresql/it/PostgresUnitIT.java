@@ -87,7 +87,8 @@ class PostgresUnitIT {
         .hasMessageContaining("UnitSet's parameters");
     assertThat(drift()).isEmpty();
 
-    set(Map.of("jit_above_cost", 5));
+    assertThat(set(Map.of("jit_above_cost", 5, "max_connections", 200)))
+        .contains("upm set", "max_connections=200");
     unit.sql("ALTER SYSTEM SET geqo = off");
     awaitSetting("jit_above_cost", "5");
     assertThat(drift()).hasSize(2).anyMatch(one -> one.contains("ALTER SYSTEM RESET geqo"));
@@ -281,8 +282,8 @@ class PostgresUnitIT {
             PostgresUnit.PATIENCE);
   }
 
-  private void set(Map<String, Object> variables) {
-    unit.run("set-variable", new VariableParameters(variables, null, null, null));
+  private String set(Map<String, Object> variables) {
+    return unit.run("set-variable", new VariableParameters(variables, null, null, null)).message();
   }
 
   private List<String> drift() {

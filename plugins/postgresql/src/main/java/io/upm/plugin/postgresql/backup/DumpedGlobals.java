@@ -1,0 +1,136 @@
+package io.upm.plugin.postgresql.backup;
+
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.backup.NewBackup;
+import io.upm.plugin.kit.volume.StagingFolder;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.instance.ProcessSpec;
+import io.upm.spi.store.Feed;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Stores and restores what pg_restore leaves out of a database: its settings, its own privileges,
+ * and the roles.
+ */
+final class DumpedGlobals {
+  static final String PROPERTIES = "database.sql";
+  static final String ROLES = "roles.sql";
+
+  /**
+   * Prints a psql script for a database of any name. It skips missing roles. FROM CURRENT keeps the
+   * quoting of lists.
+   */
+  private static final String PRINT_PROPERTIES =
+      """
+      \\encoding UTF8
+      SELECT 'SET client_encoding = UTF8; REVOKE ALL ON DATABASE :"DBNAME" FROM PUBLIC;';
+      SELECT format(E'SELECT %L || quote_ident(current_database()) || %L WHERE %L OR to_regrole(%L) IS NOT NULL \\\\gexec',
+          'GRANT ' || privilege_type || ' ON DATABASE ', concat(' TO ', role, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END), grantee = 0, role)
+        FROM pg_database, aclexplode(coalesce(datacl, acldefault('d', datdba))), concat(CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END) role
+        WHERE datname = current_database();
+      SELECT CASE WHEN name ~ '^(search_path|temp_tablespaces|.*_libraries)$'
+          THEN format('BEGIN; SELECT pg_catalog.set_config(%1$L, %2$L, true); ALTER DATABASE :"DBNAME" SET %1$I FROM CURRENT; COMMIT;', name, value)
+          ELSE format('ALTER DATABASE :"DBNAME" SET %I = %L;', name, value) END
+        FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase, pg_options_to_table(setconfig) o(name, value)
+        WHERE setrole = 0 AND datname = current_database();
+      """;
+
+  private static final String NAME = "(?:\\w+|(?:\"[^\"]*\")+)";
+
+  /**
+   * Matches a statement of pg_dumpall, and captures the role that it defines or gives a membership.
+   */
+  private static final Pattern ROLE_STATEMENT =
+      Pattern.compile(
+          "(?m)^((?:(?:CREATE|ALTER) ROLE|GRANT %1$s TO) (%1$s)(?:'[^']*'|[^';])*?)(?: GRANTED BY %1$s)?;$"
+              .formatted(NAME));
+
+  private DumpedGlobals() {}
+
+  static void storeProperties(
+      NewBackup backup, String prefix, String database, ActionContext context) {
+    backup.put(
+        prefix + PROPERTIES,
+        new Feed(psql(database, context), PRINT_PROPERTIES.getBytes(StandardCharsets.UTF_8), 0),
+        _ -> {});
+  }
+
+  static void storeRoles(NewBackup backup, ActionContext context) {
+    backup.put(
+        ROLES,
+        Feed.of(
+            BackupClient.spec(
+                context,
+                "pg_dumpall",
+                PostgresLogin.MAINTENANCE,
+                List.of("--roles-only", "--no-comments", "--encoding=UTF8"))),
+        _ -> {});
+  }
+
+  /** A dump of 0.2.0 has none. */
+  static void restoreProperties(
+      FoundBackup dump, String prefix, String database, ActionContext context) {
+    if (has(dump, prefix + PROPERTIES)) {
+      dump.get(prefix + PROPERTIES, Feed.of(psql(database, context)), _ -> {});
+    }
+  }
+
+  /** Existing roles, such as UPM's own, keep their passwords and privileges. */
+  static void createMissingRoles(FoundBackup dump, PostgresSession session, ActionContext context)
+      throws SQLException {
+    if (!has(dump, ROLES)) {
+      return;
+    }
+    Set<String> existing =
+        session.rows("SELECT quote_ident(rolname) AS name FROM pg_roles").stream()
+            .map(row -> row.getOrDefault("name", ""))
+            .collect(Collectors.toSet());
+    String script =
+        FileWork.get(
+            "the dump's roles can't be read",
+            () -> {
+              try (StagingFolder folder =
+                  StagingFolder.make(context.instance().layout().run(), "roles-")) {
+                dump.getFile(ROLES, folder.path().resolve(ROLES), _ -> {});
+                return Files.readString(folder.path().resolve(ROLES));
+              }
+            });
+    // The statements have password hashes.
+    session.run(
+        "SET log_statement = none; SET log_min_error_statement = panic; SET log_min_duration_statement = -1; SET pg_stat_statements.track_utility = off");
+    session.run(
+        ROLE_STATEMENT
+            .matcher(script)
+            .results()
+            .filter(match -> !existing.contains(match.group(2)))
+            .map(match -> match.group(1))
+            .collect(Collectors.joining("; ")));
+  }
+
+  private static boolean has(FoundBackup dump, String object) {
+    return dump.manifest().objects().stream().anyMatch(one -> one.key().equals(object));
+  }
+
+  private static ProcessSpec psql(String database, ActionContext context) {
+    return BackupClient.spec(
+        context,
+        "psql",
+        database,
+        List.of(
+            "--no-psqlrc",
+            "--quiet",
+            "--no-align",
+            "--tuples-only",
+            "--set=ON_ERROR_STOP=1",
+            "--set=VERBOSITY=terse"));
+  }
+}

@@ -1,0 +1,7 @@
+-- These changes follow the first copy, so they arrive through the WAL.
+\set ON_ERROR_STOP on
+\connect awkward
+UPDATE "all ""types""?" SET bo = NOT bo;
+DELETE FROM keyless WHERE f < 1;
+INSERT INTO keyless VALUES (7654321);
+INSERT INTO history (n) VALUES (3);
