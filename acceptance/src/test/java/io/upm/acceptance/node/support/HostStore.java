@@ -114,6 +114,23 @@ public final class HostStore implements AutoCloseable {
     return "http://" + address;
   }
 
+  /** Creates the BackupStore {@code s3}, which encrypts. */
+  public void declareIn(Cluster cluster) {
+    cluster.apply(
+        """
+        apiVersion: v1
+        kind: Secret
+        metadata: {name: s3-keys}
+        stringData: {accessKey: %s, secretKey: %s, encryptionKey: AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=}
+        ---
+        apiVersion: upm.syntropycloud.io/v1alpha1
+        kind: BackupStore
+        metadata: {name: s3}
+        spec: {bucket: %s, endpoint: "%s", encryption: AES256, secretRef: {name: s3-keys}}
+        """
+            .formatted(ACCESS_KEY, secretKey, BUCKET, endpoint()));
+  }
+
   public BackupBucket bucket() {
     return new BackupBucket(endpoint(), BUCKET, ACCESS_KEY, secretKey);
   }

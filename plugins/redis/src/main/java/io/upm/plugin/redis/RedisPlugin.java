@@ -5,6 +5,7 @@ import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.redis.action.RedisSetVariable;
 import io.upm.plugin.redis.action.RedisSnapshot;
+import io.upm.plugin.redis.backup.ClusterBackup;
 import io.upm.plugin.redis.backup.RedisBackup;
 import io.upm.plugin.redis.backup.RedisRestore;
 import io.upm.plugin.redis.cluster.ClusterLayout;
@@ -99,9 +100,8 @@ public final class RedisPlugin implements EnginePlugin {
 
   @Override
   public Optional<BackupProfile> backupProfile(String mode) {
-    return RedisEngine.isCluster(mode)
-        ? Optional.empty()
-        : Optional.of(BackupProfile.withoutLogs("backup"));
+    return Optional.of(
+        BackupProfile.withoutLogs(RedisEngine.isCluster(mode) ? ClusterBackup.NAME : "backup"));
   }
 
   @Override
@@ -148,10 +148,12 @@ public final class RedisPlugin implements EnginePlugin {
         new ApplyAclUser(),
         new DropAclUser(),
         new RedisBackup(context.clock()),
+        new ClusterBackup(context.clock()),
         new RedisRestore(context.clock()),
         new DiscardReplaced(),
         new VerifyBackup(RedisEngine.DESCRIPTOR),
-        new DiscardBackup(RedisBackup.DATA::equals));
+        new DiscardBackup(
+            name -> name.equals(RedisBackup.DATA) || ClusterBackup.isShardObject(name)));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.upm.plugin.redis.backup;
 
+import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.RestoreParameters;
 import io.upm.plugin.kit.volume.DataExchange;
@@ -20,6 +21,7 @@ import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.instance.ProcessSpec;
+import io.upm.spi.store.StoredObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +29,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Replaces the Unit's data with a backup. The old data is moved aside only after the backup was
@@ -73,24 +76,54 @@ public final class RedisRestore implements AgentAction<RestoreParameters> {
     }
     FoundBackup backup = FoundBackup.find(parameters.from(), RedisEngine.DESCRIPTOR, context);
     checkVersion(backup.version(), context.instance().version());
+    if (backup.manifest().method().equals(ClusterBackup.NAME)) {
+      return restoreShard(backup, exchange, context);
+    }
     return exchange.replace(
         DataExchange.REPLACED,
         backup.bytes(),
         clock,
         (target, staging) -> {
-          load(backup, target, context);
+          load(backup, RedisBackup.DATA, target, context);
           return new ActionResult(
               "backup %s is restored".formatted(backup.place()), backup.manifest().position());
+        });
+  }
+
+  private ActionResult restoreShard(
+      FoundBackup backup, DataExchange exchange, ActionContext context) {
+    Optional<RestoredShard> shard = RestoredShard.find(backup, context);
+    String object = shard.map(one -> ClusterBackup.objectOf(one.index())).orElse("");
+    long bytes =
+        backup.manifest().objects().stream()
+            .filter(one -> one.key().equals(object))
+            .mapToLong(StoredObject::bytes)
+            .sum();
+    Path nodes = RedisDataLayout.of(context.instance()).nodes();
+    return exchange.replace(
+        DataExchange.REPLACED,
+        bytes,
+        clock,
+        (target, _) -> {
+          if (shard.isEmpty()) {
+            Files.createDirectories(target);
+            Files.deleteIfExists(nodes);
+            return new ActionResult(
+                "nothing is restored here, because this unit gets its data from the other units",
+                Map.of());
+          }
+          load(backup, object, target, context);
+          OwnerOnly.write(nodes, shard.get().nodesFile());
+          return new ActionResult(
+              "%s of backup %s is restored".formatted(object, backup.place()), Map.of());
         });
   }
 
   private static void requireSingleServer(Instance instance) {
     if (RedisEngine.isCluster(instance.mode())) {
       throw PluginException.user(
-          ("%s belongs to a Redis Cluster, which has no cluster-wide backup: restore"
-                      + " into a separate")
-                  .formatted(instance.identity().unit())
-              + " UnitSet, and copy the keys");
+          "%s belongs to a Redis Cluster, which can't be restored in place: restore into a new UnitSet"
+              .formatted(instance.identity().unit()));
     }
     if (RedisEngine.replicates(instance.mode()) && instance.peers().size() > 1) {
       throw PluginException.user(
@@ -117,7 +150,7 @@ public final class RedisRestore implements AgentAction<RestoreParameters> {
    * With the AOF enabled, Redis ignores {@code dump.rdb}, so the snapshot is installed as the AOF's
    * base file.
    */
-  private static void load(FoundBackup backup, Path target, ActionContext context)
+  private static void load(FoundBackup backup, String object, Path target, ActionContext context)
       throws IOException {
     boolean usesAof =
         ConfFile.readFrom(context.instance().layout().config())
@@ -128,7 +161,7 @@ public final class RedisRestore implements AgentAction<RestoreParameters> {
     Path file = folder.resolve(usesAof ? RedisDataLayout.FIRST_BASE : RedisDataLayout.SNAPSHOT);
     Files.createDirectories(folder);
     backup.getFile(
-        RedisBackup.DATA,
+        object,
         file,
         bytes -> context.progress(new Progress(bytes, backup.bytes(), "downloading")));
     check(file, folder, context);

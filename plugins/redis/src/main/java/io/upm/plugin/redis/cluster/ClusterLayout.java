@@ -62,6 +62,19 @@ public final class ClusterLayout {
         .collect(Collectors.toSet());
   }
 
+  /** Returns the ordinal of each shard's first Unit. */
+  public static List<Integer> firstUnits(int units) {
+    return IntStream.range(0, units)
+        .filter(unit -> shardPeers(unit, units).stream().allMatch(peer -> peer > unit))
+        .boxed()
+        .toList();
+  }
+
+  /** Returns the fewest Units that form so many shards. */
+  public static int minimumUnits(int shards) {
+    return shards <= MIN_SHARDS ? MIN_SHARDS : 2 * shards;
+  }
+
   private static int shard(int index, int units) {
     int first = 2 * MIN_SHARDS;
     if (index < first) {

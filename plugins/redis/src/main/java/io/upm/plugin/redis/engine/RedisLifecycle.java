@@ -145,6 +145,8 @@ public final class RedisLifecycle implements EngineLifecycle {
   public List<ImageRequirement> imageRequirements(Instance instance) {
     return List.of(
         ImageRequirement.program(RedisEdition.program(instance, "server")),
+        ImageRequirement.program(RedisEdition.program(instance, "cli"))
+            .forActions("cluster-backup"),
         ImageRequirement.program(RedisEdition.program(instance, "check-rdb"))
             .forActions("restore"));
   }
