@@ -10,6 +10,8 @@ import io.upm.api.Owners;
 import io.upm.api.ServiceSpec;
 import io.upm.runtime.connection.ClientEndpoint;
 import io.upm.runtime.kube.PropagatedLabels;
+import io.upm.runtime.unit.pod.PodObjects;
+import io.upm.runtime.validation.MonitorRules;
 import io.upm.spi.engine.ConnectionProfile;
 import io.upm.spi.engine.Port;
 import java.util.ArrayList;
@@ -78,6 +80,7 @@ final class ServiceObjects {
         .withPublishNotReadyAddresses(true)
         .withSelector(Map.of(Names.LABEL_SET, plan.name()))
         .withPorts(ports(plan.ports()))
+        .addAllToPorts(metricsPort(plan))
         .endSpec()
         .build();
   }
@@ -151,6 +154,21 @@ final class ServiceObjects {
     Map<String, String> labels = PropagatedLabels.forOwned(plan.set().getMetadata().getLabels());
     labels.put(Names.LABEL_SET, plan.name());
     return labels;
+  }
+
+  /** A ServiceMonitor finds the agents' metrics by this name. */
+  private static List<ServicePort> metricsPort(SetPlan plan) {
+    return plan.ports().stream()
+            .anyMatch(port ->
+                port.name().equals(MonitorRules.METRICS) || port.number() == PodObjects.HTTP_PORT)
+        ? List.of()
+        : List.of(
+            new ServicePortBuilder()
+                .withName(MonitorRules.METRICS)
+                .withPort(PodObjects.HTTP_PORT)
+                .withProtocol("TCP")
+                .withNewTargetPort(PodObjects.HTTP_PORT)
+                .build());
   }
 
   private static List<ServicePort> ports(List<Port> ports) {

@@ -5,6 +5,7 @@ import io.upm.api.GrpcCallSpec;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.Problem;
 import java.util.List;
+import java.util.Set;
 
 /** Validates a call to one of an engine's actions. */
 public final class ActionRules {
@@ -18,7 +19,13 @@ public final class ActionRules {
           new Problem(
               "spec.parameters", parameters.toString(), "use a map of parameter names to values"));
     }
-    List<Problem> problems = engine.checkAction(spec.action(), spec.parameterTree());
+    Set<String> accepted = engine.actionParameters(spec.action());
+    List<Problem> problems =
+        DocumentedParameters.findReplaced(spec.action(), spec.parameterTree(), accepted)
+            .map(List::of)
+            .orElseGet(() ->
+                engine.checkAction(
+                    spec.action(), DocumentedParameters.translate(spec.parameterTree(), accepted)));
     // The store provides the destination when the call starts.
     return spec.store() == null || spec.parameterTree().has(BackupStoreSpec.DESTINATION)
         ? problems

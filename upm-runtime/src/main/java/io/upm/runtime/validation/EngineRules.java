@@ -243,10 +243,21 @@ public final class EngineRules {
   public static Problem versionProblem(String field, String version, EngineDescriptor descriptor) {
     String series =
         descriptor.series().stream().map(EngineRules::range).collect(Collectors.joining(", "));
+    boolean isTooOld =
+        EngineVersion.tryParse(version)
+            .filter(given ->
+                descriptor.series().stream().allMatch(one -> given.at(0) < one.since().at(0)))
+            .isPresent();
     return new Problem(
         field,
         version,
-        "use a supported version of %s: %s".formatted(descriptor.displayName(), series));
+        "use a supported version of %s: %s%s"
+            .formatted(
+                descriptor.displayName(),
+                series,
+                isTooOld
+                    ? "; to move the data of an older server, see docs/operate/import.md#older-servers"
+                    : ""));
   }
 
   private static String range(EngineSeries series) {

@@ -2,7 +2,9 @@ package io.upm.runtime.validation;
 
 import io.upm.api.UnitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Warns about UnitSet settings that work with other tools but have no effect in UPM, and says what
@@ -15,10 +17,40 @@ public final class IgnoredSettings {
    */
   private static final String INIT_SCRIPTS_PATH = "/docker-entrypoint-initdb.d";
 
+  private static final Map<String, String> ANNOTATIONS =
+      Map.of(
+          "unit-operator.io/backup-enabled", "set spec.backup.store to take backups",
+          "unit-operator.io/monitoring-enabled",
+              "set spec.podMonitor.enable to have the metrics scraped",
+          "unit-operator.io/maintenance-window",
+              "hold rollouts with spec.updateStrategy.rollingUpdate.partition, or schedule a ticket in the hub");
+
   private IgnoredSettings() {}
 
   public static List<String> of(UnitSet set) {
-    return initScriptsWarning(set).stream().toList();
+    Stream<String> annotations =
+        ANNOTATIONS.entrySet().stream()
+            .filter(entry ->
+                !set.getMetadata()
+                    .getAnnotations()
+                    .getOrDefault(entry.getKey(), "false")
+                    .equals("false"))
+            .map(entry ->
+                "UPM ignores the annotation %s: %s".formatted(entry.getKey(), entry.getValue()))
+            .sorted();
+    return Stream.of(initScriptsWarning(set).stream(), tlsWarning(set).stream(), annotations)
+        .flatMap(each -> each)
+        .toList();
+  }
+
+  private static Optional<String> tlsWarning(UnitSet set) {
+    return Stream.of("SSL_MODE", "SSL_CA", "SSL_CERT", "SSL_KEY")
+        .filter(_ -> !set.getSpec().parameters().containsKey("require_tls"))
+        .filter(name -> set.getSpec().variable(name).isPresent())
+        .findFirst()
+        .map(
+            "UPM ignores the variable %s, so it doesn't prevent logins without TLS: name the certificate in spec.certificateSecret, and set the parameter require_tls to true"
+                ::formatted);
   }
 
   private static Optional<String> initScriptsWarning(UnitSet set) {

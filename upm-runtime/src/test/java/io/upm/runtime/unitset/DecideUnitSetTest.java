@@ -31,7 +31,9 @@ class DecideUnitSetTest {
     Service headless = world.service("db-headless-svc");
     assertThat(headless.getSpec().getClusterIP()).isEqualTo("None");
     assertThat(headless.getSpec().getPublishNotReadyAddresses()).isTrue();
-    assertThat(headless.getSpec().getPorts()).hasSize(2);
+    assertThat(headless.getSpec().getPorts())
+        .extracting("name")
+        .containsExactly("acme", "peer", "metrics");
     Unit unit = world.unit(1);
     assertThat(unit.getMetadata().getLabels())
         .containsEntry("unit-operator/unitset.name", "db")

@@ -42,7 +42,7 @@ public final class PodObjects {
   private static final long AGENT_RESERVE_SECONDS = 20;
 
   private static final int GRPC_PORT = 2214;
-  private static final int HTTP_PORT = 2215;
+  public static final int HTTP_PORT = 2215;
 
   /** Only the owner and the group may read. */
   private static final int SECRET_MODE = 0440;
