@@ -53,6 +53,27 @@ webhooks:
         operations: [UPDATE]
         resources: [unitsets/scale]
         scope: Namespaced
+  # Protects data that other UnitSets need. While the runtime is unavailable, every deletion is allowed.
+  - name: delete.upm.syntropycloud.io
+    admissionReviewVersions: [v1]
+    sideEffects: None
+    failurePolicy: Ignore
+    timeoutSeconds: 10
+    clientConfig:
+      service:
+        name: {{ include "upm.name" . }}-webhook
+        namespace: {{ .Release.Namespace }}
+        path: /validate
+        port: 443
+    rules:
+      - apiGroups: [upm.syntropycloud.io]
+        apiVersions: ["*"]
+        operations: [DELETE]
+        resources: [unitsets]
+        scope: Namespaced
+    matchConditions:
+      - name: not-with-its-namespace
+        expression: "!(request.userInfo.username in ['system:serviceaccount:kube-system:namespace-controller', 'system:kube-controller-manager'])"
   # Switches over before a primary is evicted. While the runtime is unavailable, every eviction is allowed at once.
   - name: evict.upm.syntropycloud.io
     admissionReviewVersions: [v1]

@@ -3163,7 +3163,17 @@ components:
         nextCursor: {type: string}
         lastVerified: {type: string, format: date-time}
         restorableFrom: {type: string, format: date-time, description: Start of the range for a point-in-time restore.}
-        restorableUntil: {type: string, format: date-time, description: 'Its end. Absent with continuous archiving, where it is close to now.'}
+        restorableUntil: {type: string, format: date-time, description: 'Its end. Absent while archiving keeps up, when it is close to now.'}
+        archivingFails: {type: boolean, description: Whether the range has stopped growing.}
+        gaps:
+          type: array
+          description: The periods in the range whose logs are missing.
+          items:
+            type: object
+            required: [from, until]
+            properties:
+              from: {type: string, format: date-time}
+              until: {type: string, format: date-time}
         pointInTime: {type: boolean}
         actions:
           type: array
@@ -3327,6 +3337,12 @@ components:
         units: {type: integer}
         storageSize: {type: string}
         continueBackups: {type: boolean}
+        copyDeclared: {type: boolean, description: Declares the original's databases and users in the new set. The users of a copy get new passwords.}
+        memory: {type: string, description: Defaults to that of the original.}
+        parameters:
+          type: object
+          description: Added to those of the original.
+          additionalProperties: {type: string}
       additionalProperties: false
     Database:
       type: object

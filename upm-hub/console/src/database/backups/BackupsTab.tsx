@@ -137,6 +137,16 @@ function Figures({ list }: { list: BackupList }) {
             <>
               {exact(firstWholeSecond(list.restorableFrom))} –{' '}
               {list.restorableUntil ? exact(list.restorableUntil) : t('backups.untilNow')}
+              {list.gaps?.map((gap) => (
+                <div key={gap.from}>
+                  {t('backups.gap')} {exact(gap.from)} – {exact(gap.until)}
+                </div>
+              ))}
+              {list.archivingFails && (
+                <div>
+                  <strong>{t('backups.archivingFails')}</strong>
+                </div>
+              )}
             </>,
           )
         : figure(t('backups.range'), t('backups.noRange'), t('backups.noRangeHelp'))}

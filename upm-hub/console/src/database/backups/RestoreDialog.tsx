@@ -37,6 +37,7 @@ export function RestoreDialog({ list, backup, scheduled, onClose }: Props) {
     units: '',
     storageSize: '',
     continueBackups: false,
+    copyDeclared: false,
   });
   const units = parseNumber(values.units);
   const unitsError =
@@ -48,6 +49,7 @@ export function RestoreDialog({ list, backup, scheduled, onClose }: Props) {
     until: target === 'time' ? time.until : undefined,
     units: typeof units === 'number' ? units : undefined,
     storageSize: optional(values.storageSize),
+    copyDeclared: values.copyDeclared || undefined,
     continueBackups: values.continueBackups || undefined,
   };
   return (
@@ -101,6 +103,7 @@ export function RestoreDialog({ list, backup, scheduled, onClose }: Props) {
           placeholder={detail.row.storageSize}
         />
       </div>
+      <CheckField {...bind('copyDeclared')} label={t('restore.copyDeclared')} help={t('restore.copyDeclaredHelp')} />
       {scheduled && (
         <CheckField {...bind('continueBackups')} label={t('restore.continue')} help={t('restore.continueHelp')} />
       )}

@@ -315,6 +315,7 @@ public final class Main {
       GrpcAgents agents,
       ScheduleReconciler schedules) {
     metrics.backups(schedules.ages());
+    metrics.recoveryWindows(schedules.recoveryWindows(units.index()));
     metrics.unitSets(sets.readiness());
     metrics.units(units.index().phases());
     metrics.agents(agents.states());

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.view.backup.RecoveryWindow;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,5 +45,11 @@ public record Snapshot(
   /** Whether a UnitSet or a topology with the name exists. */
   public boolean found() {
     return set.isPresent() || !topologies.isEmpty();
+  }
+
+  /** Returns the times that the set can be restored to, if it archives logs. */
+  public Optional<RecoveryWindow> recoveryWindow() {
+    return set.flatMap(
+        one -> RecoveryWindow.of(one.getMetadata().getName(), units, related.backups()));
   }
 }

@@ -3,6 +3,7 @@ package io.upm.view;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.upm.api.ConditionTypes;
 import io.upm.api.ProxySpec;
+import io.upm.view.backup.RecoveryWindow;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ public record StatusView(
     List<Concern> concerns,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> connectionSecrets,
+    @Nullable RecoveryWindow recoveryWindow,
     @Nullable StatusView proxy) {
 
   /**
@@ -253,6 +255,7 @@ public record StatusView(
         others,
         warnings,
         connectionSecrets,
+        recoveryWindow,
         proxy);
   }
 
@@ -288,6 +291,7 @@ public record StatusView(
         concerns,
         warnings,
         connectionSecrets,
+        recoveryWindow,
         view);
   }
 

@@ -66,6 +66,7 @@ public final class Views {
         List.of(),
         List.of(),
         List.of("orders-admin-connection", "app-connection"),
+        /* recoveryWindow= */ null,
         /* proxy= */ null);
   }
 
@@ -101,6 +102,7 @@ public final class Views {
                 "bring the server back. If you no longer need it, remove it from its UnitSet or topology")),
         List.of(),
         List.of(),
+        /* recoveryWindow= */ null,
         /* proxy= */ null);
   }
 
@@ -119,6 +121,7 @@ public final class Views {
         List.of(),
         List.of(),
         List.of(),
+        /* recoveryWindow= */ null,
         /* proxy= */ null);
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.api.Names;
 import io.upm.api.ProxySpec;
 import io.upm.cli.command.LocalPlugins;
 import io.upm.cli.command.StatusCommand;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -220,9 +222,14 @@ public final class CreateCommand implements Callable<Integer> {
     }
     missing.ifPresent(one -> createDatabaseObject(client, namespace, set, one));
     change.print("creating UnitSet %s in namespace %s".formatted(set.name(), namespace));
-    if (!claims.isEmpty()) {
-      change.print(
-          "It uses the existing data in the PVCs %s.".formatted(String.join(", ", claims)));
+    List<String> used =
+        claims.stream()
+            .filter(claim ->
+                IntStream.range(0, set.spec().path("units").asInt(1))
+                    .anyMatch(ordinal -> claim.startsWith(Names.unit(set.name(), ordinal) + "-")))
+            .toList();
+    if (!used.isEmpty()) {
+      change.print("It uses the existing data in the PVCs %s.".formatted(String.join(", ", used)));
     }
   }
 

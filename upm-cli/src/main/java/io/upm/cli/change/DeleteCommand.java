@@ -15,6 +15,7 @@ import io.upm.view.Snapshot;
 import io.upm.view.operation.Poller;
 import io.upm.view.operation.SetDeletion;
 import io.upm.view.operation.SetEdit;
+import io.upm.view.operation.UndrainedSet;
 import io.upm.view.status.ClusterReader;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -84,6 +85,8 @@ public final class DeleteCommand implements Callable<Integer> {
       } else {
         requireNoImport(client, set);
         Snapshot snapshot = new ClusterReader(client).read(namespace, setName);
+        UndrainedSet.check(client, snapshot, deleteVolumes)
+            .ifPresent(risk -> change.print("Warning: " + risk));
         print(change, SetDeletion.of(snapshot, claims, deleteVolumes));
         confirmation.require(setName);
         client.resource(set).delete();
@@ -155,11 +158,13 @@ public final class DeleteCommand implements Callable<Integer> {
   private static void deleteGeneratedPasswords(KubernetesClient client, UnitSet set) {
     SecretSpec secret = set.effectiveSpec().secret();
     if (secret != null && set.getSpec().secret() == null) {
-      client
-          .secrets()
-          .inNamespace(set.getMetadata().getNamespace())
-          .withName(secret.name())
-          .delete();
+      var stored =
+          client.secrets().inNamespace(set.getMetadata().getNamespace()).withName(secret.name());
+      Secret found = stored.get();
+      // A user may have created a Secret of that name, with other keys.
+      if (found != null && found.getMetadata().getLabels().containsKey(Names.LABEL_GENERATED)) {
+        stored.delete();
+      }
     }
   }
 }

@@ -1,11 +1,11 @@
 package io.upm.cli.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.FieldValidateable;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -19,16 +19,19 @@ import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.Quantities;
 import io.upm.cli.support.WaitOptions;
 import io.upm.cli.text.BackupText;
+import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.RestoreManifest;
+import io.upm.view.backup.SetDefinition;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
+import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -121,7 +124,8 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--units",
       paramLabel = "NUMBER",
-      description = "Number of units. Default: that of the manifest, or 1.")
+      description =
+          "Number of units. Default: that of the manifest, of the lost set with this name or of a sharded set, or else 1.")
   private @Nullable Integer units;
 
   @Option(
@@ -137,8 +141,17 @@ public final class RestoreCommand implements Callable<Integer> {
       description = "Turns on spec.backup of the new set, with the same store.")
   private boolean continueBackups;
 
+  @Option(
+      names = "--copy-declared",
+      description =
+          "Also creates the original's Databases and DatabaseUsers for the new set. That is the default if it replaces a lost set of the same name, without --filename.")
+  private boolean copyDeclared;
+
   @Option(names = "--dry-run", description = "Prints the manifest instead of creating the set.")
   private boolean dryRun;
+
+  /** The manifests of the new UnitSet, and of its Databases and DatabaseUsers. */
+  private record Plan(ObjectNode set, List<ObjectNode> declared) {}
 
   @Override
   public Integer call() throws InterruptedException {
@@ -156,16 +169,19 @@ public final class RestoreCommand implements Callable<Integer> {
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
       Optional<UnitSet> failed = dryRun ? Optional.empty() : requireNoData(client, namespace);
-      ObjectNode manifest = manifest(client, namespace);
+      Plan plan = plan(client, namespace);
+      ObjectNode manifest = plan.set();
       PrintWriter out = spec.commandLine().getOut();
       if (dryRun) {
         out.print(Serialization.asYaml(manifest));
+        plan.declared().forEach(one -> out.print(Serialization.asYaml(one)));
         out.flush();
         return ExitCodes.OK;
       }
       UnitSet set =
           failed.isPresent() ? retry(client, failed.get(), manifest) : create(client, manifest);
       out.printf("%s UnitSet %s%n", failed.isPresent() ? "updated" : "created", name);
+      plan.declared().forEach(one -> out.println(createDeclared(client, one)));
       out.flush();
       if (waiting.waits()) {
         out.println(
@@ -234,8 +250,7 @@ public final class RestoreCommand implements Callable<Integer> {
     return set.getStatus() != null && set.getStatus().readyUnits() > 0;
   }
 
-  private ObjectNode manifest(KubernetesClient client, String namespace)
-      throws InterruptedException {
+  private Plan plan(KubernetesClient client, String namespace) throws InterruptedException {
     Optional<ObjectNode> given = Optional.ofNullable(file).map(RestoreCommand::readUnitSet);
     String selector = from == null ? name : from.strip();
     Optional<UnitSet> original = StoreOptions.liveSet(client, namespace, selector);
@@ -260,21 +275,59 @@ public final class RestoreCommand implements Callable<Integer> {
     ObjectNode metadata =
         given.map(set -> set.withObjectProperty("metadata")).orElseGet(JSON::createObjectNode);
     metadata.retain("labels", "annotations").put("name", name).put("namespace", namespace);
+    boolean isLocal = source.namespace().equals(namespace);
+    Optional<UnitSet> live =
+        original.filter(set -> isLocal && !set.getMetadata().getName().equals(name));
+    Optional<SetDefinition> stored =
+        live.isPresent()
+            ? Optional.empty()
+            : SetDefinition.parse(choice.base().position().get(BackupDescriptor.DEFINITION));
     ObjectNode fields =
         given
             .map(set -> set.withObjectProperty("spec"))
-            .or(() ->
-                original.map(set ->
-                    RestoreManifest.inheritedFrom(
-                        set.unknownSpec().<JsonNode>addTo(JSON.valueToTree(set.getSpec())))))
-            .orElseGet(JSON::createObjectNode);
+            .orElseGet(() ->
+                inheritedFields(
+                    choice.base(),
+                    stored.or(() -> original.map(set -> SetDefinition.of(set, List.of())))));
     applyOptions(fields, store.getMetadata().getName());
-    return RestoreManifest.build(
-        metadata,
-        given.isPresent() ? fields : withEditionOf(choice.base(), fields),
-        store.getMetadata().getName(),
-        source,
-        choice);
+    boolean declares =
+        copyDeclared
+            || (given.isEmpty() && stored.filter(one -> one.isReplacedBy(name)).isPresent());
+    return new Plan(
+        RestoreManifest.build(metadata, fields, store.getMetadata().getName(), source, choice),
+        declares
+            ? stored
+                .or(() -> live.map(set -> SetDefinition.read(client, set)))
+                .orElseThrow(() ->
+                    new CliException(
+                        ExitCodes.FAILURE,
+                        "--copy-declared: the original set is gone, and this backup doesn't list its databases and users. Omit the option, and apply their manifests."))
+                .declaredFor(namespace, name)
+            : List.of());
+  }
+
+  private ObjectNode inheritedFields(StoredBackup base, Optional<SetDefinition> definition) {
+    RestoreManifest.requireNoObstacle(base);
+    definition
+        .flatMap(SetDefinition::omissions)
+        .ifPresent(warning -> spec.commandLine().getErr().println("Warning: " + warning));
+    return withEditionOf(
+        base, definition.map(one -> one.specFor(name)).orElseGet(JSON::createObjectNode));
+  }
+
+  /** The restore is already running, so a failure is only reported. */
+  private static String createDeclared(KubernetesClient client, ObjectNode manifest) {
+    String object = manifest.path("kind").asText() + " " + manifest.at("/metadata/name").asText();
+    try {
+      client.resource(JSON.convertValue(manifest, GenericKubernetesResource.class)).create();
+      return "created " + object;
+    } catch (KubernetesClientException e) {
+      return e.getCode() == HttpURLConnection.HTTP_CONFLICT
+          ? "kept the existing " + object
+          : "Warning: %s was not created: %s"
+              .formatted(
+                  object, e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage());
+    }
   }
 
   private ObjectNode withEditionOf(StoredBackup base, ObjectNode fields) {

@@ -14,6 +14,7 @@ import io.upm.view.StatusView.VolumeRow;
 import io.upm.view.advice.Hint;
 import io.upm.view.advice.ProblemFinder;
 import io.upm.view.advice.RepeatedProblems;
+import io.upm.view.backup.RecoveryWindow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,6 +69,7 @@ public final class StatusText {
             declared(),
             calls(),
             backups(),
+            recoveryWindow(),
             pauseNotice(),
             stopNotice(),
             warnings(),
@@ -336,6 +338,11 @@ public final class StatusText {
   /** Topologies capitalize roles, and engines don't. */
   static String role(String role) {
     return role.isEmpty() ? "" : role.substring(0, 1).toUpperCase(Locale.ROOT) + role.substring(1);
+  }
+
+  private List<String> recoveryWindow() {
+    RecoveryWindow window = view.recoveryWindow();
+    return window == null ? List.of() : wrapped("Recovery window: ", window.describe());
   }
 
   private List<String> warnings() {

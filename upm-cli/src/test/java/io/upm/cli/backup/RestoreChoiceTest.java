@@ -162,7 +162,18 @@ class RestoreChoiceTest {
       String version, String sourceSpec, @Nullable String ofBackup, String edition) {
     var base =
         new StoredBackup(
-            "one", "s3://b/one/", Content.FULL, "acme", version, "copy", NOW, 1, 1, "", "");
+            "one",
+            "s3://b/one/",
+            Content.FULL,
+            "acme",
+            version,
+            "copy",
+            NOW,
+            1,
+            1,
+            "",
+            "",
+            Map.of());
     var source = new StoredSet("shop", "orders", List.of(base), false);
     var fields =
         RestoreManifest.withEdition(
@@ -199,6 +210,7 @@ class RestoreChoiceTest {
         bytes,
         1,
         "",
-        generation);
+        generation,
+        Map.of());
   }
 }

@@ -16,6 +16,7 @@ import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.TrialStatus;
+import io.upm.api.Unit;
 import io.upm.api.UnitSetStatus;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
@@ -28,6 +29,7 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.view.backup.RecoveryWindow;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
 import io.upm.view.operation.Patches;
@@ -78,6 +80,8 @@ record BackupRoutes(RequestedSet.Finder sets) {
       @Nullable Instant restorableFrom,
       @Nullable Instant restorableUntil,
       boolean pointInTime,
+      boolean archivingFails,
+      List<RecoveryWindow.Gap> gaps,
       List<EngineSpec.Action> actions) {}
 
   private record ScheduleItem(
@@ -121,6 +125,15 @@ record BackupRoutes(RequestedSet.Finder sets) {
     Optional<Instant> until =
         stored.logsUntil().filter(end -> from.filter(end::isAfter).isPresent());
     boolean pointInTime = from.isPresent() && (reachesNow || until.isPresent());
+    Optional<RecoveryWindow> window =
+        RecoveryWindow.of(
+            backups.name(),
+            sets.fleet().of(call).list(Unit.class, backups.project()).stream()
+                .filter(unit ->
+                    backups.name().equals(unit.getMetadata().getLabels().get(Names.LABEL_SET)))
+                .toList(),
+            backups.objects());
+    Optional<RecoveryWindow> stalled = window.filter(RecoveryWindow::failing);
     return ApiReply.ok(
         new BackupList(
             page.items(),
@@ -132,8 +145,13 @@ record BackupRoutes(RequestedSet.Finder sets) {
                 .map(BackupItem::ended)
                 .orElse(null),
             from.filter(_ -> pointInTime).orElse(null),
-            until.filter(_ -> !reachesNow).orElse(null),
+            stalled
+                .map(RecoveryWindow::until)
+                .or(() -> until.filter(_ -> !reachesNow))
+                .orElse(null),
             pointInTime,
+            stalled.isPresent(),
+            window.map(RecoveryWindow::gaps).orElse(List.of()),
             backups.engine().map(BackupRoutes::backupActions).orElse(List.of())));
   }
 
@@ -149,6 +167,8 @@ record BackupRoutes(RequestedSet.Finder sets) {
             null,
             null,
             /* pointInTime= */ false,
+            /* archivingFails= */ false,
+            /* gaps= */ List.of(),
             List.of()));
   }
 

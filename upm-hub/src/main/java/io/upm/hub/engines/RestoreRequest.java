@@ -1,8 +1,14 @@
 package io.upm.hub.engines;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.upm.api.Backup;
+import io.upm.api.Database;
+import io.upm.api.DatabaseUser;
 import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
+import io.upm.api.GrpcCall;
+import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
@@ -19,6 +25,7 @@ import io.upm.spi.engine.EngineVersion;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.RestoreManifest;
+import io.upm.view.backup.SetDefinition;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
 import java.io.PrintWriter;
@@ -28,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Plans a restore into a new UnitSet, with the choices and guards of {@code upm restore}. */
 final class RestoreRequest {
@@ -45,7 +53,17 @@ final class RestoreRequest {
     this.engines = engines;
     this.project = call.path("project");
     this.fields =
-        call.fields("name", "from", "backup", "until", "units", "storageSize", "continueBackups");
+        call.fields(
+            "name",
+            "from",
+            "backup",
+            "until",
+            "units",
+            "storageSize",
+            "continueBackups",
+            "copyDeclared",
+            "memory",
+            "parameters");
     this.name = ResourcePath.newName(fields, "name", NewSetRequest.MAX_NAME_LENGTH);
     this.from = fields.requiredText("from").toLowerCase(Locale.ROOT);
     this.backup = target("backup");
@@ -118,11 +136,13 @@ final class RestoreRequest {
             .filter(one -> one.getMetadata().getName().equals(choice.base().id()))
             .findFirst()
             .map(one -> one.getSpec().store());
+    RestoreManifest.requireNoObstacle(choice.base());
+    Optional<SetDefinition> definition = findDefinition(backups, choice.base());
     ObjectNode metadata = HubJson.object().put("name", name).put("namespace", project);
     ObjectNode manifest =
         RestoreManifest.build(
             metadata,
-            withEditionOf(choice.base(), givenFields(backups, store)),
+            withEditionOf(choice.base(), givenFields(definition, store)),
             store.orElse(""),
             stored,
             choice);
@@ -141,12 +161,20 @@ final class RestoreRequest {
             .takingTime()
             .blame("metadata.name", "name")
             .blame("spec.units", "units")
+            .blame("spec.resources", "memory")
+            .blame("spec.parameters", "parameters")
             .blame("spec.storage", "storageSize")
             .blame("spec.restoreFrom", until.isEmpty() ? "backup" : "until")
             .describe(
                 "Restore %s into the new database %s, from %s."
                     .formatted(from, name, choice.description()),
-                backup.isEmpty() ? command() : ShellCommand.applyManifest());
+                backup.isEmpty() && Stream.of("memory", "parameters").noneMatch(fields::has)
+                    ? command()
+                    : ShellCommand.applyManifest());
+    definition.flatMap(SetDefinition::omissions).ifPresent(change::warn);
+    if (copiesDeclared()) {
+      addDeclared(change, definition);
+    }
     stored
         .lastOfPreviousGeneration(choice.base())
         .filter(_ -> backup.isEmpty())
@@ -157,6 +185,44 @@ final class RestoreRequest {
     return manifest.at("/spec/backup").isMissingNode()
         ? change.warn("The new database has no scheduled backups.")
         : change;
+  }
+
+  private boolean copiesDeclared() {
+    return fields.flag("copyDeclared").orElse(false);
+  }
+
+  /** A deleted set's definition is on the call that took the backup. */
+  private Optional<SetDefinition> findDefinition(SetBackups backups, StoredBackup base) {
+    return backups
+        .live()
+        .map(set ->
+            copiesDeclared()
+                ? SetDefinition.read(cluster.client(), set)
+                : SetDefinition.of(set, List.of()))
+        .or(() ->
+            cluster
+                .find(Backup.class, project, base.id())
+                .map(one -> one.getStatus().call())
+                .flatMap(call -> cluster.find(GrpcCall.class, project, call))
+                .flatMap(call ->
+                    SetDefinition.parse(
+                        call.getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION))));
+  }
+
+  private void addDeclared(PlannedChange change, Optional<SetDefinition> definition) {
+    for (ObjectNode manifest :
+        definition
+            .orElseThrow(() ->
+                ApiProblem.invalid(
+                    "copyDeclared",
+                    "The original is deleted, and this backup doesn't list its databases and users. Add them after the restore."))
+            .declaredFor(project, name)) {
+      Class<? extends HasMetadata> type =
+          manifest.path("kind").asText().equals("Database") ? Database.class : DatabaseUser.class;
+      if (cluster.find(type, project, manifest.at("/metadata/name").asText()).isEmpty()) {
+        change.write(ClusterWrite.create(type, manifest));
+      }
+    }
   }
 
   /** A qualified version names its edition itself. Any other is in the first matching series. */
@@ -180,13 +246,17 @@ final class RestoreRequest {
         given, editions.stream().map(EngineEdition::name).toList(), ofBackup);
   }
 
-  private ObjectNode givenFields(SetBackups backups, Optional<String> store) {
-    ObjectNode given =
-        backups
-            .live()
-            .map(set ->
-                RestoreManifest.inheritedFrom(UserCluster.toJson(set).withObjectProperty("spec")))
-            .orElseGet(HubJson::object);
+  private ObjectNode givenFields(Optional<SetDefinition> definition, Optional<String> store) {
+    ObjectNode given = definition.map(one -> one.specFor(name)).orElseGet(HubJson::object);
+
+    fields
+        .textMap("parameters")
+        .forEach((key, value) -> given.withObjectProperty("parameters").put(key, value));
+    NewSetRequest.size(fields, "memory")
+        .ifPresent(memory -> {
+          given.withObject("/resources/requests").put("memory", memory);
+          given.withObject("/resources/limits").put("memory", memory);
+        });
     fields
         .integer("units", 1, NewSetRequest.MAX_UNITS)
         .ifPresent(units -> given.put("units", units));
@@ -215,6 +285,7 @@ final class RestoreRequest {
         .option("--until", fields.text("until"))
         .option("--units", fields.text("units"))
         .option("--storage-size", NewSetRequest.size(fields, "storageSize"))
+        .flag("--copy-declared", copiesDeclared())
         .flag("--continue-backups", fields.flag("continueBackups").orElse(false))
         .in(project);
   }

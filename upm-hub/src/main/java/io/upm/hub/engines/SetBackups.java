@@ -87,7 +87,8 @@ record SetBackups(
                         Objects.requireNonNullElse(status.bytes(), 0L),
                         Objects.requireNonNullElse(status.storedBytes(), 0L),
                         /* keyId= */ "",
-                        status.values().getOrDefault("life", ""))));
+                        status.values().getOrDefault("life", ""),
+                        status.values())));
   }
 
   StoredSet storedSet() {

@@ -29,6 +29,7 @@ import io.upm.view.operation.MoveMark;
 import io.upm.view.operation.SetDeletion;
 import io.upm.view.operation.SetEdit;
 import io.upm.view.operation.SetRollout;
+import io.upm.view.operation.UndrainedSet;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -180,9 +181,9 @@ record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
     }
     requireNoImport(set);
     List<String> claims = claimsOf(set.cluster(), set.project(), set.name());
-    SetDeletion deletion =
-        SetDeletion.of(
-            statuses.snapshot(set.cluster(), set.project(), set.name()), claims, deleteVolumes);
+    Snapshot snapshot = statuses.snapshot(set.cluster(), set.project(), set.name());
+    UndrainedSet.check(set.cluster().client(), snapshot, deleteVolumes).ifPresent(change::warn);
+    SetDeletion deletion = SetDeletion.of(snapshot, claims, deleteVolumes);
     deletion.deleted().forEach(line -> change.warn("Deleted: " + line));
     deletion.kept().forEach(line -> change.warn("Kept: " + line));
     change.write(ClusterWrite.delete(set.set()));
@@ -192,6 +193,12 @@ record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
           change.write(ClusterWrite.delete(PersistentVolumeClaim.class, set.project(), claim)));
       Optional.ofNullable(set.spec().secret())
           .filter(_ -> set.set().getSpec().secret() == null)
+          .filter(secret ->
+              set.cluster()
+                  .find(Secret.class, set.project(), secret.name())
+                  .filter(
+                      found -> !found.getMetadata().getLabels().containsKey(Names.LABEL_GENERATED))
+                  .isEmpty())
           .ifPresent(generated ->
               change.write(ClusterWrite.delete(Secret.class, set.project(), generated.name())));
     }

@@ -125,6 +125,14 @@ public final class AdmissionValidator {
    * @param request the {@code request} of an AdmissionReview
    */
   public Verdict validate(JsonNode request) {
+    if (request.path("operation").asText().equals("DELETE")
+        && request.at("/kind/kind").asText().equals("UnitSet")
+        && request.at("/oldObject/spec").isObject()) {
+      UnitSet set = effective(request, request.path("oldObject"));
+      return sets.reviewDeletion(
+          new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName()),
+          joining(set).isPresent());
+    }
     if (problems(request).isEmpty()) {
       return new Verdict(List.of(), warnings(request));
     }
@@ -189,6 +197,13 @@ public final class AdmissionValidator {
   private List<String> setWarnings(JsonNode request) {
     UnitSet set = effective(request, request.path("object"));
     var warnings = new ArrayList<>(IgnoredSettings.of(set));
+    if (set.getSpec().restoreFrom() != null
+        && request.at("/oldObject/spec/restoreFrom").isMissingNode()
+        && sets.hasVolumes(
+            new SetRef(set.getMetadata().getNamespace(), set.getMetadata().getName()))) {
+      warnings.add(
+          "spec.restoreFrom restores only empty volumes, and this set has PVCs already, whose data stay: to restore, use another name");
+    }
     if (!LegacyOperator.manages(set, List.of())
         && validateSet(request, set, request.path("oldObject"))
             instanceof SetValidation.Verdict.Valid fine) {

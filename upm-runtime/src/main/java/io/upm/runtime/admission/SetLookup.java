@@ -2,10 +2,12 @@ package io.upm.runtime.admission;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.unitset.ExistingUnitState;
 import io.upm.runtime.validation.SetSubject.Surroundings;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +22,16 @@ public interface SetLookup {
     return Optional.empty();
   }
 
+  /** Whether PVCs with the set's name exist. */
+  default boolean hasVolumes(SetRef set) {
+    return false;
+  }
+
+  /** Returns the harm that the set's deletion would do elsewhere. */
+  default AdmissionValidator.Verdict reviewDeletion(SetRef set, boolean isJoined) {
+    return new AdmissionValidator.Verdict(List.of(), List.of());
+  }
+
   /** Returns a lookup that queries the API server on every call. */
   static SetLookup using(KubernetesClient client) {
     return new SetLookup() {
@@ -28,6 +40,22 @@ public interface SetLookup {
       @Override
       public Surroundings existingState(SetRef set) {
         return ExistingUnitState.read(client, set);
+      }
+
+      @Override
+      public boolean hasVolumes(SetRef set) {
+        return !client
+            .persistentVolumeClaims()
+            .inNamespace(set.namespace())
+            .withLabel(Names.LABEL_SET, set.name())
+            .list()
+            .getItems()
+            .isEmpty();
+      }
+
+      @Override
+      public AdmissionValidator.Verdict reviewDeletion(SetRef set, boolean isJoined) {
+        return new DeletionReview(client).review(set, isJoined);
       }
 
       @Override

@@ -23,6 +23,7 @@ import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
+import io.upm.api.UnitSet;
 import io.upm.api.UnitStatus;
 import io.upm.runtime.backup.BackupView.Candidate;
 import io.upm.runtime.engine.Engine;
@@ -38,6 +39,7 @@ import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.unit.UnitIndex;
 import io.upm.spi.Problem;
+import io.upm.view.backup.SetDefinition;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -372,8 +374,12 @@ public final class BackupReconciler implements Reconciler<Backup> {
       case CREATE_CALL ->
           decision
               .unit()
-              .ifPresent(
-                  unit -> applier.create(BackupCalls.backupCall(backup, unit.name(), view.now())));
+              .ifPresent(unit ->
+                  applier.create(
+                      withDefinition(
+                          BackupCalls.backupCall(backup, unit.name(), view.now()),
+                          backup,
+                          unit.set())));
       case CANCEL -> view.backupCall().ifPresent(this::cancel);
       case REMOVE -> decision.unit().ifPresent(unit -> remove(view, unit.name()));
       case RETRY_REMOVE -> view.discardCall().ifPresent(call -> client.resource(call).delete());
@@ -385,6 +391,30 @@ public final class BackupReconciler implements Reconciler<Backup> {
         // The backup is running, waiting or finished.
       }
     }
+  }
+
+  /** A restore reads the definition from its full backup, so log backups go without. */
+  private GrpcCall withDefinition(GrpcCall call, Backup backup, String setName) {
+    if (setName.isEmpty()
+        || Names.logSchedule(setName)
+            .equals(backup.getMetadata().getLabels().get(Names.LABEL_BACKUP_SCHEDULE))) {
+      return call;
+    }
+    UnitSet set =
+        client
+            .resources(UnitSet.class)
+            .inNamespace(call.getMetadata().getNamespace())
+            .withName(setName)
+            .get();
+    if (set != null) {
+      call.setMetadata(
+          call.getMetadata()
+              .edit()
+              .addToAnnotations(
+                  Names.ANNOTATION_DEFINITION, SetDefinition.read(client, set).storedForm())
+              .build());
+    }
+    return call;
   }
 
   private void cancel(GrpcCall call) {

@@ -19,7 +19,9 @@ import io.upm.api.BackupSchedule;
 import io.upm.api.BackupScheduleSpec;
 import io.upm.api.BackupScheduleStatus;
 import io.upm.api.Names;
+import io.upm.api.UnitLabels;
 import io.upm.runtime.engine.EngineRegistry;
+import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.DeletedResources;
 import io.upm.runtime.kube.ErrorBarrier;
@@ -28,11 +30,16 @@ import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
 import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.metrics.RuntimeMetrics.BackupAge;
+import io.upm.runtime.unit.UnitIndex;
+import io.upm.view.backup.RecoveryWindow;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -129,6 +136,42 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
             .filter(schedule -> schedule.getSpec() != null)
             .map(schedule -> age(schedule, now))
             .toList();
+  }
+
+  /** Returns the recovery windows of the sets with {@code spec.backup}, from the caches. */
+  public List<RuntimeMetrics.Recovery> recoveryWindows(UnitIndex units) {
+    IndexerResourceCache<BackupSchedule> cache = schedules;
+    InformerEventSource<Backup, BackupSchedule> backups = scheduled;
+    var windows = new ArrayList<RuntimeMetrics.Recovery>();
+    if (cache == null || backups == null) {
+      return windows;
+    }
+    cache
+        .list()
+        .filter(one -> one.getMetadata().getLabels().containsKey(Names.LABEL_SET))
+        .collect(
+            Collectors.groupingBy(one ->
+                new SetRef(
+                    one.getMetadata().getNamespace(),
+                    one.getMetadata().getLabels().getOrDefault(Names.LABEL_SET, ""))))
+        .forEach((set, own) ->
+            RecoveryWindow.of(
+                    set.name(),
+                    units
+                        .in(set.namespace())
+                        .filter(unit -> UnitLabels.set(unit).equals(Optional.of(set.name())))
+                        .toList(),
+                    own.stream()
+                        .flatMap(one -> backups.getSecondaryResources(one).stream())
+                        .toList())
+                .ifPresent(window ->
+                    windows.add(
+                        new RuntimeMetrics.Recovery(
+                            set.namespace(),
+                            Names.backupSchedule(set.name()),
+                            Objects.requireNonNullElseGet(window.until(), clock::instant),
+                            window.gaps().size()))));
+    return windows;
   }
 
   @Override

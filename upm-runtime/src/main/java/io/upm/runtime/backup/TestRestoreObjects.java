@@ -62,6 +62,22 @@ final class TestRestoreObjects {
     return set;
   }
 
+  /** Returns the set with a restore that replays the logs up to a target, unless that is blank. */
+  static UnitSet replaying(UnitSet set, Backup backup, String until) {
+    return until.isEmpty()
+        ? set
+        : set.copyWith(
+            set.getSpec().toBuilder()
+                .restoreFrom(
+                    new RestoreFromSpec(
+                        backup.getMetadata().getName(),
+                        null,
+                        JsonNodeFactory.instance.objectNode().put("until", until),
+                        null,
+                        null))
+                .build());
+  }
+
   private static UnitSetSpec spec(Backup backup, UnitSetSpec original) {
     BackupStatus status = Objects.requireNonNull(backup.getStatus());
     VerifySpec verify = Objects.requireNonNull(backup.getSpec().verify());

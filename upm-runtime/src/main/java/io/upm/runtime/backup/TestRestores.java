@@ -131,8 +131,7 @@ final class TestRestores {
       case NONE -> decision;
       case CREATE_SET ->
           view.original()
-              .map(original ->
-                  create(view, decision, TestRestoreObjects.set(backup, original.effectiveSpec())))
+              .map(original -> createSet(view, decision, original))
               .orElseGet(() ->
                   DecideTestRestore.refused(
                       view, decision.status(), "the backup's UnitSet was deleted"));
@@ -147,6 +146,29 @@ final class TestRestores {
         yield decision;
       }
     };
+  }
+
+  private TestRestoreDecision createSet(
+      TestRestoreView view, TestRestoreDecision decision, UnitSet original) {
+    Backup backup = view.backup();
+    return engines
+        .find(backup.getSpec().type())
+        .flatMap(
+            engine -> new TestRestoreLogs(client, applier).findTarget(backup, original, engine))
+        .map(until ->
+            create(
+                view,
+                decision,
+                TestRestoreObjects.replaying(
+                    TestRestoreObjects.set(backup, original.effectiveSpec()), backup, until)))
+        .orElseGet(() ->
+            new TestRestoreDecision(
+                decision.step(),
+                decision
+                    .status()
+                    .withPhase(
+                        TrialStatus.Phase.STARTING, "waiting until the newest logs are archived"),
+                Optional.of(DecideTestRestore.POLL_INTERVAL)));
   }
 
   private TestRestoreDecision create(

@@ -17,6 +17,7 @@ import io.upm.api.EngineContainer;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
+import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.Agents;
@@ -37,9 +38,12 @@ import io.upm.runtime.topology.NodeFitness;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.unit.UnitIndex;
 import io.upm.runtime.validation.ActionRules;
+import io.upm.runtime.validation.DocumentedParameters;
 import io.upm.spi.Problem;
+import io.upm.spi.action.BackupDescriptor;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -316,7 +320,11 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     GrpcCallSpec spec = begun ? call.getSpec() : withStoreResolved(call, engine);
     JsonNode parameters =
         engine
-            .map(one -> one.exactParameters(spec.action(), spec.parameterTree()))
+            .map(one ->
+                one.exactParameters(
+                    spec.action(),
+                    DocumentedParameters.translate(
+                        spec.parameterTree(), one.actionParameters(spec.action()))))
             .orElseGet(spec::parameterTree);
     Map<String, ByteString> secrets =
         begun
@@ -333,10 +341,19 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
             view.operation(),
             call.getSpec().action(),
             parameters.toString(),
-            secrets,
+            begun ? secrets : withDefinition(secrets, call),
             call.getSpec().stopsEngine(),
             begun),
         () -> trigger.requestReconcile(call));
+  }
+
+  /** Agents of every version pass secrets on, and no key of a Secret has a colon. */
+  private static Map<String, ByteString> withDefinition(
+      Map<String, ByteString> secrets, GrpcCall call) {
+    var all = new HashMap<>(secrets);
+    Optional.ofNullable(call.getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION))
+        .ifPresent(text -> all.put(BackupDescriptor.DEFINITION, ByteString.copyFromUtf8(text)));
+    return all;
   }
 
   private GrpcCallSpec withStoreResolved(GrpcCall call, Optional<Engine> engine) {

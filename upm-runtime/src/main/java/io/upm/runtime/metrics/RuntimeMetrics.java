@@ -29,6 +29,8 @@ public final class RuntimeMetrics {
   private final MultiGauge versions;
   private final MultiGauge lastSuccessTimes;
   private final MultiGauge dueTimes;
+  private final MultiGauge restorableTimes;
+  private final MultiGauge recoveryGaps;
   private final Map<String, Map<String, Long>> phases = new ConcurrentHashMap<>();
 
   public RuntimeMetrics(MeterRegistry registry) {
@@ -54,6 +56,14 @@ public final class RuntimeMetrics {
         MultiGauge.builder("upm_backup_last_success_timestamp_seconds")
             .description("Time of a schedule's last successful backup")
             .register(registry);
+    this.restorableTimes =
+        MultiGauge.builder("upm_backup_restorable_until_timestamp_seconds")
+            .description("The last time that a set with archived logs can be restored to")
+            .register(registry);
+    this.recoveryGaps =
+        MultiGauge.builder("upm_backup_recovery_gaps")
+            .description("Periods in a set's recovery window whose logs are missing")
+            .register(registry);
     this.dueTimes =
         MultiGauge.builder("upm_backup_due_timestamp_seconds")
             .description("When the first backup after the last successful one is due")
@@ -68,6 +78,24 @@ public final class RuntimeMetrics {
    */
   public record BackupAge(
       String namespace, String schedule, Optional<Instant> lastSuccess, Optional<Instant> due) {}
+
+  /**
+   * The recovery window of a set with {@code spec.backup}, under the name of its schedule of full
+   * backups.
+   */
+  public record Recovery(String namespace, String schedule, Instant until, int gaps) {
+    private MultiGauge.Row<Number> row(long value) {
+      return MultiGauge.Row.of(
+          Tags.of("schedule_namespace", namespace, "schedule", schedule), value);
+    }
+  }
+
+  /** Replaces the metrics of all recovery windows. */
+  public void recoveryWindows(List<Recovery> windows) {
+    restorableTimes.register(
+        windows.stream().map(one -> one.row(one.until().getEpochSecond())).toList(), true);
+    recoveryGaps.register(windows.stream().map(one -> one.row(one.gaps())).toList(), true);
+  }
 
   /** Replaces the metrics of all schedules. */
   public void backups(List<BackupAge> ages) {

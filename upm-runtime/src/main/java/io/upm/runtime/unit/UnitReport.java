@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodIP;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.FailureCause;
 import io.upm.api.Unit;
 import io.upm.api.UnitStatus;
@@ -51,6 +52,10 @@ final class UnitReport {
     AccessibleCondition.condition(view).ifPresent(desired::add);
     EngineAdvice.condition(view, decision).ifPresent(desired::add);
     ImageConditions.runningVersion(view).ifPresent(desired::add);
+    view.currentReport()
+        .map(report -> report.health().facts().get(Health.RESTORABLE_UNTIL))
+        .ifPresent(end ->
+            desired.add(DesiredCondition.is(ConditionTypes.RESTORABLE_UNTIL, "Observed", end)));
     List<Condition> conditions =
         new ArrayList<>(
             Conditions.merge(

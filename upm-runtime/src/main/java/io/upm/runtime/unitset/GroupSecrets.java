@@ -13,6 +13,7 @@ import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.ClusterDomain;
 import io.upm.runtime.kube.RefusableWrites;
 import io.upm.runtime.pki.GroupCa;
+import io.upm.spi.engine.SetGroup;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * Maintains the Secrets of a {@link SetGroup}: the CA, which lasts until the group's last set is
@@ -44,10 +46,16 @@ final class GroupSecrets {
   }
 
   /** Creates and renews the Secrets, and returns a message for each failure that a user can fix. */
-  List<String> ensure(GroupMembership member) {
+  List<String> ensure(GroupMembership member, List<GroupMembership> sets) {
+    String members =
+        sets.stream()
+            .filter(one -> one.group().role() == SetGroup.Role.MEMBER)
+            .map(one -> one.name() + " " + one.group().upgradeOrder())
+            .sorted()
+            .collect(Collectors.joining("\n"));
     Instant now = clock.instant();
     nextChecks.values().removeIf(due -> !now.isBefore(due));
-    List<String> key = List.of(member.uid(), member.group().name());
+    List<String> key = List.of(member.uid(), member.group().name(), members);
     if (nextChecks.containsKey(key)) {
       return List.of();
     }
@@ -56,7 +64,7 @@ final class GroupSecrets {
       attempts.run(
           "the Secrets with the cluster's certificates",
           () -> {
-            issue(member, ensureCa(member));
+            issue(member, ensureCa(member), members);
             nextChecks.put(key, now.plus(CHECK_INTERVAL.dividedBy(2)));
           });
     } catch (IllegalArgumentException e) {
@@ -91,21 +99,18 @@ final class GroupSecrets {
     return ca;
   }
 
-  private void issue(GroupMembership member, GroupCa ca) {
+  private void issue(GroupMembership member, GroupCa ca, String members) {
     OwnerReference owner = Owners.controller(member.set());
     Optional<Secret> live = find(member, member.secretName());
-    if (live.filter(
-            secret ->
-                Owners.controls(member.set(), secret)
-                    && ca.isCurrent(GeneratedSecrets.values(secret)))
-        .isEmpty()) {
-      applier.applyTo(
-          secret(
-              member,
-              member.secretName(),
-              owner,
-              ca.issue(member.group().role(), member.dnsNames(domain))),
-          live);
+    Optional<Map<String, String>> current =
+        live.filter(secret -> Owners.controls(member.set(), secret))
+            .<Map<String, String>>map(GeneratedSecrets::values)
+            .filter(ca::isCurrent);
+    var values =
+        new TreeMap<>(
+            current.orElseGet(() -> ca.issue(member.group().role(), member.dnsNames(domain))));
+    if (!members.equals(values.put(SetGroup.MEMBERS, members))) {
+      applier.applyTo(secret(member, member.secretName(), owner, values), live);
     }
     String published = Names.caCertificateSecret(member.name());
     applier.applyTo(

@@ -41,6 +41,7 @@ import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.plugin.UnitSetUse;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.validation.SecretRules;
+import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineVersion;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -87,6 +88,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   private final AddOns addOns;
   private final StatusWriter<UnitSetStatus, UnitSet> statusWriter;
   private final RuntimeMetrics metrics;
+  private final LastPrimary lastPrimary;
   private final InstantSource clock;
   private final Events events;
   private final LegacyOperator legacyOperator = new LegacyOperator();
@@ -121,6 +123,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
             .throttled(false);
     this.metrics = environment.metrics();
     this.clock = environment.clock();
+    this.lastPrimary = new LastPrimary(environment.client());
     this.events = environment.events();
   }
 
@@ -252,6 +255,11 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     if (stopping) {
       return UpdateControl.noUpdate();
     }
+    Optional<Problem> stale = lastPrimary.findOutsideOfNewSet(view);
+    if (stale.isPresent()) {
+      return actAndReport(
+          view, SetDecision.nothing(List.of(stale.get()), ""), List.of(), SECRET_RETRY);
+    }
     SetDecision decision = DecideUnitSet.decide(view);
     if (decision.needsSuccessor(view)) {
       view = observer.withSuccessor(view);
@@ -283,7 +291,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     if ((valid || !view.units().isEmpty())
         && !view.set().isMarkedForDeletion()
         && GroupMembership.changeOfGroup(view).isEmpty()) {
-      failures.addAll(groupSecrets.ensure(member));
+      failures.addAll(groupSecrets.ensure(member, setsOfGroup(member)));
     }
     return actAndReport(
         view, decision, failures, holds.isEmpty() ? GroupSecrets.CHECK_INTERVAL : RETRY);
@@ -299,6 +307,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
     var failures = new ArrayList<>(earlierFailures);
     failures.addAll(accessOutcome.failures());
     failures.addAll(act(view, decision));
+    lastPrimary.record(view);
     Duration next =
         recheck(view, decision, failures).filter(due -> due.compareTo(latest) < 0).orElse(latest);
     return statusWriter.write(

@@ -41,19 +41,16 @@ public record LogFlush(
    * @return whether the bucket may have changed
    */
   public boolean flushTo(String store, StoredSet stored) throws InterruptedException {
-    UnitSetStatus status = set.getStatus();
+
     Optional<String> obstacle = obstacle(set, store);
     if (obstacle.isPresent()) {
       warn(obstacle.get());
       return false;
     }
-    String primary =
-        status.primary() == null || status.primary().isEmpty()
-            ? Names.unit(name(), 0)
-            : status.primary();
+    String primary = primaryOf(set);
     try {
       if (stored.logArchive()) {
-        await(startFlush(primary));
+        await(startFlush());
         return false;
       }
       BackupSchedule schedule =
@@ -83,13 +80,21 @@ public record LogFlush(
         : Optional.empty();
   }
 
-  /** Returns the check of the call. Its value is the failure; empty after a success. */
-  private Supplier<Poller.Result<Optional<String>>> startFlush(String primary) {
+  private static String primaryOf(UnitSet set) {
+    return Optional.ofNullable(set.getStatus())
+        .map(UnitSetStatus::primary)
+        .filter(unit -> !unit.isEmpty())
+        .orElse(Names.unit(set.getMetadata().getName(), 0));
+  }
+
+  /** Builds the call that makes the primary's agent archive its newest logs. */
+  public static GrpcCall flushCall(UnitSet set) {
+    String primary = primaryOf(set);
     var call = new GrpcCall();
     call.setMetadata(
         new ObjectMetaBuilder()
             .withGenerateName(primary + "-flush-")
-            .withNamespace(namespace())
+            .withNamespace(set.getMetadata().getNamespace())
             .build());
     call.setSpec(
         new GrpcCallSpec(
@@ -102,7 +107,12 @@ public record LogFlush(
             DEADLINE_SECONDS,
             /* retries= */ null,
             /* cancel= */ null));
-    GrpcCall created = client.resource(call).create();
+    return call;
+  }
+
+  /** Returns the check of the call. Its value is the failure; empty after a success. */
+  private Supplier<Poller.Result<Optional<String>>> startFlush() {
+    GrpcCall created = client.resource(flushCall(set)).create();
     return () -> {
       GrpcCallStatus status =
           Optional.ofNullable(client.resource(created).get()).map(GrpcCall::getStatus).orElse(null);

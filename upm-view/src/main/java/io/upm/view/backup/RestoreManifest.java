@@ -1,6 +1,7 @@
 package io.upm.view.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Names;
@@ -8,6 +9,8 @@ import io.upm.spi.action.BackupDescriptor;
 import io.upm.view.ViewException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Builds the manifest of a UnitSet that starts from a backup. Has no side effects. */
 public final class RestoreManifest {
@@ -27,7 +30,17 @@ public final class RestoreManifest {
           "parameters",
           "storageSize",
           "storageClassName",
-          "storages");
+          "storages",
+          "priorityClassName",
+          "env",
+          "extraVolume");
+
+  /** These variables would give a copy the original's replication mode, cluster or log archive. */
+  private static final String VARIABLES_OF_ORIGINAL = "ARCH_MODE|\\w+_CLUSTER|WAL_\\w+";
+
+  /** The volumes that can be mounted a second time without affecting the data of others. */
+  private static final List<String> SHAREABLE_VOLUMES =
+      List.of("configMap", "secret", "projected", "downwardAPI", "emptyDir");
 
   /** Indexes and logs make the restored data larger than a dump. */
   private static final int VOLUME_PER_BACKUP_BYTE = 4;
@@ -39,8 +52,37 @@ public final class RestoreManifest {
   /** Returns the part of an existing set's spec that a restored copy of it keeps. */
   public static ObjectNode inheritedFrom(JsonNode spec) {
     ObjectNode inherited = JsonNodeFactory.instance.objectNode();
-    INHERITED.stream().filter(spec::has).forEach(field -> inherited.set(field, spec.get(field)));
+    INHERITED.stream()
+        .filter(spec::has)
+        .forEach(field -> inherited.set(field, spec.get(field).deepCopy()));
+    retain(
+        inherited,
+        "env",
+        variable -> !variable.path("name").asText().matches(VARIABLES_OF_ORIGINAL));
+    retain(
+        inherited,
+        "extraVolume",
+        extra -> SHAREABLE_VOLUMES.stream().anyMatch(extra.path("volume")::has));
     return inherited;
+  }
+
+  private static void retain(ObjectNode spec, String field, Predicate<JsonNode> isKept) {
+    if (spec.get(field) instanceof ArrayNode items && items.removeIf(isKept.negate()).isEmpty()) {
+      spec.remove(field);
+    }
+  }
+
+  /**
+   * @throws ViewException if a set like the original can't hold the backup
+   */
+  public static void requireNoObstacle(StoredBackup base) {
+    String obstacle = base.position().get(BackupDescriptor.RESTORE_OBSTACLE);
+    if (obstacle != null) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "Backup %s needs a manifest for the new set, because %s. Pass one with: upm restore NAME -f FILE"
+              .formatted(base.id(), obstacle.replaceAll("\\p{Cntrl}", "")));
+    }
   }
 
   /**
@@ -71,7 +113,10 @@ public final class RestoreManifest {
     if (versionAndEdition.length > 1) {
       spec.put("edition", versionAndEdition[1]);
     }
-    spec.put("units", 1);
+    String units = base.position().getOrDefault(BackupDescriptor.RESTORE_UNITS, "");
+    spec.put("units", units.matches("\\d{1,3}") ? Integer.parseInt(units) : 1);
+    Optional.ofNullable(base.position().get(BackupDescriptor.RESTORE_MODE))
+        .ifPresent(mode -> spec.putObject("topology").put("mode", mode));
     if (!given.has("storages")) {
       spec.put("storageSize", volumeSize(source, base));
     }
@@ -81,6 +126,13 @@ public final class RestoreManifest {
             .put("store", store)
             .putObject("parameters")
             .put(BackupDescriptor.SOURCE, base.location());
+    given
+        .at("/restoreFrom/parameters")
+        .propertyStream()
+        .filter(entry ->
+            !Set.of(BackupDescriptor.SOURCE, "until", "endpoint", "region")
+                .contains(entry.getKey()))
+        .forEach(entry -> parameters.set(entry.getKey(), entry.getValue()));
     if (!choice.until().isEmpty()) {
       parameters.put("until", choice.until());
     }

@@ -1,11 +1,14 @@
 package io.upm.view.backup;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.spi.action.BackupDescriptor;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A complete backup in a bucket, as its manifest describes it.
@@ -16,6 +19,7 @@ import java.util.Optional;
  * @param keyId the id of its encryption key; empty if it isn't encrypted
  * @param generation differs between databases that had the same name; empty if the engine records
  *     none
+ * @param position the values that the backup action has recorded
  */
 public record StoredBackup(
     String id,
@@ -28,7 +32,8 @@ public record StoredBackup(
     long bytes,
     long storedBytes,
     String keyId,
-    String generation) {
+    String generation,
+    @JsonIgnore Map<String, String> position) {
 
   /** What a backup contains. */
   public enum Content {
@@ -68,10 +73,14 @@ public record StoredBackup(
               word(manifest, "version"),
               word(manifest, "method"),
               Instant.parse(time),
-              sum(manifest, "bytes"),
-              sum(manifest, "storedBytes"),
+              position.path(BackupDescriptor.BYTES).asLong(sum(manifest, "bytes")),
+              position.path(BackupDescriptor.STORED_BYTES).asLong(sum(manifest, "storedBytes")),
               word(manifest, "keyId"),
-              word(position, "life")));
+              word(position, "life"),
+              position
+                  .propertyStream()
+                  .collect(
+                      Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().asText()))));
     } catch (DateTimeException e) {
       return Optional.empty();
     }

@@ -48,6 +48,11 @@ public record SetDeletion(List<String> deleted, List<String> kept) {
           "The data, in the PVCs %s. A new UnitSet named %s uses them again."
               .formatted(String.join(", ", claims), name));
     }
+    if (losesVolumes || claims.isEmpty()) {
+      snapshot
+          .recoveryWindow()
+          .ifPresent(window -> kept.add("What is in the bucket. " + window.describe()));
+    }
     SecretSpec secret = spec.secret();
     if (secret != null) {
       boolean generated = set.getSpec().secret() == null;

@@ -73,6 +73,7 @@ public final class StatusAssembly {
         stoppedState().isEmpty() ? concerns() : concernsWhileStopped(),
         Stream.of(warnings().stream(), oomKills(), unknownValues()).flatMap(each -> each).toList(),
         connectionSecrets(),
+        snapshot.recoveryWindow().orElse(null),
         /* proxy= */ null);
   }
 

@@ -1,0 +1,72 @@
+package io.upm.cli.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.Backup;
+import io.upm.api.Unit;
+import io.upm.view.backup.RecoveryWindow;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RecoveryWindowTest {
+  private static final Backup FULL = backup("db-backup", 1, "Succeeded", "");
+
+  @Test
+  void endsAtTheLastSuccessfulLogBackup() {
+    assertThat(describe(List.of(), FULL, logs(2, ""), backup("db-logs", 3, "Failed", "")))
+        .endsWith("to %s. Later changes are not known to be archived.".formatted(hour(2)));
+  }
+
+  @Test
+  void namesTheTimeBetweenLostLogsAndTheNextFullBackup() {
+    assertThat(
+            describe(
+                List.of(),
+                FULL,
+                logs(2, ""),
+                backup("db-backup", 4, "Succeeded", ""),
+                logs(5, ", logGap: 'true', recoverableFrom: '%s'".formatted(hour(4)))))
+        .endsWith("to %s, except between %s and %s.".formatted(hour(5), hour(2), hour(4)));
+  }
+
+  @Test
+  void followsWhatThePrimaryReports() {
+    assertThat(describe(primary("now"), FULL)).endsWith("to now.");
+    assertThat(describe(primary(hour(2)), FULL)).contains("to " + hour(2), "not known");
+    assertThat(describe(primary("backup"), FULL)).contains("only " + hour(1));
+    assertThat(RecoveryWindow.of("db", List.of(), List.of(FULL))).isEmpty();
+  }
+
+  private static String describe(List<Unit> units, Backup... backups) {
+    return RecoveryWindow.of("db", units, List.of(backups)).orElseThrow().describe();
+  }
+
+  private static List<Unit> primary(String end) {
+    return List.of(
+        Serialization.unmarshal(
+            "status: {conditions: [{type: RestorableUntil, status: 'True', message: '%s'}]}"
+                .formatted(end),
+            Unit.class));
+  }
+
+  private static Backup logs(int hour, String values) {
+    return backup(
+        "db-logs", hour, "Succeeded", "recoverableUntil: '%s'%s".formatted(hour(hour), values));
+  }
+
+  private static Backup backup(String schedule, int hour, String phase, String values) {
+    return Serialization.unmarshal(
+        """
+        metadata: {labels: {upm.io/backup-schedule: %s}}
+        spec: {unitSet: db, type: acme, action: copy}
+        status: {phase: %s, completionTime: '%s', location: 's3://b/shop/db/one/', values: {%s}}
+        """
+            .formatted(schedule, phase, hour(hour), values),
+        Backup.class);
+  }
+
+  private static String hour(int hour) {
+    return "2026-11-22T%02d:00:00Z".formatted(hour);
+  }
+}

@@ -1,0 +1,58 @@
+package io.upm.cli.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.DatabaseUser;
+import io.upm.api.UnitSet;
+import io.upm.view.backup.SetDefinition;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SetDefinitionTest {
+  private static final String STORED =
+      SetDefinition.of(
+              Serialization.unmarshal(
+                  """
+                  metadata: {name: db}
+                  spec:
+                    type: acme
+                    units: 3
+                    parameters: {cache: 1G, login_plugin: sha2_password, init_sql: hidden, ldap: "bind password=hidden"}
+                    env: [{name: NO_PROXY, value: local}, {name: HTTPS_PROXY, value: "http://me:hidden@proxy"}, {name: AWS_SECRET_ACCESS_KEY, value: hidden}, {name: ARCH_MODE, value: pair}]
+                    extraVolume:
+                      - {volumeMountPath: /a, volume: {name: words, configMap: {name: words}}}
+                      - {volumeMountPath: /b, volume: {name: shared, persistentVolumeClaim: {claimName: shared}}}
+                  """,
+                  UnitSet.class),
+              List.of(
+                  Serialization.unmarshal(
+                      "metadata: {name: app}\nspec: {unitSet: db, secretRef: {name: production, key: app}}",
+                      DatabaseUser.class)))
+          .storedForm();
+
+  private final SetDefinition definition = SetDefinition.parse(STORED).orElseThrow();
+
+  @Test
+  void storesNoPasswordAndNamesWhatItOmits() {
+    assertThat(STORED).doesNotContain("hidden").contains("sha2_password");
+    assertThat(definition.omissions().orElseThrow())
+        .contains("init_sql", "ldap", "HTTPS_PROXY", "AWS_SECRET_ACCESS_KEY");
+  }
+
+  @Test
+  void aCopySharesNeitherDataNorPasswordsWithTheOriginal() {
+    assertThat(definition.specFor("copy").toString())
+        .contains("1G", "NO_PROXY", "words")
+        .doesNotContain("units", "ARCH_MODE", "shared");
+    assertThat(definition.declaredFor("shop", "copy").toString())
+        .contains("copy-app", "\"name\":\"app\"")
+        .doesNotContain("production");
+  }
+
+  @Test
+  void aReplacementKeepsTheUnitsAndTheSecretsOfUsers() {
+    assertThat(definition.specFor("db").path("units").asInt()).isEqualTo(3);
+    assertThat(definition.declaredFor("shop", "db").toString()).contains("production");
+  }
+}

@@ -1,0 +1,203 @@
+package io.upm.view.backup;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.api.Database;
+import io.upm.api.DatabaseUser;
+import io.upm.api.Names;
+import io.upm.api.UnitSet;
+import io.upm.view.operation.DeclaredName;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a restore needs to know about a set that no longer exists: its spec, and its Databases and
+ * DatabaseUsers. It is stored unencrypted, so it has no password.
+ */
+public record SetDefinition(JsonNode tree) {
+  private static final JsonMapper JSON = new JsonMapper();
+
+  /** It must fit into an annotation. */
+  private static final int MAX_LENGTH = 64_000;
+
+  /** The fields that only a replacement with the same name gets. */
+  private static final List<String> SHAPE =
+      List.of("units", "topology", "proxy", "podAntiAffinityPreset", "topologySpreadConstraints");
+
+  private static final Pattern SECRET_NAME =
+      Pattern.compile(
+          "(?i).*(pass(word|wd|phrase)?|pwd|secret|token|auth|credentials?|[._-]key|init_?sql)");
+  private static final Pattern SECRET_VALUE =
+      Pattern.compile("(?is).*(:[^/]*@|password|identified).*");
+  private static final Set<String> DECLARED_KINDS = Set.of("Database", "DatabaseUser");
+
+  /** Reads the definition of an existing set. */
+  public static SetDefinition read(KubernetesClient client, UnitSet set) {
+    var declared = new ArrayList<HasMetadata>();
+    for (Class<? extends HasMetadata> type : List.of(Database.class, DatabaseUser.class)) {
+      try {
+        declared.addAll(
+            client.resources(type).inNamespace(set.getMetadata().getNamespace()).list().getItems());
+      } catch (KubernetesClientException e) {
+        // An installation may lack these CRDs.
+        if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+          throw e;
+        }
+      }
+    }
+    return of(set, declared);
+  }
+
+  /**
+   * @param declared Databases and DatabaseUsers, of which those of other sets are ignored
+   */
+  public static SetDefinition of(UnitSet set, List<? extends HasMetadata> declared) {
+    JsonNode written = set.unknownSpec().addTo(JSON.valueToTree(set.getSpec()));
+    ObjectNode spec = RestoreManifest.inheritedFrom(written);
+    SHAPE.stream().filter(written::has).forEach(field -> spec.set(field, written.get(field)));
+    ObjectNode tree =
+        JSON.createObjectNode().put("name", set.getMetadata().getName()).set("spec", spec);
+    for (HasMetadata object : declared) {
+      JsonNode declaration = JSON.valueToTree(object).path("spec");
+      // A database's owner is created by its Database.
+      if (declaration.path("unitSet").asText().equals(set.getMetadata().getName())
+          && object.getMetadata().getOwnerReferences().stream()
+              .noneMatch(owner -> owner.getApiVersion().startsWith(Names.GROUP))) {
+        tree.withArrayProperty("declared")
+            .addObject()
+            .put("kind", object.getKind())
+            .put("name", object.getMetadata().getName())
+            .set("spec", declaration);
+      }
+    }
+    return new SetDefinition(tree);
+  }
+
+  /** Returns empty if the backup has none, or a damaged one. */
+  public static Optional<SetDefinition> parse(@Nullable String text) {
+    try {
+      return text == null
+          ? Optional.empty()
+          : Optional.of(JSON.readTree(text))
+              .filter(tree -> tree.path("spec").isObject())
+              .map(SetDefinition::new);
+    } catch (JsonProcessingException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the JSON to store. It names the values that it omits. */
+  public String storedForm() {
+    ObjectNode stored = tree.deepCopy();
+    ArrayNode omitted = JSON.createArrayNode();
+    removeSecrets(stored, omitted);
+    stored.set("omitted", omitted);
+    for (String part : List.of("declared", "spec")) {
+      if (stored.toString().length() > MAX_LENGTH && stored.remove(part) != null) {
+        omitted.add("the databases and users");
+      }
+    }
+    return stored.toString();
+  }
+
+  private static void removeSecrets(JsonNode tree, ArrayNode omitted) {
+    BiPredicate<String, String> omit =
+        (name, value) -> {
+          boolean isSecret =
+              !value.matches("(?i)|on|off|true|false|yes|no")
+                  && (SECRET_NAME.matcher(name).matches()
+                      || SECRET_VALUE
+                          .matcher(value.replaceAll("\\w+_password\\b(?!\\s*=)", ""))
+                          .matches());
+          if (isSecret) {
+            omitted.add(name);
+          }
+          return isSecret;
+        };
+    for (JsonNode values :
+        Stream.of("parameters", "options")
+            .flatMap(field -> tree.findValues(field).stream())
+            .toList()) {
+      values.properties().removeIf(entry -> omit.test(entry.getKey(), entry.getValue().asText()));
+    }
+    if (tree.at("/spec/env") instanceof ArrayNode variables) {
+      variables.removeIf(
+          variable -> omit.test(variable.path("name").asText(), variable.path("value").asText()));
+    }
+  }
+
+  /** Returns a warning if the stored form lacks something. */
+  public Optional<String> omissions() {
+    return Optional.of(
+            tree.path("omitted")
+                .valueStream()
+                .map(JsonNode::asText)
+                .collect(Collectors.joining(", ")))
+        .filter(names -> !names.isEmpty())
+        .map(
+            "The backup omits these settings, which are too large or may contain a password: %s. Add them to the new set."
+                ::formatted);
+  }
+
+  /** Whether a set of this name replaces the original, rather than being a copy. */
+  public boolean isReplacedBy(String name) {
+    return tree.path("name").asText().equals(name);
+  }
+
+  /** Returns the fields of the spec for a restored set. */
+  public ObjectNode specFor(String name) {
+    JsonNode stored = tree.path("spec");
+    ObjectNode spec = RestoreManifest.inheritedFrom(stored);
+    if (isReplacedBy(name)) {
+      SHAPE.stream().filter(stored::has).forEach(field -> spec.set(field, stored.get(field)));
+    }
+    return spec;
+  }
+
+  /**
+   * Returns the manifests of the Databases and DatabaseUsers for a restored set. The users of a
+   * copy get generated passwords.
+   */
+  public List<ObjectNode> declaredFor(String namespace, String name) {
+    var manifests = new ArrayList<ObjectNode>();
+    var taken = new HashSet<String>();
+    for (JsonNode declared : tree.path("declared")) {
+      String kind = declared.path("kind").asText();
+      if (!DECLARED_KINDS.contains(kind)
+          || !(declared.path("spec").deepCopy() instanceof ObjectNode spec)) {
+        continue;
+      }
+      String object = declared.path("name").asText();
+      if (!isReplacedBy(name)) {
+        String nameInEngine = spec.path("name").asText(object);
+        spec.put("name", nameInEngine).remove("secretRef");
+        object =
+            taken.add(kind + DeclaredName.of(name, nameInEngine))
+                ? DeclaredName.of(name, nameInEngine)
+                : DeclaredName.distinct(name, object);
+      }
+      ObjectNode manifest =
+          JSON.createObjectNode()
+              .put("apiVersion", Names.GROUP + "/" + Names.PROVISION_VERSION)
+              .put("kind", kind);
+      manifest.putObject("metadata").put("name", object).put("namespace", namespace);
+      manifests.add(manifest.set("spec", spec.put("unitSet", name)));
+    }
+    return manifests;
+  }
+}
