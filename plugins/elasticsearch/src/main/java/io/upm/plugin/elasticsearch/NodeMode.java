@@ -57,7 +57,7 @@ public enum NodeMode {
         .filter(text -> !text.isEmpty());
   }
 
-  int upgradeOrder() {
+  public int upgradeOrder() {
     return List.of(values()).indexOf(this);
   }
 

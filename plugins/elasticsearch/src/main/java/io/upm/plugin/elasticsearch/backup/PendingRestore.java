@@ -1,5 +1,6 @@
 package io.upm.plugin.elasticsearch.backup;
 
+import com.google.gson.JsonNull;
 import io.upm.plugin.elasticsearch.Distribution;
 import io.upm.plugin.elasticsearch.NodeMode;
 import io.upm.plugin.elasticsearch.client.AllocationExplanation;
@@ -29,8 +30,9 @@ public record PendingRestore(NodeFiles files) {
   private static final String FILE = "pending-restore.json";
   private static final String STARTED = "restore-started";
   private static final String REPEATING = "restore-repeating";
+  private static final String SHARD_LIMIT = "cluster.max_shards_per_node";
   private static final int MAX_ATTEMPTS = 3;
-  private static final int STANDALONE_SHARD_LIMIT = 100_000;
+  private static final int LIFTED_SHARD_LIMIT = 100_000;
   private static final String RECREATE_ADVICE =
       ". A change of spec.restoreFrom has no effect now: delete this cluster's UnitSets and their PVCs, and create them again";
 
@@ -53,6 +55,13 @@ public record PendingRestore(NodeFiles files) {
             snapshot.name(),
             "request",
             request));
+  }
+
+  /** A standalone node keeps the lifted limit, because it has all shards of a cluster. */
+  public void resetShardLimit(RestApi api) {
+    if (Files.exists(files.state(FILE)) && !isStandalone()) {
+      api.put("/_cluster/settings", Map.of("transient", Map.of(SHARD_LIMIT, JsonNull.INSTANCE)));
+    }
   }
 
   public void discard() {
@@ -140,11 +149,8 @@ public record PendingRestore(NodeFiles files) {
                 .toList());
       }
     }
-    if (isStandalone()) {
-      api.put(
-          "/_cluster/settings",
-          Map.of("transient", Map.of("cluster.max_shards_per_node", STANDALONE_SHARD_LIMIT)));
-    }
+    // The parameters, which may raise this limit, are applied after the restore.
+    api.put("/_cluster/settings", Map.of("transient", Map.of(SHARD_LIMIT, LIFTED_SHARD_LIMIT)));
     var body = new HashMap<String, Object>(InternalIndices.excludeFrom(request, api, path));
     body.putAll(overrides);
     RestResponse response =

@@ -13,8 +13,11 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Restores indices into a running cluster. The server replaces an existing index only if it is
@@ -45,6 +48,10 @@ public final class RestoreIndices implements AgentAction<RestoreSelection> {
     RestApi api = server.connect();
     Map<String, String> request =
         InternalIndices.excludeFrom(selection.request(), api, snapshot.path());
+    requireNoLiveStream(
+        request,
+        api.get("/_resolve/index/*?expand_wildcards=all&filter_path=data_streams"),
+        api.get(snapshot.path()).items("snapshots").getFirst());
     RestResponse response =
         withProgress(
             api,
@@ -82,6 +89,30 @@ public final class RestoreIndices implements AgentAction<RestoreSelection> {
     return new ActionResult(
         "The restore of %s is complete.".formatted(request.get("indices")),
         Map.of("indexCount", String.valueOf(count)));
+  }
+
+  /**
+   * Elasticsearch would replace the stream, and its newer backing indices would vanish from
+   * searches.
+   */
+  static void requireNoLiveStream(Map<String, String> request, JsonValue live, JsonValue snapshot) {
+    List<String> streams =
+        snapshot.texts("data_streams").stream()
+            .filter(name -> RestoreSelection.selects(request, name))
+            .map(name -> RestoreSelection.targetName(request, name))
+            .toList();
+    Set<String> restored =
+        snapshot.texts("indices").stream()
+            .map(name -> RestoreSelection.targetName(request, name))
+            .collect(Collectors.toSet());
+    for (JsonValue stream : live.items("data_streams")) {
+      if (streams.contains(stream.text("name"))
+          && !restored.containsAll(stream.texts("backing_indices"))) {
+        throw PluginException.user(
+            "The data stream %s exists, and the restore would hide its newer documents. Set the parameter renameReplacement, for example to restored-$1."
+                .formatted(stream.text("name")));
+      }
+    }
   }
 
   private static RestResponse withProgress(

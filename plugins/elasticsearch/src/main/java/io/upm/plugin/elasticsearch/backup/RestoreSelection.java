@@ -64,6 +64,9 @@ public record RestoreSelection(
     }
     if (renames()) {
       body.putAll(Map.of("rename_pattern", pattern(), "rename_replacement", replacement()));
+      // A lifecycle policy would delete the copy of an old index at once.
+      body.merge(
+          "ignore_index_settings", "index.lifecycle.name", (given, own) -> given + "," + own);
     }
     return body;
   }
@@ -77,6 +80,21 @@ public record RestoreSelection(
             .replaceAll(
                 request.getOrDefault("rename_pattern", "^"),
                 request.getOrDefault("rename_replacement", ""));
+  }
+
+  /** Whether the request selects a name. The last pattern that matches decides. */
+  static boolean selects(Map<String, String> request, String name) {
+    String patterns = request.getOrDefault("indices", "*");
+    boolean selected = patterns.startsWith("-") || patterns.equals("_all");
+    for (String pattern : patterns.split(",", -1)) {
+      if (name.matches(
+          "\\Q"
+              + pattern.replaceFirst("^[-+]", "").replace("\\", "").replace("*", "\\E.*\\Q")
+              + "\\E")) {
+        selected = !pattern.startsWith("-");
+      }
+    }
+    return selected;
   }
 
   boolean isFullRestore() {

@@ -6,7 +6,9 @@ import io.upm.plugin.elasticsearch.client.LocalClusterState;
 import io.upm.plugin.elasticsearch.client.LocalServer;
 import io.upm.plugin.elasticsearch.client.Polling;
 import io.upm.plugin.elasticsearch.client.RestApi;
+import io.upm.plugin.elasticsearch.config.ElasticsearchConfig;
 import io.upm.plugin.elasticsearch.config.JsonValue;
+import io.upm.plugin.elasticsearch.config.ServerSettings;
 import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
@@ -91,14 +93,25 @@ public final class TakeSnapshot extends BackupAction<TakeSnapshot.Parameters> {
       api.put(path, Map.of("include_global_state", true, "partial", false));
       JsonValue snapshot = awaitOrDelete(api, path, context);
       JsonValue stats = status(api, path).at("stats");
-      Map<String, String> position =
-          Map.of(
-              StoredSnapshot.CLUSTER_UUID,
-              cluster,
-              StoredSnapshot.SNAPSHOT,
-              name,
-              "indexCount",
-              String.valueOf(CheckIndices.countUserIndices(snapshot.texts("indices"))));
+      var position =
+          new HashMap<>(
+              Map.of(
+                  StoredSnapshot.CLUSTER_UUID,
+                  cluster,
+                  StoredSnapshot.SNAPSHOT,
+                  name,
+                  "indexCount",
+                  String.valueOf(CheckIndices.countUserIndices(snapshot.texts("indices"))),
+                  BackupDescriptor.BYTES,
+                  String.valueOf(stats.number("total", "size_in_bytes")),
+                  BackupDescriptor.STORED_BYTES,
+                  String.valueOf(stats.number("incremental", "size_in_bytes"))));
+      String roles =
+          ServerSettings.roles(
+              context.instance(), ElasticsearchConfig.read(context.instance().layout().config()));
+      if (!roles.isEmpty() && !roles.contains("data")) {
+        position.put(BackupDescriptor.RESTORE_OBSTACLE, "the set that took it has no data nodes");
+      }
       backup.publish(position);
       context.progress(
           new ActionContext.Progress(
@@ -107,10 +120,7 @@ public final class TakeSnapshot extends BackupAction<TakeSnapshot.Parameters> {
               "done"));
       ActionResult result = backup.result(position);
       var values = new HashMap<>(result.values());
-      values.put(BackupDescriptor.BYTES, String.valueOf(stats.number("total", "size_in_bytes")));
-      values.put(
-          BackupDescriptor.STORED_BYTES,
-          String.valueOf(stats.number("incremental", "size_in_bytes")));
+      values.putAll(position);
       return new ActionResult(result.message(), values);
     }
   }

@@ -59,6 +59,7 @@ public final class ServerSettings {
     settings.put("cluster.routing.allocation.awareness.attributes", "zone");
     settings.put("path.data", files.data().toString());
     settings.put("path.logs", files.run("logs").toString());
+    settings.put("discovery.seed_providers", "file");
     settings.put("network.host", "0.0.0.0");
     settings.put("http.port", ElasticsearchEngine.port(instance, ElasticsearchEngine.HTTP));
     settings.put(
@@ -113,6 +114,25 @@ public final class ServerSettings {
             ? QUOTED.matcher(value).results().map(item -> item.group(1))
             : name.endsWith("_dn") ? Stream.of(value) : Stream.of(value.split("\\s*,\\s*", -1));
     return Stream.concat(own.stream(), added).distinct().toList();
+  }
+
+  /**
+   * Returns the file with the cluster's master-eligible sets, which the server rereads. A restarted
+   * node must look in all of them, because nobody contacts it while the cluster has a master.
+   *
+   * @param members the value of {@link SetGroup#MEMBERS}
+   */
+  public static String masterSeeds(Instance instance, String members) {
+    return members
+        .lines()
+        .filter(line ->
+            Stream.of(NodeMode.values())
+                .anyMatch(
+                    mode -> mode.isMasterEligible() && line.endsWith(" " + mode.upgradeOrder())))
+        .map(line ->
+            "%s-headless-svc.%s.svc"
+                .formatted(line.split(" ", 2)[0], instance.identity().namespace()))
+        .collect(Collectors.joining("\n"));
   }
 
   /** A headless Service resolves to all Pods of its set, whether they are ready or not. */

@@ -1,5 +1,6 @@
 package io.upm.plugin.elasticsearch.engine;
 
+import io.upm.plugin.elasticsearch.ElasticsearchEngine;
 import io.upm.plugin.elasticsearch.account.AdminPassword;
 import io.upm.plugin.elasticsearch.backup.PendingRestore;
 import io.upm.plugin.elasticsearch.client.ClusterSettings;
@@ -11,11 +12,13 @@ import io.upm.spi.instance.Accounts;
 import java.nio.file.Files;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Prepares a new cluster before it serves clients: it runs the pending restore, if there is one,
- * applies the parameters, and sets up the administrator. The elected master's agent does that, and
- * then sets a cluster setting that the other agents wait for.
+ * applies the parameters, and sets up the administrator. One agent of the bootstrapping set does
+ * that, because only they know of a restore. It then sets a cluster setting that the other agents
+ * wait for.
  */
 record ClusterSetup(NodeFiles files, RestApi api, Accounts accounts, Runnable applyParameters) {
   /**
@@ -47,8 +50,11 @@ record ClusterSetup(NodeFiles files, RestApi api, Accounts accounts, Runnable ap
   }
 
   private Optional<String> setUp(LocalClusterState state) {
-    if (!state.master().equals(files.instance().identity().unit())) {
-      return Optional.of("%s is setting up the cluster".formatted(state.master()));
+    String set = ElasticsearchEngine.clusterName(files.instance());
+    String responsible =
+        state.master().matches(Pattern.quote(set) + "-\\d+") ? state.master() : set + "-0";
+    if (!responsible.equals(files.instance().identity().unit())) {
+      return Optional.of("%s is setting up the cluster".formatted(responsible));
     }
     Optional<String> waitReason = new PendingRestore(files).advance();
     if (waitReason.isEmpty()) {
@@ -56,6 +62,7 @@ record ClusterSetup(NodeFiles files, RestApi api, Accounts accounts, Runnable ap
       // administrator, because the security index may need them, such as higher disk watermarks.
       applyParameters.run();
       new AdminPassword(accounts).setUpCluster(files.instance(), api);
+      new PendingRestore(files).resetShardLimit(api);
     }
     return waitReason;
   }

@@ -16,7 +16,6 @@ import io.upm.spi.instance.Instance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -104,11 +103,8 @@ public record ElasticsearchStart(NodeFiles files) {
             OwnerOnly.directory(folder);
           }
           copyPluginConfiguration();
-          for (var file : files.readMountedFiles("config-files").entrySet()) {
-            OwnerOnly.write(
-                files.config("files").resolve(file.getKey()),
-                Base64.getDecoder().decode(file.getValue()));
-          }
+          new UserFiles(files).install();
+          new UserFiles(files).linkTokens(System.getenv());
         });
     FlatFile.write(
         files.serverSettings(),

@@ -14,11 +14,13 @@ import io.upm.plugin.elasticsearch.client.SharedSecrets;
 import io.upm.plugin.elasticsearch.config.FlatFile;
 import io.upm.plugin.elasticsearch.config.JsonValue;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
+import io.upm.plugin.elasticsearch.config.ServerSettings;
 import io.upm.plugin.elasticsearch.live.DynamicSettings;
 import io.upm.plugin.elasticsearch.live.NodeKeystore;
 import io.upm.plugin.elasticsearch.provision.OpenSearchUsers;
 import io.upm.plugin.kit.FileWork;
 import io.upm.spi.PluginException;
+import io.upm.spi.engine.SetGroup;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
@@ -53,6 +55,7 @@ final class NodeMaintenance implements AutoCloseable {
   private volatile String notReadyReason = "The node is starting";
   private volatile long syncedStateVersion = -1;
   private volatile Instant nextFileUpdate = Instant.MIN;
+
   private Instant nextRun = Instant.MIN;
   private @Nullable Thread worker;
   private boolean closed;
@@ -119,6 +122,11 @@ final class NodeMaintenance implements AutoCloseable {
     nextFileUpdate = context.clock().instant().plus(FILES_INTERVAL);
     new NodeCertificates(files).install();
     new FileRealm(files).install();
+    FlatFile.writeText(
+        files.config("unicast_hosts.txt"),
+        ServerSettings.masterSeeds(files.instance(), files.clusterSecret(SetGroup.MEMBERS)));
+    FileWork.run(
+        "The files of the volume config-files can't be copied", new UserFiles(files)::install);
   }
 
   private void syncWithCluster(NodeFiles files, RestApi api, LocalClusterState state) {
@@ -134,6 +142,7 @@ final class NodeMaintenance implements AutoCloseable {
     JsonValue health = api.get("/_cluster/health?local=true");
     // When this fact changes, the runtime checks at once which units it may restart.
     facts.put("health", health.text("status"));
+
     Map<String, String> settings = new ClusterSettings(api).read();
     storeSharedSecrets(setup, settings);
     Optional<String> setupWaitReason = setup.advance(state, settings);
