@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
-import io.upm.view.backup.RecoveryWindow;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

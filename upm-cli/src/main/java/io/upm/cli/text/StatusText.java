@@ -2,6 +2,7 @@ package io.upm.cli.text;
 
 import io.upm.cli.text.Table.Column;
 import io.upm.view.DurationText;
+import io.upm.view.RecoveryWindow;
 import io.upm.view.StatusView;
 import io.upm.view.StatusView.BackupRow;
 import io.upm.view.StatusView.CallRow;
@@ -14,7 +15,6 @@ import io.upm.view.StatusView.VolumeRow;
 import io.upm.view.advice.Hint;
 import io.upm.view.advice.ProblemFinder;
 import io.upm.view.advice.RepeatedProblems;
-import io.upm.view.backup.RecoveryWindow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -29,7 +29,7 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
-import io.upm.view.backup.RecoveryWindow;
+import io.upm.view.RecoveryWindow;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
 import io.upm.view.operation.Patches;

@@ -31,7 +31,7 @@ import io.upm.runtime.kube.StatusWriter;
 import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.metrics.RuntimeMetrics.BackupAge;
 import io.upm.runtime.unit.UnitIndex;
-import io.upm.view.backup.RecoveryWindow;
+import io.upm.view.RecoveryWindow;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.upm.view.backup;
+package io.upm.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.upm.api.Backup;
@@ -8,7 +8,6 @@ import io.upm.api.Conditions;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.spi.action.BackupDescriptor;
-import io.upm.view.Fields;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

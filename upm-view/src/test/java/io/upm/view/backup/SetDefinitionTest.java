@@ -1,11 +1,10 @@
-package io.upm.cli.backup;
+package io.upm.view.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.DatabaseUser;
 import io.upm.api.UnitSet;
-import io.upm.view.backup.SetDefinition;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

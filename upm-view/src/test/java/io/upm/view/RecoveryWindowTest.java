@@ -1,11 +1,10 @@
-package io.upm.cli.backup;
+package io.upm.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Backup;
 import io.upm.api.Unit;
-import io.upm.view.backup.RecoveryWindow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
