@@ -2806,6 +2806,15 @@ components:
         connectionSecrets:
           type: array
           items: {type: string}
+        recoveryWindow:
+          type: object
+          description: The times that the set can be restored to, if it archives logs.
+          required: [from, failing, gaps]
+          properties:
+            from: {type: string, format: date-time}
+            until: {type: string, format: date-time, description: Absent while continuous archiving keeps up.}
+            failing: {type: boolean, description: Whether the window has stopped growing.}
+            gaps: {$ref: '#/components/schemas/RecoveryGaps'}
         proxy: {$ref: '#/components/schemas/Status'}
     StatusSubject:
       type: object
@@ -3165,15 +3174,7 @@ components:
         restorableFrom: {type: string, format: date-time, description: Start of the range for a point-in-time restore.}
         restorableUntil: {type: string, format: date-time, description: 'Its end. Absent while archiving keeps up, when it is close to now.'}
         archivingFails: {type: boolean, description: Whether the range has stopped growing.}
-        gaps:
-          type: array
-          description: The periods in the range whose logs are missing.
-          items:
-            type: object
-            required: [from, until]
-            properties:
-              from: {type: string, format: date-time}
-              until: {type: string, format: date-time}
+        gaps: {$ref: '#/components/schemas/RecoveryGaps'}
         pointInTime: {type: boolean}
         actions:
           type: array
@@ -3344,6 +3345,15 @@ components:
           description: Added to those of the original.
           additionalProperties: {type: string}
       additionalProperties: false
+    RecoveryGaps:
+      type: array
+      description: The periods of a recovery window whose logs are missing.
+      items:
+        type: object
+        required: [from, until]
+        properties:
+          from: {type: string, format: date-time}
+          until: {type: string, format: date-time}
     Database:
       type: object
       description: A declared database.

@@ -100,6 +100,37 @@ abstract class DataApiCases extends OnRecordedHub {
   }
 
   @Test
+  void endsTheRecoveryWindowWhereThePrimaryReportsIt() {
+    String status = "shop/units/orders-0/status";
+    JsonNode conditions = stored("shop/units/orders-0").at("/status/conditions");
+    String end = "2099-01-01T00:00:00Z";
+    patch(
+        status,
+        "{'status':{'conditions':[{'type':'RestorableUntil','status':'True','reason':'Observed','message':'%1$s','lastTransitionTime':'%1$s'}]}}"
+            .formatted(end));
+    try {
+      assertHas(
+          viewer.get(ORDERS + "/backups").ok(),
+          "{'restorableUntil':'%s','archivingFails':true}".formatted(end));
+    } finally {
+      server
+          .patch(pathOf(status), "{\"status\":{\"conditions\":%s}}".formatted(conditions))
+          .orThrow();
+    }
+  }
+
+  @Test
+  void plansACopyWithItsOwnMemoryAndTheDeclaredUsers() {
+    Answer plan =
+        owner.post(
+            SHOP + "/restores?dryRun=true",
+            json(
+                "{'name':'twin','from':'orders','backup':'orders-before-migration','memory':'3Gi','copyDeclared':true}"));
+
+    assertThat(plan.ok().toString()).contains("3Gi", "DatabaseUser", "twin-reader");
+  }
+
+  @Test
   void restoresAChosenBackup() {
     Answer change =
         owner.post(

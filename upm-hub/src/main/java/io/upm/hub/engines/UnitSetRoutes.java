@@ -193,12 +193,7 @@ record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
           change.write(ClusterWrite.delete(PersistentVolumeClaim.class, set.project(), claim)));
       Optional.ofNullable(set.spec().secret())
           .filter(_ -> set.set().getSpec().secret() == null)
-          .filter(secret ->
-              set.cluster()
-                  .find(Secret.class, set.project(), secret.name())
-                  .filter(
-                      found -> !found.getMetadata().getLabels().containsKey(Names.LABEL_GENERATED))
-                  .isEmpty())
+          .filter(secret -> !isCreatedByUser(set, secret.name()))
           .ifPresent(generated ->
               change.write(ClusterWrite.delete(Secret.class, set.project(), generated.name())));
     }
@@ -208,6 +203,18 @@ record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
                 .deletesWithSet()
         ? change.losesData(set.name())
         : change;
+  }
+
+  /**
+   * Only owners may read Secrets. The request of anyone else must get as far as its audited
+   * refusal.
+   */
+  private static boolean isCreatedByUser(RequestedSet set, String secret) {
+    return set.may(HubPermission.OWN)
+        && set.cluster()
+            .find(Secret.class, set.project(), secret)
+            .filter(found -> !found.getMetadata().getLabels().containsKey(Names.LABEL_GENERATED))
+            .isPresent();
   }
 
   /** The source of an import keeps its logs until the import is finished or aborted. */

@@ -345,8 +345,8 @@ class BackupIT {
             "destination: \"ftp://x\"",
             "spec.parameters.destination: \"ftp://x\" is not allowed: text, a location such as"
                 + " s3://bucket/folder/",
-            "destination: \"s3://backups/x\", compression: bzip2",
-            "spec.parameters.compression: \"bzip2\" is not allowed: text, zstd, gzip or none")
+            "destination: \"s3://backups/x\", compression: lz4",
+            "spec.parameters.compression: \"lz4\" is not allowed: text, zstd, gzip or none")
         .forEach((parameters, sentence) ->
             assertThatThrownBy(
                     () -> calls.run("wrong", UNIT, "logical-backup", "store", parameters))
