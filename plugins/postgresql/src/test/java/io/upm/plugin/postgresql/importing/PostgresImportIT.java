@@ -120,7 +120,9 @@ class PostgresImportIT {
             query(
                 target, "shop", "SELECT relowner::regrole FROM pg_class WHERE relname = 'orders'"))
         .isEqualTo("owner");
-    assertThat(target.value("SELECT setconfig[1] FROM pg_db_role_setting WHERE setrole = 0"))
+    assertThat(
+            target.value(
+                "SELECT setconfig[1] FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase WHERE datname = 'shop' AND setrole = 0"))
         .isEqualTo("search_path=sales, public");
     assertThat(
             query(target, "shop", "SELECT count(*) FROM pg_namespace WHERE nspname ~ 'upm_import'"))
