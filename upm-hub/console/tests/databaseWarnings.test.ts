@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { Change, UnitSetDetail } from '../src/api';
-import { button, field, openAs, reviewAndApply, row, see } from './browser';
+import { button, checkPage, field, openAs, reviewAndApply, row, see } from './browser';
 
 const ORDERS = '/databases/local/shop/orders';
 
@@ -25,6 +25,21 @@ test('a warning that the review did not have stays on the screen', async () => {
   await page.mouse.move(0, 0);
   await page.locator('.upm-toasts').getByText('Restore orders into the new database').waitFor({ state: 'detached' });
   expect(await page.getByText(warning).count()).toBe(1);
+});
+
+test('the recovery window shows its gaps and its end', async () => {
+  const gap = { from: '2026-01-02T03:00:00Z', until: '2026-01-02T04:00:00Z' };
+  const observed = { restorableFrom: '2026-01-01T00:00:00Z', restorableUntil: '2026-01-03T00:00:00Z' };
+  const before = (page: Page) =>
+    page.route('**/api/**/unitsets/orders/backups*', async (route) => {
+      const list = (await (await route.fetch()).json()) as object;
+      await route.fulfill({ json: { ...list, ...observed, gaps: [gap], archivingFails: true } });
+    });
+  const page = await openAs('olivia', `${ORDERS}/backups`, { before });
+
+  await see(page.getByText('Cannot be restored:'));
+  await see(page.getByText('Later changes are not known to be archived.'));
+  await checkPage(page, 'database-recovery-gap');
 });
 
 test("a topology's server is not called a Kubernetes node", async () => {

@@ -16,6 +16,7 @@ class ConsoleSmokeIT {
       List.of(
           "a login returns to the requested page",
           "the overview counts databases",
+          "the recovery window shows its gaps",
           "the wizard creates a project",
           "a switchover proposes the best replica");
 

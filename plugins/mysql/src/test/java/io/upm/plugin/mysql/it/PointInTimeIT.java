@@ -12,6 +12,7 @@ import io.upm.plugin.mysql.backup.pitr.BackupArchive;
 import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.BackupDescriptor;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.FolderStore;
 import io.upm.testkit.engine.LocalImages;
@@ -152,6 +153,13 @@ class PointInTimeIT {
     unit.run("PURGE BINARY LOGS TO '%s'".formatted(files.getLast().get("log_name")));
     assertThatThrownBy(this::archive)
         .hasMessageContaining("which is not archived: use a unit that still has them");
+
+    write(32, 32);
+    backUp();
+    write(33, 33);
+    assertThat(archive().values()).containsKey(BackupDescriptor.LOG_GAP);
+    write(34, 34);
+    assertThat(archive().values()).doesNotContainKey(BackupDescriptor.LOG_GAP);
   }
 
   private String backUp() {

@@ -73,17 +73,30 @@ public final class BackupArchive {
   /**
    * Returns the GTID set from which the next binary log backup should continue. After a full
    * backup, that is the end of the previous binary log backup, so that no time between the two
-   * becomes unrecoverable. The first one continues from the previous full backup instead.
+   * becomes unrecoverable. The first one of a history continues from the previous full backup
+   * instead.
    */
   GtidSet archivedGtids(ArchivedBackup newest) {
     if (newest.isBinlogBackup()) {
       return newest.gtids();
     }
     return lastBefore(newest, ArchivedBackup::isBinlogBackup)
+        .filter(previous -> newest.gtids().contains(previous.gtids()))
         .or(() -> lastBefore(newest, ArchivedBackup::isFull))
         .map(ArchivedBackup::gtids)
         .filter(newest.gtids()::contains)
         .orElse(newest.gtids());
+  }
+
+  /**
+   * Whether transactions are missing between the previous backups and logs that start after these.
+   */
+  boolean hasGapBefore(GtidSet start, ArchivedBackup newest) {
+    return newest.isFull()
+        && lastBefore(newest, ArchivedBackup::isBinlogBackup)
+            .or(() -> lastBefore(newest, ArchivedBackup::isFull))
+            .filter(previous -> !previous.gtids().contains(start))
+            .isPresent();
   }
 
   private Optional<ArchivedBackup> lastBefore(

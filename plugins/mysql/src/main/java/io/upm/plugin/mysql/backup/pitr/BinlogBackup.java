@@ -78,7 +78,7 @@ public final class BinlogBackup extends BackupAction<BackupParameters> {
       GtidSet archived = archive.archivedGtids(base);
       Pending pending = LocalMysql.query(context, session -> findPending(base, archived, session));
       Map<String, String> position = position(base, pending, upload(backup, pending, context));
-      if (!pending.files().isEmpty() && !archived.contains(pending.since())) {
+      if (archive.hasGapBefore(pending.since(), base)) {
         position.put(BackupDescriptor.LOG_GAP, "true");
       }
       backup.publish(position);
