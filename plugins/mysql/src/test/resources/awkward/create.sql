@@ -20,6 +20,9 @@ INSERT INTO plain (id, ti, si, mi, bi, de, db, b1, b64, da, tm, dt, ts, yr, ch, 
 INSERT INTO plain (id) VALUES (2), (90);
 DELETE FROM plain WHERE id = 90;
 
+-- Without DOUBLE and ENUM, mysqldump writes these values itself.
+CREATE TABLE standard AS SELECT id, ti, si, mi, bi, de, b1, b64, da, tm, dt, ts, yr, ch, vc, tx, l1, u16, bn, bl, st, ge FROM plain;
+
 -- The same values in a table whose FLOAT columns mysqldump would round.
 CREATE TABLE `odd ``name``. 表?` LIKE plain;
 ALTER TABLE `odd ``name``. 表?` ADD f FLOAT, ADD `f 2` FLOAT(9, 3);
@@ -27,6 +30,11 @@ INSERT INTO `odd ``name``. 表?` (id, ti, si, mi, bi, de, db, b1, b64, da, tm, d
   SELECT id, ti, si, mi, bi, de, db, b1, b64, da, tm, dt, ts, yr, ch, vc, tx, l1, u16, bn, bl, en, st, ge, hidden, 1234567, 123456.789 FROM plain;
 CREATE TABLE keyless (f FLOAT);
 INSERT INTO keyless VALUES (1234567), (1234568), (12345.67), (3.402823466e38), (-1.175494351e-38), (1e-45), ('-0'), (NULL), (NULL);
+CREATE TABLE Keyless AS SELECT 1 AS n;
+CREATE TABLE këyless AS SELECT 2 AS n;
+CREATE TABLE signed_zero AS SELECT -0e0 AS d;
+CREATE TABLE blank_member (e ENUM('a', ''));
+INSERT INTO blank_member VALUES ('invalid'), (2);
 CREATE TABLE empty_table (f FLOAT PRIMARY KEY);
 CREATE TABLE asian (id INT PRIMARY KEY, japanese VARCHAR(9) CHARSET cp932, chinese VARCHAR(9) CHARSET gbk);
 INSERT INTO asian VALUES (1, x'8790ed40955c', x'bf5ca140');
@@ -42,6 +50,7 @@ INSERT INTO documents (j) VALUES (NULL), ('null'), ('{"😀": ["a\\n\\"\'\\\\", 
   (JSON_ARRAY(DATE '2026-01-02', TIME '-23:00:01.5', x'00ff')), (CAST(1.10 AS JSON)), (JSON_ARRAY(CAST(123456.20 AS DECIMAL(8, 2)))),
   (JSON_ARRAY(CAST(5 AS UNSIGNED), CAST(7 AS DECIMAL(3)), 5000000000)), ('["a long text"]');
 UPDATE documents SET j = JSON_SET(j, '$[0]', 'short') WHERE id = 9;
+INSERT INTO documents (j) SELECT JSON_ARRAY(CAST(1 AS DECIMAL(65, 30)) / 3);
 INSERT INTO documents (j) WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 300) SELECT JSON_OBJECT('x', SQRT(i) / 7) FROM n;
 
 CREATE TABLE parts (id INT PRIMARY KEY, f FLOAT) ROW_FORMAT = COMPRESSED
@@ -51,6 +60,11 @@ CREATE TABLE history (id INT PRIMARY KEY, dropped INT, old_name INT, parent INT,
 INSERT INTO history VALUES (1, 2, 3, 1);
 ALTER TABLE history DROP dropped, ADD added INT DEFAULT 5 FIRST;
 ALTER TABLE history RENAME COLUMN old_name TO new_name, ALTER added SET DEFAULT 6;
+/*!80400 SET restrict_fk_on_non_standard_key = OFF */;
+CREATE TABLE loose (id INT PRIMARY KEY, kind INT, parent INT, KEY (kind), FOREIGN KEY (parent) REFERENCES loose (kind));
+ALTER DATABASE COLLATE latin1_bin;
+CREATE TRIGGER older BEFORE DELETE ON parts FOR EACH ROW DO 1;
+ALTER DATABASE COLLATE utf8mb4_bin;
 
 SET sql_mode = 'ANSI_QUOTES,PIPES_AS_CONCAT';
 DELIMITER //
@@ -59,6 +73,8 @@ CREATE FUNCTION greet (name TEXT) RETURNS TEXT DETERMINISTIC BEGIN
   RETURN /* So does this one. */ '👋' || name;
 END//
 CREATE PROCEDURE count_votes (OUT n INT) SQL SECURITY INVOKER COMMENT 'counts' SELECT COUNT(*) INTO n FROM "votes"//
+CREATE PROCEDURE unfinished () DO 1 -- The body ends in this comment.
+//
 CREATE TRIGGER second BEFORE INSERT ON keyless FOR EACH ROW BEGIN /* It's doubled. */ SET NEW.f = NEW.f * 2; END//
 CREATE TRIGGER zeroth BEFORE INSERT ON keyless FOR EACH ROW PRECEDES second SET NEW.f = NEW.f + LENGTH('🙂')//
 CREATE TRIGGER commented BEFORE UPDATE ON history FOR EACH ROW BEGIN

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,6 +101,7 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Parameters> 
             : begin(parameters.common(), context)) {
       Preflight facts = LocalMysql.query(context, session -> facts(part, session));
       var dump = new StoredDump(part, facts.lost(), facts.bytes(), context);
+      List<String> limits = dump.describeLimits();
       DisabledEvents idle = DisabledEvents.read(context);
 
       var position = new LinkedHashMap<>(facts.known());
@@ -107,7 +109,7 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Parameters> 
           FileWork.get("the dump's files can't be written", () -> dump.storeIn(backup)));
       backup.publish(idle.addTo(position));
       return backup.result(
-          "backup %s is complete%s%s%s"
+          "backup %s is complete%s%s%s%s"
               .formatted(
                   backup.place(),
                   listIfAny(", without these invalid views: ", facts.lost()),
@@ -116,7 +118,8 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Parameters> 
                       facts.loose()),
                   position.containsKey(StoredDump.PREPARED)
                       ? "; it lacks the prepared transactions that XA RECOVER lists, so take another one when they have ended"
-                      : ""),
+                      : "",
+                  limits.stream().map("; "::concat).collect(Collectors.joining())),
           position);
     }
   }

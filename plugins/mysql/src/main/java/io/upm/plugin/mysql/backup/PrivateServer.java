@@ -101,6 +101,8 @@ public final class PrivateServer implements AutoCloseable {
                 "--replicate-same-server-id",
                 "--replica-max-allowed-packet=1G",
                 "--replica-sql-verify-checksum=ON",
+                // The original server has accepted every table.
+                "--innodb-strict-mode=OFF",
                 // A large value is longer in a statement than in a table.
                 "--max-allowed-packet=1G",
                 // The data is discarded after a crash, and a clean shutdown flushes everything.

@@ -201,6 +201,9 @@ public final class RestoreDatabase implements AgentAction<RestoreDatabase.Parame
             "--comments",
             "--default-character-set=utf8mb4",
             "--max-allowed-packet=1G",
+            // A replica would refuse a table that its own strict mode forbids.
+            "--init-command=SET innodb_strict_mode = "
+                + (context.instance().peers().size() > 1 ? "DEFAULT" : "OFF"),
             "--database=" + target);
     try (SessionDefaults defaults = SessionDefaults.forLoad(context)) {
       source.get(

@@ -6,6 +6,7 @@ import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
+import io.upm.plugin.mysql.dump.DumpLimits;
 import io.upm.plugin.mysql.dump.DumpScripts;
 import io.upm.plugin.mysql.dump.DumpedTable;
 import io.upm.plugin.mysql.dump.ExactDump;
@@ -41,6 +42,16 @@ record StoredDump(
   private static final String TABLESPACES =
       "SELECT name, IF(zip_page_size = 0, page_size, zip_page_size) AS size FROM information_schema.innodb_tablespaces WHERE space_type = 'General' AND name <> 'mysql'";
 
+  /**
+   * mysqldump omits spatial reference systems too. Those that the server comes with are all EPSG's.
+   */
+  private static final String REFERENCE_SYSTEMS =
+      """
+      SELECT CONCAT_WS(' ', 'CREATE SPATIAL REFERENCE SYSTEM IF NOT EXISTS', srs_id, 'NAME', QUOTE(srs_name), 'DEFINITION', QUOTE(definition),
+        CONCAT('ORGANIZATION ', QUOTE(organization), ' IDENTIFIED BY ', organization_coordsys_id), IF(description IS NULL, NULL, CONCAT('DESCRIPTION ', QUOTE(description)))) AS statement
+      FROM information_schema.st_spatial_reference_systems WHERE srs_id > 0 AND NOT (organization <=> 'EPSG' AND organization_coordsys_id = srs_id)\
+      """;
+
   /** The position key for the number of prepared XA transactions, which a dump can't contain. */
   static final String PREPARED = "preparedTransactions";
 
@@ -75,6 +86,15 @@ record StoredDump(
       Thread.currentThread().interrupt();
       throw PluginException.retryable("The dump was interrupted.", e);
     }
+  }
+
+  List<String> describeLimits() {
+    return LocalMysql.query(
+        context,
+        server -> {
+          server.within(SETUP_TIMEOUT);
+          return DumpLimits.describe(server, this::includes);
+        });
   }
 
   private boolean includes(String database, String table) {
@@ -166,6 +186,9 @@ record StoredDump(
       scripts.addToHead(
           "CREATE TABLESPACE %s FILE_BLOCK_SIZE = %s;\n"
               .formatted(Sql.quoted(space.getOrDefault("name", "")), space.get("size")));
+    }
+    for (Map<String, String> system : server.rows(REFERENCE_SYSTEMS)) {
+      scripts.addToHead(system.get("statement") + ";\n");
     }
     scripts.addWithDatabases(tables);
   }

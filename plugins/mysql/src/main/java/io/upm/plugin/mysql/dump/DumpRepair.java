@@ -10,12 +10,23 @@ import java.util.Map;
  *
  * <p>mysqldump wraps a trigger or an event in a version comment, where a body that ends in a
  * semicolon is a syntax error. The filter removes that wrapper. It also allows dates such as
- * February 31, which would silently become zero.
+ * February 31, which would silently become zero, and foreign keys that only 8.0 allows by default.
+ * A routine's delimiter moves to a line of its own, because the body may end in a comment.
  */
 public final class DumpRepair {
   /** The script for sed. */
   public static final String SCRIPT =
       """
+      1i /*!80400 SET restrict_fk_on_non_standard_key = OFF */;
+      /^CREATE DEFINER=.* \\(PROCEDURE\\|FUNCTION\\) /{
+      :routine
+      /;;\\nDELIMITER ;$/!{
+      N
+      b routine
+      }
+      s/ \\(;;\\nDELIMITER ;\\)$/\\n\\1/
+      b
+      }
       \\|^/\\*!|!b
       s|^\\(/\\*!40101 SET @OLD_SQL_MODE=.*_ON_ZERO\\)'|\\1,ALLOW_INVALID_DATES'|
       \\|^/\\*!50[0-9]* CREATE\\*/ |!b
@@ -27,6 +38,9 @@ public final class DumpRepair {
       s#/\\*!50[0-9]* \\(TRIGGER\\|EVENT\\) #\\1 #
       s| \\*/ *;;$|\\n;;|
       """;
+
+  /** An import creates no general tablespaces, so each table gets a file of its own. */
+  static final String IMPORT_SCRIPT = "s|^) /\\*!50100 TABLESPACE `[^`]*` \\*/|)|\n" + SCRIPT;
 
   private DumpRepair() {}
 

@@ -129,6 +129,15 @@ public final class DumpScripts implements AutoCloseable {
         server
             .row("SHOW CREATE %s %s.%s".formatted(kind, Sql.quoted(database), Sql.quoted(name)))
             .orElseThrow();
+    String current =
+        server
+            .rows(
+                "SELECT default_collation_name AS name FROM information_schema.schemata WHERE schema_name = ?",
+                database)
+            .getFirst()
+            .getOrDefault("name", "");
+    String atCreation = program.getOrDefault("database collation", current);
+    changeCollation(current, atCreation);
     String charset = program.get("character_set_client");
     print(
         "SET sql_mode = '%s', time_zone = '%s', character_set_client = '%s', collation_connection = '%s';\nDELIMITER ;;"
@@ -141,6 +150,14 @@ public final class DumpScripts implements AutoCloseable {
         program.getOrDefault(kind.equals("EVENT") ? "create event" : "sql original statement", "");
     tail.write("SELECT CONVERT(%s USING %s);\n".formatted(literal(statement), charset));
     print(";;\nDELIMITER ;");
+    changeCollation(atCreation, current);
+  }
+
+  /** A stored program's variables have the collation that its database had when it was created. */
+  private void changeCollation(String from, String to) throws IOException {
+    if (!from.equals(to)) {
+      print("ALTER DATABASE COLLATE %s;".formatted(to));
+    }
   }
 
   private void print(String text) throws IOException {

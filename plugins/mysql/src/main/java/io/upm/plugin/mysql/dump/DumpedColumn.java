@@ -37,7 +37,7 @@ record DumpedColumn(String name, String type, String charset) {
               FROM nodes, JSON_TABLE(JSON_KEYS(node), '$[*]' COLUMNS (label JSON PATH '$')) labels
               WHERE JSON_TYPE(JSON_EXTRACT(node, CONCAT('$.', label))) <> 'STRING')
           SELECT GROUP_CONCAT(',', QUOTE(path), ',', CASE
-              WHEN JSON_TYPE(node) = 'DECIMAL' THEN CONCAT('CAST(', node, ' AS DECIMAL(65,', LENGTH(SUBSTRING(node, LOCATE('.', CONCAT(node, '.')) + 1)), '))')
+              WHEN JSON_TYPE(node) = 'DECIMAL' AND CONCAT(node) NOT REGEXP '[.].{31}|([0-9][.]?){66}' THEN CONCAT('CAST(', node, ' AS DECIMAL(65,', LENGTH(SUBSTRING(node, LOCATE('.', CONCAT(node, '.')) + 1)), '))')
               WHEN JSON_TYPE(node) IN ('DOUBLE', 'UNSIGNED INTEGER', 'DATE') THEN CONCAT('CAST(', QUOTE(JSON_UNQUOTE(node)), ' AS ', JSON_TYPE(node), ')')
               WHEN JSON_TYPE(node) IN ('TIME', 'DATETIME') THEN CONCAT('CAST(', node, ' AS ', JSON_TYPE(node), '(6))')
               WHEN node LIKE '"base64:type15:%%' THEN CONCAT('X', QUOTE(HEX(FROM_BASE64(SUBSTRING(JSON_UNQUOTE(node), 15)))))

@@ -129,7 +129,7 @@ public final class ExactDump implements AutoCloseable {
                 SCRIPT,
                 "dump",
                 folder.path().toString(),
-                DumpRepair.SCRIPT,
+                DumpRepair.IMPORT_SCRIPT,
                 "--verbose",
                 "--single-transaction",
                 "--quick",

@@ -63,7 +63,10 @@ record ImportDump(MysqlImportServers servers, ActionContext context, ImportedDat
         // This fails if the session, and with it the locks, was lost in the meantime.
         locker.run("UNLOCK TABLES");
       }
-      dump.proceed(scripts -> scripts.addWithDatabases(dump.tables()));
+      dump.proceed(scripts -> {
+        scripts.addToHead("SET innodb_strict_mode = OFF;\n");
+        scripts.addWithDatabases(dump.tables());
+      });
       awaitSuccess(pipeline, target);
       return position;
     } catch (IOException e) {

@@ -8,6 +8,7 @@ import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.Sql;
+import io.upm.plugin.mysql.dump.DumpLimits;
 import io.upm.plugin.mysql.dump.DumpedTable;
 import io.upm.plugin.mysql.dump.TableDefinition;
 import io.upm.spi.Password;
@@ -258,6 +259,15 @@ final class MysqlImportCheck {
             "SELECT CONCAT(event_schema, '.', event_name) FROM information_schema.events WHERE status = 'ENABLED' AND "
                 + databases.contain("event_schema")),
         "These events stay disabled on the target until the cutover: %s.");
+    for (String limit :
+        DumpLimits.describe(source, (database, _) -> databases.names().contains(database))) {
+      findings.omitFor(List.of(limit), "In the first copy, %s.");
+    }
+    if (!MysqlSchemaComparison.isSameSeries(source, target)) {
+      findings.omitFor(
+          List.of("views", "checks", "generated columns"),
+          "Changes with sql_log_bin = 0 to the expressions of: %s. The cutover can't detect those, because release series print expressions differently.");
+    }
     var inexact = new ArrayList<String>();
     for (DumpedTable table :
         DumpedTable.find(source, (database, _) -> databases.names().contains(database))) {

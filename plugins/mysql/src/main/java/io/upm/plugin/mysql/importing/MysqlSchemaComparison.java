@@ -64,12 +64,18 @@ final class MysqlSchemaComparison {
           new Catalog(
               "routines",
               "routine_schema, routine_name",
-              "routine_type, definer, security_type, routine_definition",
+              "routine_type, definer, security_type, " + body("routine_definition"),
+              "''"),
+          new Catalog(
+              "parameters",
+              "specific_schema, specific_name",
+              "routine_type, ordinal_position, parameter_mode, parameter_name, data_type, character_maximum_length, numeric_scale",
               "''"),
           new Catalog(
               "triggers",
               "trigger_schema, trigger_name",
-              "event_object_table, event_manipulation, action_timing, action_order, definer, action_statement",
+              "event_object_table, event_manipulation, action_timing, action_order, definer, "
+                  + body("action_statement"),
               "''"),
           // An event that runs once drops itself on the source only.
           new Catalog(
@@ -85,12 +91,20 @@ final class MysqlSchemaComparison {
   private MysqlSchemaComparison() {}
 
   /**
+   * A program's body is stored as it was typed, so every blank counts, except for line ends and
+   * what follows its last statement.
+   */
+  private static String body(String column) {
+    return "HEX(REGEXP_REPLACE(%s, CONCAT(CHAR(13 USING utf8mb4), '|[[:space:];]+$'), ''))"
+        .formatted(column);
+  }
+
+  /**
    * @throws PluginException of kind USER if an object differs
    */
   static void requireEqual(SqlSession source, SqlSession target, ImportedDatabases databases)
       throws SQLException {
-    String series = "SELECT SUBSTRING_INDEX(VERSION(), '.', 2)";
-    boolean isSameSeries = source.value(series).equals(target.value(series));
+    boolean isSameSeries = isSameSeries(source, target);
     var different = new TreeSet<String>();
     for (Catalog catalog : CATALOGS) {
       String query =
@@ -108,6 +122,11 @@ final class MysqlSchemaComparison {
           "The definitions of these objects differ from the source: %s. If they were just being changed, try again. Otherwise abort the import and start it again."
               .formatted(ImportFindings.list(List.copyOf(different))));
     }
+  }
+
+  static boolean isSameSeries(SqlSession source, SqlSession target) throws SQLException {
+    String series = "SELECT SUBSTRING_INDEX(VERSION(), '.', 2)";
+    return source.value(series).equals(target.value(series));
   }
 
   private static Map<String, Set<String>> read(SqlSession server, String query)

@@ -10,12 +10,16 @@ import io.upm.plugin.mysql.backup.RestoreDatabase;
 import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionResult;
 import io.upm.testkit.engine.FolderStore;
 import io.upm.testkit.engine.LocalImages;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,10 +47,11 @@ class ExactBackupIT {
       unit.run("CREATE TABLE shop.audit (id INT PRIMARY KEY)");
       unit.run(
           "CREATE TRIGGER shop.audited AFTER INSERT ON shop.orders FOR EACH ROW INSERT INTO audit VALUES (NEW.id)");
+      createTablesThatNeedServerObjects(unit);
       String full = backUpUnderWrites(unit, context);
       MysqlAwkwardDatabase.run("change", unit);
       List<String> original = MysqlAwkwardDatabase.run("fingerprint", unit);
-      var orders = unit.rows("CHECKSUM TABLE shop.orders, shop.audit");
+      var orders = unit.rows("CHECKSUM TABLE shop.orders, shop.audit, shop.places, shop.wide");
       String until =
           new BinlogBackup(InstantSource.system())
               .run(new BackupParameters(BUCKET, null, null, null, null), context)
@@ -60,8 +65,27 @@ class ExactBackupIT {
       unit.start();
 
       assertThat(MysqlAwkwardDatabase.run("fingerprint", unit)).containsExactlyElementsOf(original);
-      assertThat(unit.rows("CHECKSUM TABLE shop.orders, shop.audit")).isEqualTo(orders);
+      assertThat(unit.rows("CHECKSUM TABLE shop.orders, shop.audit, shop.places, shop.wide"))
+          .isEqualTo(orders);
       restoresPartsOfAReadOnlyServer(unit, context);
+    }
+  }
+
+  private static void createTablesThatNeedServerObjects(MysqlUnit unit) throws SQLException {
+    try (MysqlSession session = unit.admin()) {
+      session.within(Duration.ofMinutes(5));
+      session.run(
+          "CREATE SPATIAL REFERENCE SYSTEM 100001 NAME 'own' DEFINITION '%s'"
+              .formatted(
+                  session.value(
+                      "SELECT definition FROM information_schema.st_spatial_reference_systems WHERE srs_id = 4326")));
+      session.run("CREATE TABLE shop.places (p POINT SRID 100001)");
+      session.run("SET innodb_strict_mode = OFF");
+      session.run(
+          IntStream.range(0, 15)
+              .mapToObj("c%d TEXT"::formatted)
+              .collect(
+                  Collectors.joining(", ", "CREATE TABLE shop.wide (", ") ROW_FORMAT = COMPACT")));
     }
   }
 
@@ -101,14 +125,20 @@ class ExactBackupIT {
         .startsWith("1234567");
     assertThat(unit.rows("SHOW TABLES FROM part")).hasSize(1);
     assertThat(unit.rows("TABLE part.votes")).isEqualTo(unit.rows("TABLE awkward.votes"));
+
+    unit.run("CREATE VIEW awkward.Votes AS SELECT 1");
+    assertThat(dump("awkward", List.of(), context).message())
+        .contains("awkward.documents.j", "awkward.history.later", "`awkward`.`votes`");
   }
 
   private static String backUp(String database, List<String> tables, ActionContext context) {
+    return dump(database, tables, context).values().getOrDefault("backup", "");
+  }
+
+  private static ActionResult dump(String database, List<String> tables, ActionContext context) {
     return new LogicalBackup(InstantSource.system())
         .run(
             new LogicalBackup.Parameters(BUCKET, null, null, null, null, null, database, tables),
-            context)
-        .values()
-        .getOrDefault("backup", "");
+            context);
   }
 }

@@ -153,6 +153,10 @@ class MysqlImportIT {
     source.run("CREATE FUNCTION drift.untrusted () RETURNS INT RETURN 1");
     String blockers = run("check", "drift").get("blockers");
     target.run("SET GLOBAL log_bin_trust_function_creators = ON");
+    source.run("CREATE TABLESPACE general");
+    source.run("CREATE TABLE drift.placed (id INT PRIMARY KEY) TABLESPACE general");
+    source.run("CREATE PROCEDURE drift.spaced () SELECT 'a b'");
+    source.run("CREATE PROCEDURE drift.typed (a INT) DO 1");
     run("start", "drift");
     try (MysqlSession session = source.admin()) {
       session.within(Duration.ofMinutes(3));
@@ -163,6 +167,13 @@ class MysqlImportIT {
       session.run("DROP INDEX unlogged ON drift.orders");
       session.run("UPDATE drift.kinds SET j = JSON_SET(j, '$.a', 2)");
       assertThatThrownBy(() -> run("cutover", "drift")).hasMessageContaining("`drift`.`kinds`");
+
+      session.run("DROP PROCEDURE drift.spaced");
+      session.run("DROP PROCEDURE drift.typed");
+      session.run("CREATE PROCEDURE drift.spaced () SELECT 'ab'");
+      session.run("CREATE PROCEDURE drift.typed (a TEXT) DO 1");
+      assertThatThrownBy(() -> run("cutover", "drift"))
+          .hasMessageContainingAll("drift.spaced", "drift.typed");
     } finally {
       run("abort", "drift");
     }
