@@ -64,6 +64,8 @@ ALTER TABLE heir REPLICA IDENTITY FULL;
 INSERT INTO keyless VALUES (1234567), (1234567), (0.1);
 INSERT INTO heir VALUES (2, 'x');
 
+-- The name of this parameter is a keyword from version 17.
+CREATE FUNCTION keyword("json" json) RETURNS int LANGUAGE sql AS 'SELECT 1';
 CREATE FUNCTION doubled() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER SET search_path = '' AS $$
 BEGIN
   -- This comment belongs to the function.

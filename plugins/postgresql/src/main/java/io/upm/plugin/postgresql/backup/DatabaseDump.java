@@ -41,7 +41,7 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Parameters> {
    * renamed in PostgreSQL 17.
    */
   private static final String DESCRIBE =
-      "SELECT datname AS database, pg_get_userbyid(datdba) AS owner, pg_encoding_to_char(encoding) AS encoding,"
+      "SELECT datname AS database, pg_get_userbyid(datdba) AS owner, datconnlimit AS connection_limit, pg_encoding_to_char(encoding) AS encoding,"
           + " datcollate AS lc_collate, datctype AS lc_ctype, datlocprovider AS provider,"
           + " coalesce(to_jsonb(d) ->> 'datlocale', to_jsonb(d) ->> 'daticulocale') AS locale,"
           + " to_jsonb(d) ->> 'daticurules' AS icu_rules FROM pg_database d WHERE datallowconn AND datname::text = ?";
@@ -104,7 +104,12 @@ public final class DatabaseDump extends BackupAction<DatabaseDump.Parameters> {
                     context,
                     "pg_dump",
                     name,
-                    List.of("--format=custom", "--compress=0", "--no-subscriptions")));
+                    List.of(
+                        "--format=custom",
+                        // A name may be a keyword in the version that restores it.
+                        "--quote-all-identifiers",
+                        "--compress=0",
+                        "--no-subscriptions")));
         backup.put(
             prefix + DATA,
             dump,

@@ -158,7 +158,10 @@ public final class DumpRestore implements AgentAction<DumpRestore.Parameters> {
           restore,
           bytes -> context.progress(new Progress(bytes, dump.bytes(), "loading")));
 
-      session.run("ALTER DATABASE " + TEMPORARY_DATABASE + " CONNECTION LIMIT -1");
+      String limit = dump.manifest().position().getOrDefault(prefix + "connection_limit", "");
+      session.run(
+          "ALTER DATABASE %s CONNECTION LIMIT %s"
+              .formatted(TEMPORARY_DATABASE, limit.matches("\\d+") ? limit : "-1"));
       session.run("ALTER DATABASE " + TEMPORARY_DATABASE + " RENAME TO " + Quoted.identifier(name));
     } finally {
       // A cancellation has interrupted this thread, which would close the connection.

@@ -37,21 +37,25 @@ final class DumpedGlobals {
           'GRANT ' || privilege_type || ' ON DATABASE ', concat(' TO ', role, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END), grantee = 0, role)
         FROM pg_database, aclexplode(coalesce(datacl, acldefault('d', datdba))), concat(CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END) role
         WHERE datname = current_database();
-      SELECT CASE WHEN name ~ '^(search_path|temp_tablespaces|.*_libraries)$'
-          THEN format('BEGIN; SELECT pg_catalog.set_config(%1$L, %2$L, true); ALTER DATABASE :"DBNAME" SET %1$I FROM CURRENT; COMMIT;', name, value)
-          ELSE format('ALTER DATABASE :"DBNAME" SET %I = %L;', name, value) END
-        FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase, pg_options_to_table(setconfig) o(name, value)
-        WHERE setrole = 0 AND datname = current_database();
+      SELECT format(E'SELECT %L OR to_regrole(%L) IS NOT NULL AS applies \\\\gset\\n\\\\if :applies\\n%s\\n\\\\endif', setrole = 0, setrole::regrole,
+          CASE WHEN name ~ '^(search_path|temp_tablespaces|.*_libraries)$'
+            THEN format('BEGIN; SELECT pg_catalog.set_config(%1$L, %2$L, true); ALTER %3$s SET %1$I FROM CURRENT; COMMIT;', name, value, subject)
+            ELSE format('ALTER %s SET %I = %L;', subject, name, value) END)
+        FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase, pg_options_to_table(setconfig) o(name, value),
+          concat('ROLE ' || nullif(setrole, 0)::regrole || ' IN ', 'DATABASE :"DBNAME"') subject
+        WHERE datname = current_database();
+      SELECT format('COMMENT ON DATABASE :"DBNAME" IS %L;', shobj_description(oid, 'pg_database')) FROM pg_database WHERE datname = current_database();
       """;
 
   private static final String NAME = "(?:\\w+|(?:\"[^\"]*\")+)";
 
   /**
-   * Matches a statement of pg_dumpall, and captures the role that it defines or gives a membership.
+   * Matches a statement of pg_dumpall, and captures the role that it defines or grants something
+   * to.
    */
   private static final Pattern ROLE_STATEMENT =
       Pattern.compile(
-          "(?m)^((?:(?:CREATE|ALTER) ROLE|GRANT %1$s TO) (%1$s)(?:'[^']*'|[^';])*?)(?: GRANTED BY %1$s)?;$"
+          "(?m)^((?:(?:CREATE|ALTER) ROLE|GRANT (?:[A-Z, ]+ ON PARAMETER )?%1$s TO) (%1$s)(?:'[^']*'|[^';])*?)(?: GRANTED BY %1$s)?;$"
               .formatted(NAME));
 
   private DumpedGlobals() {}

@@ -152,6 +152,7 @@ public record PostgresPrograms(Instance instance, Path folder) {
         output
             .lines()
             .map(String::strip)
+            .takeWhile(line -> !line.startsWith("Command was:"))
             .filter(line -> !line.isEmpty() && !line.contains("STATEMENT:"))
             .toList();
     return String.join(

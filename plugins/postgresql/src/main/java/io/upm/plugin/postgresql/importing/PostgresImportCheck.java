@@ -28,6 +28,10 @@ final class PostgresImportCheck {
   private static final int OLDEST_SOURCE = 12;
   private static final int MAX_NAME_BYTES = 63;
 
+  /** pg_dump can't put a table's own column before an inherited one. */
+  private static final String REORDERED =
+      "EXISTS (SELECT FROM pg_attribute own JOIN pg_attribute inherited USING (attrelid) WHERE attrelid = c.oid AND own.attnum BETWEEN 1 AND inherited.attnum AND own.attinhcount = 0 AND inherited.attinhcount > 0 AND NOT own.attisdropped AND NOT inherited.attisdropped)";
+
   /** A deferrable primary key is not a replica identity. */
   private static final String NO_REPLICA_IDENTITY =
       """
@@ -258,6 +262,9 @@ final class PostgresImportCheck {
             "SELECT tgname FROM pg_trigger WHERE tgenabled IN ('A', 'R') AND tgname !~ '^upm_import_'"),
         "These triggers also fire for the imported rows. If they change data, the cutover is refused: %s.");
     findings.omitFor(
+        column(source, "SELECT evtname FROM pg_event_trigger WHERE evtenabled <> 'D'"),
+        "These event triggers fire for the import's own DDL on the source, and on the target if they are enabled ALWAYS or REPLICA: %s.");
+    findings.omitFor(
         relations(source, "relkind = 'r' AND relpersistence = 'u'"),
         "These unlogged tables arrive empty: %s.");
     String largeObjects = source.value("SELECT count(*) FROM pg_largeobject_metadata");
@@ -286,7 +293,12 @@ final class PostgresImportCheck {
             source,
             "SELECT datname FROM pg_database WHERE NOT datistemplate AND datname NOT IN ('postgres', current_database())"),
         "Each other database needs an import of its own: %s.");
+    findings.omitFor(
+        relations(source, REORDERED),
+        "These tables get their inherited columns first, which changes the result of SELECT *: %s.");
     findings.omit("The server's settings and pg_hba.conf are not copied.");
+    findings.omit(
+        "The database's comment and connection limit, and privileges on parameters, are not copied. pg_monitor gets CONNECT.");
     findings.omit(
         "Schema changes are not replicated. After one, the import must be aborted and started again.");
   }

@@ -93,6 +93,8 @@ final class PostgresImportServers {
             null);
       }
       session.run(NO_LOGGING + ";" + SETTINGS);
+      // The imported event triggers must not fire for the import's own DDL.
+      session.run("SET session_replication_role = replica");
       session.within(UNLIMITED);
       return session;
     } catch (SQLException | RuntimeException e) {

@@ -48,6 +48,8 @@ record SourceDefinitions(PostgresImportServers servers, ActionContext context, S
                 "--no-password",
                 "--schema-only",
                 "--format=custom",
+                // A name may be a keyword in the target's version.
+                "--quote-all-identifiers",
                 "--no-publications",
                 "--no-subscriptions",
                 "--no-security-labels",
@@ -139,7 +141,7 @@ record SourceDefinitions(PostgresImportServers servers, ActionContext context, S
           object =
               heading.group(2)
                   + " "
-                  + heading.group(1)
+                  + heading.group(1).replace("\"", "")
                   + (heading.group(3).equals("-") ? "" : " in " + heading.group(3));
         }
         if (!object.isEmpty()

@@ -27,6 +27,10 @@ record SourceWriteFence(SqlSession source, String name) {
   private static final String REFUSE =
       "RAISE read_only_sql_transaction USING MESSAGE = 'This database is read-only, because upm import has moved it to another server.';";
 
+  /** An event trigger may log the import's own DDL into a table. */
+  private static final String ALLOW_OWN_DDL =
+      "IF pg_catalog.current_query() ~ '^ *(CREATE OR REPLACE FUNCTION|DROP [A-Z ]+) %s' THEN RETURN NULL; END IF; ";
+
   /** A prepared transaction has no process, and changes its id when it is prepared. */
   private static final String WRITERS =
       """
@@ -53,7 +57,7 @@ record SourceWriteFence(SqlSession source, String name) {
 
   /** Returns when no transaction can change a table any more. */
   void close(WritePause pause) throws SQLException {
-    defineFunction(REFUSE);
+    defineFunction(ALLOW_OWN_DDL.formatted(name) + REFUSE);
     // A transaction that locks a table from now on sees the new function. Earlier ones may commit.
     var writers = new HashSet<>(ImportCatalog.column(source, WRITERS));
     while (!writers.isEmpty()) {

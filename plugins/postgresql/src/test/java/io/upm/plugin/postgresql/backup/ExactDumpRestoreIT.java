@@ -19,6 +19,11 @@ class ExactDumpRestoreIT {
       PostgresUnit source = bench.unit().start();
       PostgresUnit target = bench.unit().start();
       PostgresAwkwardDatabase.run("create", source);
+      source.sql(
+          "ALTER ROLE awkward_lead IN DATABASE awkward SET search_path = 'Odd schema', public",
+          "GRANT SET ON PARAMETER log_statement TO awkward_lead",
+          "ALTER DATABASE awkward CONNECTION LIMIT 50",
+          "COMMENT ON DATABASE awkward IS 'It''s ours.'");
 
       Map<String, String> dump =
           source
@@ -36,6 +41,12 @@ class ExactDumpRestoreIT {
 
       assertThat(PostgresAwkwardDatabase.run("fingerprint", target))
           .containsExactlyElementsOf(PostgresAwkwardDatabase.run("fingerprint", source));
+      String properties =
+          """
+          SELECT concat(datconnlimit, shobj_description(oid, 'pg_database'), has_parameter_privilege('awkward_lead', 'log_statement', 'SET'),
+            (SELECT setconfig FROM pg_db_role_setting WHERE setdatabase = oid AND setrole = 'awkward_lead'::regrole)) FROM pg_database WHERE datname = 'awkward'
+          """;
+      assertThat(target.value(properties)).isEqualTo(source.value(properties));
       bench.on("discard-backup", source, dump);
       assertThat(bench.files(dump.getOrDefault("backup", ""), ".*")).isEmpty();
     }

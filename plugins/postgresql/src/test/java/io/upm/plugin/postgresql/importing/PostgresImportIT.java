@@ -273,6 +273,41 @@ class PostgresImportIT {
   }
 
   @Test
+  void importsADatabaseWhoseEventTriggersLogAllDdl() throws Exception {
+    createShop("audited");
+    sql(
+        source,
+        "audited",
+        """
+        CREATE TABLE public.ddl (id serial PRIMARY KEY, tag text);
+        CREATE FUNCTION public.log_ddl() RETURNS event_trigger SECURITY DEFINER LANGUAGE plpgsql AS 'BEGIN INSERT INTO public.ddl (tag) VALUES (tg_tag); END';
+        CREATE EVENT TRIGGER log_ddl ON ddl_command_end EXECUTE FUNCTION public.log_ddl();
+        ALTER TABLE public.ddl OWNER TO owner
+        """);
+
+    run("start", "audited");
+    awaitFollowing(target, "audited");
+    run("cutover", "audited");
+
+    assertThat(source.value("SELECT count(*) FROM pg_replication_slots WHERE database = 'audited'"))
+        .isEqualTo("0");
+    assertThatThrownBy(() -> sql(source, "audited", "DELETE FROM public.ddl"))
+        .isInstanceOf(SQLException.class);
+  }
+
+  @Test
+  void namesReorderedColumnsAndOmittedProperties() throws Exception {
+    createShop("inherited");
+    sql(
+        source,
+        "inherited",
+        "SET ROLE owner; SET search_path = public; CREATE TABLE base (a int); CREATE TABLE derived (b int) INHERITS (base); ALTER TABLE base ADD c int");
+
+    assertThat(run("check", "inherited").get("omissions"))
+        .contains("SELECT *: public.derived.", "connection limit");
+  }
+
+  @Test
   void refusesTheCutoverUntilEachSchemaChangeIsReverted() throws Exception {
     createShop("drift");
     String change =

@@ -12,6 +12,7 @@ import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.plugin.postgresql.it.PostgresAwkwardDatabase;
 import io.upm.plugin.postgresql.it.PostgresLoop;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.spi.instance.Health;
@@ -137,6 +138,24 @@ class PostgresUpgradeIT {
     assertThat(later.value("SHOW work_mem")).isEqualTo("7MB");
     assertThat(later.probe().facts()).doesNotContainKey(Health.PREPARED_FOR);
     assertThat(later.instance().layout().data()).isDirectoryContaining("glob:**/replaced-*");
+  }
+
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("ways")
+  void theAwkwardDatabaseKeepsItsFingerprint(String from, String to) throws Exception {
+    PostgresUnit old = unit(from).start();
+    PostgresUnit upgraded = unit(to);
+    PostgresAwkwardDatabase.run("create", old);
+    PostgresAwkwardDatabase.run("change", old);
+    List<String> original = PostgresAwkwardDatabase.run("fingerprint", old);
+
+    prepare(old, to);
+    old.stop();
+    move(old, upgraded);
+    leadToCopy(old, upgraded);
+
+    assertThat(PostgresAwkwardDatabase.run("fingerprint", upgraded.start()))
+        .containsExactlyElementsOf(original);
   }
 
   @Test
