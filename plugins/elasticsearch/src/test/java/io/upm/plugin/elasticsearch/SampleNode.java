@@ -22,7 +22,7 @@ public final class SampleNode {
             root,
             root.resolve("config"),
             root.resolve("run"),
-            Map.of("secure-settings", root.resolve("secure"))),
+            Map.of("secure-settings", root.resolve("secure"), "config-files", root)),
         variables,
         Map.of(),
         List.of());

@@ -18,7 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -106,9 +108,10 @@ public record ElasticsearchStart(NodeFiles files) {
           new UserFiles(files).install();
           new UserFiles(files).linkTokens(System.getenv());
         });
-    FlatFile.write(
-        files.serverSettings(),
-        ServerSettings.of(instance, conditions, DynamicSettings.prepareStart(files)));
+    var settings =
+        new TreeMap<>(ServerSettings.of(instance, conditions, DynamicSettings.prepareStart(files)));
+    settings.putAll(testRestoreSettings(instance.identity().set(), files.distribution().home()));
+    FlatFile.write(files.serverSettings(), settings);
     FlatFile.writeText(files.config("jvm.options"), jvmOptions());
     FlatFile.writeText(
         files.config("log4j2.properties"),
@@ -116,6 +119,23 @@ public record ElasticsearchStart(NodeFiles files) {
     if (Distribution.isOpenSearch(instance)) {
       OpenSearchUsers.writeInitialConfiguration(files);
     }
+  }
+
+  /**
+   * A test restore must neither send the original's notifications nor delete old indices. The
+   * server refuses the settings of a module that it lacks.
+   */
+  static Map<String, Object> testRestoreSettings(String set, Path home) {
+    var settings = new TreeMap<String, Object>();
+    if (set.matches("trial-.+-[0-9a-f]{8}")) {
+      if (Files.isDirectory(home.resolve("modules/x-pack-watcher"))) {
+        settings.put("xpack.watcher.enabled", false);
+      }
+      if (Files.isDirectory(home.resolve("modules/x-pack-ilm"))) {
+        settings.put("indices.lifecycle.poll_interval", "365d");
+      }
+    }
+    return settings;
   }
 
   /**
@@ -162,6 +182,7 @@ public record ElasticsearchStart(NodeFiles files) {
         Stream.of(
             "-XX:ErrorFile=" + files.run("logs/crash.log"),
             "-XX:+ExitOnOutOfMemoryError",
+            new UserFiles(files).tokenOption(),
             // By default, addresses are cached for a minute. That is too long, because a new Pod
             // has a new address.
             "-D%s.networkaddress.cache.ttl=2".formatted(prefix),

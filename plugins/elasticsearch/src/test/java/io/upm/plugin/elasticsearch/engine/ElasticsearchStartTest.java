@@ -50,4 +50,40 @@ class ElasticsearchStartTest {
     assertThat(files.serverSettings()).content().doesNotContain("initial_master_nodes");
     assertThat(launch.startBlocker().orElseThrow()).contains("Set spec.version to 9.6.0");
   }
+
+  @Test
+  void serverSeesRenewedTokensAndChangedFiles() throws IOException {
+    var files = new NodeFiles(SampleNode.at(root, "cluster", Map.of()));
+    Path mounted = Files.writeString(root.resolve("mounted"), "first");
+    new UserFiles(files)
+        .linkTokens(
+            Map.of(
+                "AWS_WEB_IDENTITY_TOKEN_FILE",
+                mounted.toString(),
+                "AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE",
+                mounted.toString()));
+    new ElasticsearchStart(files).writeConfiguration();
+
+    Files.writeString(mounted, "second");
+    new UserFiles(files).install();
+
+    Path podIdentity = files.config("repository-s3/eks-pod-identity-token");
+    assertThat(files.config("files/mounted")).hasContent("second");
+    assertThat(files.config("repository-s3/aws-web-identity-token-file")).hasContent("second");
+    assertThat(podIdentity).hasContent("second");
+    assertThat(files.config("jvm.options")).content().contains("TokenFile=" + podIdentity);
+  }
+
+  @Test
+  void onlyATestRestoreStopsWatcherAndLifecyclePolicies() throws IOException {
+    String testRestore = "trial-nightly-0123abcd";
+    assertThat(ElasticsearchStart.testRestoreSettings(testRestore, root)).isEmpty();
+
+    Files.createDirectories(root.resolve("modules/x-pack-watcher"));
+    Files.createDirectories(root.resolve("modules/x-pack-ilm"));
+
+    assertThat(ElasticsearchStart.testRestoreSettings("trial-shop", root)).isEmpty();
+    assertThat(ElasticsearchStart.testRestoreSettings(testRestore, root))
+        .containsOnlyKeys("xpack.watcher.enabled", "indices.lifecycle.poll_interval");
+  }
 }
