@@ -1,14 +1,13 @@
 package io.upm.runtime.backup;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.Volume;
 import io.upm.api.Backup;
 import io.upm.api.BackupStatus;
 import io.upm.api.ClaimRetentionSpec;
-import io.upm.api.ExtraVolumeSpec;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.Names;
@@ -20,14 +19,15 @@ import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.api.VerifySpec;
 import io.upm.runtime.engine.DataCheck;
+import io.upm.view.backup.RestoreManifest;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Builds the objects for the test restore of a Backup. Has no side effects. */
 final class TestRestoreObjects {
+  private static final JsonMapper JSON = new JsonMapper();
   private static final int UID_DIGITS = 8;
   private static final int MAX_PREFIX_LENGTH = 34;
   private static final int MAX_ATTEMPTS = 2;
@@ -81,30 +81,18 @@ final class TestRestoreObjects {
   private static UnitSetSpec spec(Backup backup, UnitSetSpec original) {
     BackupStatus status = Objects.requireNonNull(backup.getStatus());
     VerifySpec verify = Objects.requireNonNull(backup.getSpec().verify());
-    return UnitSetSpec.of(original.type(), 1)
+    return inheritedByRestores(original).toBuilder()
         .version(Objects.requireNonNullElse(status.engineVersion(), original.version()))
-        .edition(original.edition())
-        .image(original.image())
         .sharedConfigName(original.sharedConfigName())
         .resources(verify.resources() == null ? original.resources() : verify.resources())
-        .env(original.env())
         .storages(original.storages().stream().map(storage -> sized(storage, verify)).toList())
         .emptyDir(original.emptyDir())
         .secret(original.secret())
         .certificateSecret(original.certificateSecret())
-        .nodeAffinityPreset(original.nodeAffinityPreset())
         .podAntiAffinityPreset(original.podAntiAffinityPreset())
-        .tolerations(original.tolerations())
-        .nodeSelector(original.nodeSelector())
-        .extraVolume(
-            original.extraVolume().stream().filter(TestRestoreObjects::isSafeToShare).toList())
         .certificateProfile(original.certificateProfile())
         .plugin(original.plugin())
         .topologySpreadConstraints(original.topologySpreadConstraints())
-        .priorityClassName(original.priorityClassName())
-        .imagePullSecrets(original.imagePullSecrets())
-        .serviceAccountName(original.serviceAccountName())
-        .parameters(original.parameters())
         .restoreFrom(new RestoreFromSpec(backup.getMetadata().getName(), null, null, null, null))
         .persistentVolumeClaimRetentionPolicy(
             new ClaimRetentionSpec(
@@ -122,16 +110,17 @@ final class TestRestoreObjects {
     return new StorageSpec(storage.name(), storage.mountPath(), size, storage.storageClassName());
   }
 
-  /** Returns whether a volume can be mounted a second time without affecting the data of others. */
-  private static boolean isSafeToShare(ExtraVolumeSpec extra) {
-    Volume volume = extra.volume();
-    return Stream.of(
-            Optional.ofNullable(volume.getConfigMap()),
-            Optional.ofNullable(volume.getSecret()),
-            Optional.ofNullable(volume.getProjected()),
-            Optional.ofNullable(volume.getDownwardAPI()),
-            Optional.ofNullable(volume.getEmptyDir()))
-        .anyMatch(Optional::isPresent);
+  /**
+   * Returns what {@code upm restore} takes from the original, without the short form of the
+   * volumes.
+   */
+  private static UnitSetSpec inheritedByRestores(UnitSetSpec original) {
+    ObjectNode spec =
+        RestoreManifest.inheritedFrom(JSON.valueToTree(original))
+            .put("type", original.type())
+            .put("units", 1);
+    return JSON.convertValue(
+        spec.remove(List.of("storageSize", "storageClassName")), UnitSetSpec.class);
   }
 
   /** Builds the call that checks the data. It receives the backup's result values. */

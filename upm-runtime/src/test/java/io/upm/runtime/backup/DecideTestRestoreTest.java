@@ -2,12 +2,14 @@ package io.upm.runtime.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Conditions;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Owners;
 import io.upm.api.TrialStatus.Phase;
 import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
 import io.upm.runtime.backup.TestRestoreDecision.Step;
 import java.time.Duration;
 import java.util.Map;
@@ -90,6 +92,19 @@ class DecideTestRestoreTest {
     assertThat(Objects.requireNonNull(spec.restoreFrom()).backup()).isEqualTo("nightly");
     assertThat(Objects.requireNonNull(spec.persistentVolumeClaimRetentionPolicy()).deletesWithSet())
         .isTrue();
+  }
+
+  @Test
+  void theUnitSetHasTheVariablesOfARealRestore() {
+    UnitSetSpec original =
+        Serialization.unmarshal(
+            "{type: acme, units: 3, env: [{name: HTTPS_PROXY, value: proxy}, {name: ACME_CLUSTER, value: production}]}",
+            UnitSetSpec.class);
+
+    assertThat(TestRestoreObjects.set(world.backup, original).getSpec().env())
+        .asString()
+        .contains("HTTPS_PROXY")
+        .doesNotContain("ACME_CLUSTER");
   }
 
   @Test
