@@ -29,6 +29,7 @@ import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.DeletedResources;
 import io.upm.runtime.kube.ErrorBarrier;
 import io.upm.runtime.kube.LegacyOperator;
+import io.upm.runtime.kube.RecentResults;
 import io.upm.runtime.kube.ReconcileTrigger;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.SecretKeys;
@@ -73,6 +74,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   private final TopologyObjects topologies;
   private final OperationWatches watches;
   private final SecretKeys secrets;
+  private final RecentResults<BackupStoreSpec> recentStores;
   private final StatusWriter<GrpcCallStatus, GrpcCall> statuses;
   private final ReconcileTrigger<GrpcCall> trigger = new ReconcileTrigger<>("grpccall-nudges");
   private volatile @Nullable CallQueue queue;
@@ -94,6 +96,7 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
     this.units = units;
     this.topologies = topologies;
     this.watches = new OperationWatches(agents, environment.clock());
+    this.recentStores = new RecentResults<>(environment.clock(), SecretKeys.SHORT_TTL);
     this.secrets = new SecretKeys(environment.client());
     this.statuses =
         new StatusWriter<>(
@@ -259,12 +262,18 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   private Optional<Blocker> missingReference(GrpcCall call) {
     String namespace = call.getMetadata().getNamespace();
     GrpcCallSpec spec = call.getSpec();
-    Optional<BackupStoreSpec> store = store(call);
+    // Each queued call checks all calls before it.
+    Optional<BackupStoreSpec> store = recentStores.find(call, spec);
+    if (store.isEmpty()) {
+      store = store(call);
+      store.ifPresent(found -> recentStores.put(call, spec, found));
+    }
+    Optional<String> storeSecret = store.flatMap(BackupStoreSpec::secretName);
     if (spec.store() != null && store.isEmpty() && !CallQueue.isRunning(call)) {
       return blockedBy("there is a BackupStore %s".formatted(spec.store()), "create it");
     }
     return spec.secretName()
-        .or(() -> store.flatMap(BackupStoreSpec::secretName))
+        .or(() -> storeSecret)
         .filter(name -> secrets.of(namespace, name, SecretKeys.LONG_TTL).isEmpty())
         .flatMap(name -> blockedBy("there is a Secret %s".formatted(name), "create it"));
   }
