@@ -20,6 +20,7 @@ import io.upm.view.operation.TopologyFinder;
 import io.upm.view.operation.TopologyFinder.Found;
 import io.upm.view.operation.TopologyProgress;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -92,11 +93,12 @@ final class PrimaryChangeAction {
       return result;
     }
     Optional<FailoverRecordSpec> abandoned =
-        finder.records(now).stream()
-            .map(FailoverRecord::getSpec)
-            .filter(record -> record.epoch() > startEpoch)
-            .filter(record -> record.result() == Result.ABANDONED)
-            .findFirst();
+        findAbandoned(
+            finder.records(now).stream()
+                .map(FailoverRecord::getSpec)
+                .filter(record -> record.epoch() > startEpoch)
+                .toList(),
+            to);
     if (abandoned.isPresent()) {
       throw new CliException(
           ExitCodes.FAILURE,
@@ -106,6 +108,19 @@ final class PrimaryChangeAction {
     }
     result.value().requireNotSuperseded(to, startEpoch);
     return result;
+  }
+
+  /**
+   * An abandoned operation doesn't count if the target has become the primary all the same, and a
+   * later one starts from it.
+   */
+  static Optional<FailoverRecordSpec> findAbandoned(List<FailoverRecordSpec> records, String to) {
+    return records.stream()
+        .filter(record -> record.result() == Result.ABANDONED)
+        .filter(record ->
+            records.stream()
+                .noneMatch(later -> later.epoch() >= record.epoch() && to.equals(later.from())))
+        .findFirst();
   }
 
   private static long epoch(GenericKubernetesResource topology) {

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,18 +161,17 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
   }
 
   private static Item requireItem(GenericKubernetesResource object, String node) {
+    // During a scale-in, status still lists a unit that the spec has lost.
+    String others =
+        Fields.entries(Fields.at(object, "status", "topology")).keySet().stream()
+            .filter(unit -> !unit.equals(node))
+            .collect(Collectors.joining(", "));
     return item(object, node)
         .orElseThrow(() ->
             new ViewException(
                 ViewException.Kind.NOT_FOUND,
                 "%s %s has no replica \"%s\". Its units are: %s"
-                    .formatted(
-                        object.getKind(),
-                        object.getMetadata().getName(),
-                        node,
-                        String.join(
-                            ", ",
-                            Fields.entries(Fields.at(object, "status", "topology")).keySet()))));
+                    .formatted(object.getKind(), object.getMetadata().getName(), node, others)));
   }
 
   private static Optional<Item> item(GenericKubernetesResource object, String node) {
