@@ -81,6 +81,8 @@ declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [mysql]=agent/move
   [PagesIT]=":pages plugins/*/crds plugins/*/src/main" [NewPluginIT]=docs/plugins/authors.md [EtcdExampleIT]=examples/etcd-plugin
   [PostgresDisasterRecoveryIT]="docs/operate/disaster-recovery.md examples/unpack-backup.py"
   [MysqlAwkwardRestoreIT]=plugins/mysql/src/test/resources/awkward [PostgresAwkwardRestoreIT]=plugins/postgresql/src/test/resources/awkward
+  [MysqlScenariosIT]=plugins/mysql/src/test/resources/awkward [PostgresScenariosIT]=plugins/postgresql/src/test/resources/awkward
+  [TwoClustersIT]=plugins/postgresql/src/test/resources/awkward
   [ReleasedToolIT]=hack/upm/previous-release [MysqlDisasterRecoveryIT]=docs/operate/disaster-recovery.md)
 
 # What tests on nodes read for an engine, besides its plugin, its image and its examples.

@@ -91,9 +91,28 @@ public interface EngineAdapter {
     return Applicability.notApplicable("The engine archives no logs.");
   }
 
+  /** Returns data whose copies must equal the original. */
+  default Applicability<AwkwardData> awkwardData() {
+    return Applicability.notApplicable("The adapter has no awkward data.");
+  }
+
   /** Returns the size to which a set can shrink after the writer has written to three units. */
   default int minimumUnitsWithData() {
     return replication().value().map(Replication::minimumUnits).orElse(1);
+  }
+
+  /**
+   * Has each of the engine's data types with extreme values, each kind of object, privileges, and a
+   * history of changes.
+   */
+  interface AwkwardData {
+    void create(ScenarioSet set) throws Exception;
+
+    /**
+     * Returns the content, the definitions and the privileges, as the engine's own client reads
+     * them.
+     */
+    List<String> fingerprint(ScenarioSet set) throws Exception;
   }
 
   /** A connection that writes ids. */

@@ -121,6 +121,9 @@ final class OverlapWalk {
   }
 
   private void take(WalkStep step) throws Exception {
+    if (!taken.isEmpty() && taken.size() % STEPS_BETWEEN_RESTORES == 0) {
+      verifyRestore();
+    }
     taken.add(step);
     print("step %d: %s".formatted(taken.size(), step));
     List<WalkOperation> unsuccessful = overlap(step);
@@ -130,9 +133,6 @@ final class OverlapWalk {
       performAlone(operation);
     }
     step.operations().forEach(commands::verifyEffect);
-    if (taken.size() % STEPS_BETWEEN_RESTORES == 0) {
-      verifyRestore();
-    }
   }
 
   /** Returns the operations that were refused or failed. */

@@ -14,7 +14,8 @@ enum Prerequisite {
   WEAKENINGS,
   LOAD,
   FILE_DAMAGE,
-  PARAMETERS;
+  PARAMETERS,
+  AWKWARD_DATA;
 
   /** Returns the adapter's reason for the first prerequisite that it lacks. */
   static Optional<String> skipReason(Scenario scenario, EngineAdapter engine) {
@@ -34,6 +35,7 @@ enum Prerequisite {
       case WEAKENINGS -> engine.durabilityWeakenings();
       case LOAD -> engine.heavyLoad();
       case FILE_DAMAGE -> engine.fileDamage();
+      case AWKWARD_DATA -> engine.awkwardData();
       case PARAMETERS -> engine.parameterSamples();
     };
   }

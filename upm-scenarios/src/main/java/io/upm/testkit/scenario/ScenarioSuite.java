@@ -29,6 +29,7 @@ public abstract class ScenarioSuite
         FailoverScenarios,
         AdviceScenarios,
         ScalingScenarios,
+        CopyScenarios,
         OverlapScenarios {
 
   /**

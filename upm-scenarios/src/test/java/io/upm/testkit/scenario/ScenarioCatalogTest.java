@@ -12,7 +12,7 @@ class ScenarioCatalogTest {
   void hasThirteenScenariosWithUniqueIds() {
     assertThat(ScenarioCatalog.select(" ")).doesNotHaveDuplicates();
     assertThat(ScenarioCatalog.all().stream().map(ScenarioCatalog::number).distinct())
-        .containsExactlyElementsOf(IntStream.rangeClosed(1, 13).boxed().toList());
+        .containsExactlyElementsOf(IntStream.rangeClosed(1, 14).boxed().toList());
   }
 
   @Test

@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.client.dsl.FieldValidateable;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.upm.acceptance.docs.Pages;
 import io.upm.acceptance.node.support.Cluster;
+import io.upm.acceptance.node.support.Manifests;
+import io.upm.acceptance.node.support.Tool;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -62,6 +65,28 @@ class PagesIT {
               .serverSideApply();
       assertThat(stored.getMetadata().getName()).isEqualTo(object.getMetadata().getName());
     }
+  }
+
+  @Test
+  void theDocumentedFieldsOfUnitOperatorAreAcceptedOrNameTheirReplacement() {
+    Tool.Result result =
+        new Tool(cluster.namespace).dryRun(Manifests.file("documented-fields.yaml")).expect(0);
+
+    assertThat(result.out()).hasLineCount(7);
+    assertThat(result.err())
+        .contains("SSL_MODE", "spec.backup.store", "spec.podMonitor", "maintenance-window");
+  }
+
+  @Test
+  void versionsPastTheirEndOfLifeNameTheWayToMigrate() {
+    String manifests =
+        Manifests.file("documented-fields.yaml")
+            .replace("\"8.0.41\"", "5.7.44")
+            .replace("\"15.12\"", "'14.9'");
+
+    assertThat(new Tool(cluster.namespace).dryRun(manifests).expect(1).err().lines())
+        .filteredOn(line -> line.contains("import.md#older-servers"))
+        .hasSize(2);
   }
 
   /** Puts the object into the test's namespace, unless it is cluster-scoped. */

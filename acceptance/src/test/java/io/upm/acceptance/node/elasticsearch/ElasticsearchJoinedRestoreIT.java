@@ -11,6 +11,7 @@ import io.upm.acceptance.node.support.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ class ElasticsearchJoinedRestoreIT {
   void restoresRejoinsAndGuardsTheJoinedSet(@TempDir Path folder) throws IOException {
     try (Cluster cluster = Cluster.inNamespace("acceptance-search-joined");
         HostStore store = HostStore.start(cluster.client.getMasterUrl().getHost(), folder)) {
-      backUp(cluster, store);
+      List<String> original = backUp(cluster, store);
       // Without its repository the restore can't start before the master changes.
       Path snapshots = store.file("s3://backups/" + cluster.namespace, "search.snapshots");
       Path hidden = Files.move(snapshots, snapshots.resolveSibling("hidden"));
@@ -56,20 +57,29 @@ class ElasticsearchJoinedRestoreIT {
           .withTimeout(3, TimeUnit.MINUTES)
           .delete();
       Files.move(hidden, snapshots);
+      second.awaitPassing("the wide index is restored", () -> second.send("DELETE /wide"));
       second.awaitSettled(2);
       first.awaitSettled(1);
 
       assertThat(second.master()).startsWith("second");
       assertThat(second.send("GET /events/_count").path("count").asInt()).isOne();
+      assertThat(ElasticsearchAwkwardData.fingerprint(second.login()))
+          .containsExactlyElementsOf(original);
       assertThat(second.settings()).doesNotContain("max_shards_per_node");
       refusesToDeleteTheData(cluster, second);
     }
   }
 
-  private static void backUp(Cluster cluster, HostStore store) {
+  /** Returns the fingerprint of the awkward data. */
+  private static List<String> backUp(Cluster cluster, HostStore store) {
     cluster.apply(store.secret("store", ""));
     var set = new ElasticsearchSet(cluster, "search").apply(VERSION, "cluster", 1);
     set.awaitSettled(1);
+    ElasticsearchAwkwardData.create(set.login());
+    List<String> fingerprint = ElasticsearchAwkwardData.fingerprint(set.login());
+    // These shard copies exceed the default limit of the two new data nodes.
+    set.send("PUT /_cluster/settings {'transient': {'cluster.max_shards_per_node': 3000}}");
+    set.send("PUT /wide {'settings': {'number_of_replicas': 2000}}");
     set.send("PUT /_index_template/events {'index_patterns': ['events*'], 'data_stream': {}}");
     set.send("POST /events/_doc {'@timestamp': 1}");
     cluster.apply(
@@ -83,6 +93,7 @@ class ElasticsearchJoinedRestoreIT {
     cluster.await("the backup", () -> cluster.is("Backup", "good", "Complete"));
     Object location =
         Cluster.at(cluster.find("Backup", "good").orElseThrow(), "status", "location");
+    set.send("DELETE /wide");
     set.send("POST /events/_rollover");
     var calls = new Calls(cluster, ElasticsearchSet.ENGINE);
     String parameters =
@@ -106,6 +117,13 @@ class ElasticsearchJoinedRestoreIT {
                 "phase"))
         .isEqualTo("Succeeded");
     cluster.delete("UnitSet", "search");
+    store.declareIn(cluster);
+    var upm = new Tool(cluster.namespace);
+    assertThat(upm.runInProcess("backups").expect(0).out()).contains("KiB");
+    cluster.await("the set is gone", () -> cluster.list("UnitSet").isEmpty());
+    assertThat(upm.runInProcess("restore", "copy", "--from", "search", "--dry-run").expect(0).out())
+        .containsPattern("edition: .?opensearch");
+    return fingerprint;
   }
 
   private static void refusesToDeleteTheData(Cluster cluster, ElasticsearchSet joined) {

@@ -39,6 +39,22 @@ class ElasticsearchScenariosIT extends NodeScenarios {
   }
 
   @Override
+  public Applicability<AwkwardData> awkwardData() {
+    return Applicability.of(
+        new AwkwardData() {
+          @Override
+          public void create(ScenarioSet set) {
+            ElasticsearchAwkwardData.create(login(set, set.readWriteAddress()));
+          }
+
+          @Override
+          public List<String> fingerprint(ScenarioSet set) {
+            return ElasticsearchAwkwardData.fingerprint(login(set, set.readWriteAddress()));
+          }
+        });
+  }
+
+  @Override
   public Applicability<Replication> replication() {
     return Applicability.of(
         new Replication(ElasticsearchSet.KIND, 1, Leadership.ELECTED_BY_ENGINE));

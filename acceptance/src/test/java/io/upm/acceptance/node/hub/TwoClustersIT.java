@@ -2,17 +2,20 @@ package io.upm.acceptance.node.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.acceptance.node.support.AwkwardScripts;
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.HostStore;
 import io.upm.acceptance.node.support.Ledger;
 import io.upm.acceptance.node.support.NumberedWriter;
 import io.upm.acceptance.node.support.PostgresLedger;
+import io.upm.acceptance.node.support.Tool;
 import io.upm.testkit.DataSafety;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
@@ -118,6 +121,10 @@ class TwoClustersIT {
   @Test
   void anApprovedMoveKeepsEveryAcknowledgedRow() throws IOException {
     String password = administratorPassword();
+    var awkward = new AwkwardScripts("postgresql");
+    awkward.run("create", new Tool(PROJECT), SET);
+    awkward.run("change", new Tool(PROJECT), SET);
+    List<String> original = awkward.run("fingerprint", new Tool(PROJECT), SET);
     Set<Long> acknowledged;
     try (var writer = NumberedWriter.start(ledger(source, password), TIMEOUT_MILLIS)) {
       source.await("the application writes", () -> writer.acknowledgedSoFar() >= 100);
@@ -135,6 +142,10 @@ class TwoClustersIT {
       System.out.printf("All %d acknowledged rows were moved.%n", acknowledged.size());
       assertThat(page.write(1)).isEqualTo(Ledger.Answer.SAFE);
     }
+    assertThat(
+            awkward.run(
+                "fingerprint", new Tool(System.getenv("UPM_SECOND_KUBECONFIG"), PROJECT), SET))
+        .containsExactlyElementsOf(original);
     assertThat(source.pod(SET + "-0")).isEmpty();
     assertThat(source.pod(SET + "-1")).isEmpty();
     assertThat(source.client.persistentVolumeClaims().inNamespace(PROJECT).list().getItems())

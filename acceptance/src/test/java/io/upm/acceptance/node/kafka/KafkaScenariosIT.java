@@ -64,6 +64,11 @@ class KafkaScenariosIT extends NodeScenarios {
   }
 
   @Override
+  public Applicability<AwkwardData> awkwardData() {
+    return Applicability.of(new KafkaAwkwardData());
+  }
+
+  @Override
   public Applicability<Replication> replication() {
     return Applicability.of(new Replication(KafkaSet.KIND, 1, Leadership.ELECTED_BY_ENGINE));
   }
@@ -224,7 +229,7 @@ class KafkaScenariosIT extends NodeScenarios {
     }
   }
 
-  private static KafkaClients clients(ScenarioSet set) {
+  static KafkaClients clients(ScenarioSet set) {
     String addresses =
         set.units().stream()
             .map(unit -> set.nodePortAddress(unit, "outside"))

@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("mysql")
 class MysqlAwkwardRestoreIT extends AwkwardDataScenario {
   MysqlAwkwardRestoreIT() {
-    super(
-        "mysql", "--comments", "--batch", "--skip-column-names", "--default-character-set=utf8mb4");
+    super("mysql");
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.upm.acceptance.node.mysql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.acceptance.node.support.AwkwardScripts;
 import io.upm.acceptance.node.support.DatabaseClient;
 import io.upm.acceptance.node.support.Ledger;
 import io.upm.acceptance.node.support.MysqlLedger;
@@ -51,6 +52,11 @@ class MysqlScenariosIT extends SqlScenarios {
   @Override
   public String systemDatabase() {
     return "mysql";
+  }
+
+  @Override
+  public Applicability<AwkwardData> awkwardData() {
+    return Applicability.of(new AwkwardScripts("mysql"));
   }
 
   @Override

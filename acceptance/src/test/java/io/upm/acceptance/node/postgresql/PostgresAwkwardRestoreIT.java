@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("postgresql")
 class PostgresAwkwardRestoreIT extends AwkwardDataScenario {
   PostgresAwkwardRestoreIT() {
-    super("postgresql", "--quiet");
+    super("postgresql");
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.upm.acceptance.node.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.upm.acceptance.node.support.AwkwardScripts;
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.Ledger;
 import io.upm.acceptance.node.support.PostgresLedger;
@@ -48,6 +49,11 @@ class PostgresScenariosIT extends SqlScenarios {
   @Override
   public String systemDatabase() {
     return "postgres";
+  }
+
+  @Override
+  public Applicability<AwkwardData> awkwardData() {
+    return Applicability.of(new AwkwardScripts("postgresql"));
   }
 
   @Override

@@ -8,8 +8,6 @@ import io.upm.acceptance.node.support.Tool;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,32 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("side-by-side")
 @Tag("redis")
 class RedisClusterBackupIT {
-  private static final String CONTENT =
-      """
-      SET {@}text "\\x00\\xff\\xf0\\x9f\\x98\\x80" PXAT 4102444800123
-      HSET {@}hash "" -9223372036854775808
-      RPUSH {@}list 1 1 ""
-      SADD {@}set 1 2
-      ZADD {@}sorted -inf low 0.1 middle 1e308 high
-      PFADD {@}count a b
-      XADD {@}stream 5-1 f v
-      XGROUP CREATE {@}stream readers 0
-      XREADGROUP GROUP readers one STREAMS {@}stream >
-      """;
-
-  private static final String FINGERPRINT =
-      """
-      GET {@}text
-      PEXPIRETIME {@}text
-      HGETALL {@}hash
-      LRANGE {@}list 0 -1
-      SMEMBERS {@}set
-      ZRANGE {@}sorted 0 -1 WITHSCORES
-      PFCOUNT {@}count
-      XRANGE {@}stream - +
-      XPENDING {@}stream readers
-      """;
-
   @Test
   void restoresEveryShard(@TempDir Path directory) throws IOException {
     try (Cluster cluster = Cluster.inNamespace("acceptance-cluster-backup");
@@ -63,31 +35,17 @@ class RedisClusterBackupIT {
       cluster.await(
           "the first backup",
           () -> cluster.is("BackupSchedule", "cache-backup", "LastBackupSucceeded"));
-      runOnEachShard(upm, "cache", CONTENT);
-      List<String> original = runOnEachShard(upm, "cache", FINGERPRINT);
+      RedisAwkwardData.create(upm, "cache");
+      List<String> original = RedisAwkwardData.fingerprint(upm, "cache");
       upm.runInProcess("backup", "cache").expect(0);
       upm.runInProcess("delete", "cache", "--delete-volumes", "--yes").expect(0);
 
       upm.runInProcess("restore", "copy", "--from", "cache", "--units", "4", "--timeout", "8m")
           .expect(0);
 
-      assertThat(runOnEachShard(upm, "copy", FINGERPRINT))
+      assertThat(RedisAwkwardData.fingerprint(upm, "copy"))
           .containsExactlyElementsOf(original)
           .contains("(integer) 4102444800123");
     }
-  }
-
-  /** The three hash tags are in different thirds of the slots. */
-  private static List<String> runOnEachShard(Tool upm, String set, String commands) {
-    String input =
-        Stream.of("a", "b", "c")
-            .map(tag -> commands.replace("@", tag))
-            .collect(Collectors.joining());
-    return upm.connect(input, set)
-        .expect(0)
-        .out()
-        .lines()
-        .filter(line -> !line.matches("-> Redirected.*|\\(.*s\\)"))
-        .toList();
   }
 }

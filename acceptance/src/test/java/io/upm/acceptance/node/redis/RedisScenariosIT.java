@@ -41,6 +41,11 @@ class RedisScenariosIT extends NodeScenarios {
   }
 
   @Override
+  public Applicability<AwkwardData> awkwardData() {
+    return Applicability.of(new RedisAwkwardData());
+  }
+
+  @Override
   public Applicability<Replication> replication() {
     return Applicability.of(new Replication("RedisReplication", 1, Leadership.CHOSEN_BY_UPM));
   }

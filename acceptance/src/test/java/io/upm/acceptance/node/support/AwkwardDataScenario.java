@@ -3,12 +3,11 @@ package io.upm.acceptance.node.support;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -20,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Takes a plugin's awkward database through a clone, a test restore, and a restore with log replay
- * after the loss of the set. Its three scripts run in the engine's own client, so the comparison
- * shares nothing with the product's.
+ * after the loss of the set.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -29,14 +27,13 @@ public abstract class AwkwardDataScenario {
   private static final String SET = "orders";
 
   private final String engine;
-  private final List<String> clientOptions;
+
   private Cluster cluster;
   private HostStore store;
   private List<String> original;
 
-  protected AwkwardDataScenario(String engine, String... clientOptions) {
+  protected AwkwardDataScenario(String engine) {
     this.engine = engine;
-    this.clientOptions = List.of(clientOptions);
   }
 
   /** Makes the set try to archive its newest logs. */
@@ -115,6 +112,7 @@ public abstract class AwkwardDataScenario {
     Path hidden = bucket.resolveSibling("hidden");
     String warning = "Later changes are not known to be archived";
     Files.move(bucket, hidden);
+    long outage = Instant.now().getEpochSecond();
     try {
       archiveLogs(cluster, SET);
       cluster.await("the end of the window", () -> status().contains(warning));
@@ -126,12 +124,25 @@ public abstract class AwkwardDataScenario {
     cluster.await(
         "a growing window",
         () -> status().contains("Recovery window") && !status().contains(warning));
+    cluster.await("a growing metric", () -> exportedWindowEnd() >= outage);
   }
 
   @Test
   @Order(4)
   public void aSmallerSetDoesNotStartWithoutTheLastPrimary() {
     upm("delete", SET, "--yes").expect(0);
+    assertThat(
+            new Tool(cluster.namespace)
+                .dryRun(
+"""
+apiVersion: upm.syntropycloud.io/v1alpha2
+kind: UnitSet
+metadata: {name: orders}
+spec: {type: %s, units: 2, storageSize: 2Gi, restoreFrom: {backup: old}}
+"""
+                        .formatted(engine))
+                .err())
+        .contains("restores only empty volumes");
     upm("create", engine, SET, "--storage-size", "2Gi", "--wait=false").expect(0);
     cluster.await("the refusal", () -> status().contains("orders-1 was the last primary"));
     assertThat(cluster.list("Unit")).isEmpty();
@@ -159,21 +170,32 @@ public abstract class AwkwardDataScenario {
   }
 
   private List<String> run(String script) {
-    try {
-      String statements =
-          Files.readString(
-              Path.of("../plugins", engine, "src/test/resources/awkward", script + ".sql"));
-      String[] arguments =
-          Stream.concat(Stream.of(SET, "--"), clientOptions.stream()).toArray(String[]::new);
-      return new Tool(cluster.namespace)
-          .connect(statements, arguments)
-          .expect(0)
-          .out()
-          .lines()
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new AwkwardScripts(engine).run(script, new Tool(cluster.namespace), SET);
+  }
+
+  /** Returns the end of the recovery window as the leading runtime exports it, in epoch seconds. */
+  private double exportedWindowEnd() {
+    return cluster
+        .client
+        .pods()
+        .inNamespace("upm-system")
+        .withLabel("app.kubernetes.io/name", "upm-runtime")
+        .list()
+        .getItems()
+        .stream()
+        .flatMap(pod ->
+            cluster
+                .client
+                .raw(
+                    "/api/v1/namespaces/upm-system/pods/%s:8080/proxy/metrics"
+                        .formatted(pod.getMetadata().getName()))
+                .lines())
+        .filter(line ->
+            line.startsWith("upm_backup_restorable_until_timestamp_seconds")
+                && line.contains(cluster.namespace))
+        .mapToDouble(line -> Double.parseDouble(line.replaceFirst(".* ", "")))
+        .max()
+        .orElse(0);
   }
 
   private String status() {

@@ -7,13 +7,16 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs {@code upm import} into a set from {@code upm create} while an application writes. The
@@ -50,10 +53,19 @@ public abstract class ImportScenario {
   }
 
   @Test
-  public void losesNoRowAndPausesWritesBriefly() throws Exception {
-    try (Cluster cluster = Cluster.inNamespace("acceptance-import-" + engine)) {
+  public void losesNoRowAndPausesWritesBriefly(@TempDir Path directory) throws Exception {
+    try (Cluster cluster = Cluster.inNamespace("acceptance-import-" + engine);
+        HostStore store = HostStore.start(cluster.client.getMasterUrl().getHost(), directory)) {
       var upm = new Tool(cluster.namespace);
+      store.declareIn(cluster);
       upm.run("create", engine, SET, "--storage-size", "2Gi", "--database", "shop").expect(0);
+      cluster.edit("UnitSet", SET, spec -> spec.put("backup", Map.of("store", "s3")));
+      cluster.await(
+          "the first backup",
+          () ->
+              cluster.find("BackupSchedule", SET + "-backup").isPresent()
+                  && cluster.is("BackupSchedule", SET + "-backup", "LastBackupSucceeded"));
+      cluster.awaitReady(SET, 1);
       String host = startSource(cluster);
       var source = new MovingLedger.Server(url(host), "mover", PASSWORD);
       var target =
@@ -70,6 +82,8 @@ public abstract class ImportScenario {
         assertThatThrownBy(() -> deleteRows(target)).isInstanceOf(SQLException.class);
 
         assertThat(upm.run("delete", SET, "--yes").expect(1).err()).contains("--abort");
+        assertThat(upm.runKubectl("delete", "unitset", SET, "--dry-run=server").err())
+            .contains("was importing");
 
         writer.countFromNow();
         assertThat(upm.run("import", SET, "--cutover").expect(0).out()).contains("checksums match");
@@ -84,6 +98,13 @@ public abstract class ImportScenario {
       assertThatThrownBy(() -> deleteRows(source)).hasMessageMatching("(?s).*read.only.*");
       assertThat(cluster.client.secrets().inNamespace(cluster.namespace).list().getItems())
           .noneMatch(secret -> secret.getMetadata().getName().startsWith(SET + "-import"));
+      cluster.await(
+          "a full backup of the imported data",
+          () ->
+              cluster.list("Backup").stream()
+                  .map(backup -> backup.getMetadata().getName())
+                  .anyMatch(name ->
+                      name.startsWith(SET + "-import-") && cluster.is("Backup", name, "Complete")));
     }
   }
 

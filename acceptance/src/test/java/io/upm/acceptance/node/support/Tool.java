@@ -11,17 +11,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Runs the CLI as users do: through the checkout's {@code upm} script, in its own process. */
 public final class Tool {
   private static final Path SCRIPT = Path.of("..", "upm").toAbsolutePath().normalize();
   private static final long LIMIT_MINUTES = 10;
 
+  private final String kubeconfig;
   private final String namespace;
 
   public Tool(String namespace) {
+    this(System.getenv("UPM_KUBECONFIG"), namespace);
+  }
+
+  public Tool(String kubeconfig, String namespace) {
+    this.kubeconfig = kubeconfig;
     this.namespace = namespace;
   }
 
@@ -54,7 +60,7 @@ public final class Tool {
   /** Runs a command in this JVM, which saves the CPU time of starting a process. */
   public Result runInProcess(String command, String... arguments) {
     var all =
-        new ArrayList<>(List.of(command, "--namespace", namespace, "--kubeconfig", kubeconfig()));
+        new ArrayList<>(List.of(command, "--namespace", namespace, "--kubeconfig", kubeconfig));
     all.addAll(List.of(arguments));
     var out = new StringWriter();
     var err = new StringWriter();
@@ -64,10 +70,6 @@ public final class Tool {
             .setErr(new PrintWriter(err))
             .execute(all.toArray(String[]::new));
     return new Result(code, out.toString(), err.toString());
-  }
-
-  private static String kubeconfig() {
-    return Objects.requireNonNull(System.getenv("UPM_KUBECONFIG"));
   }
 
   /** Runs a command with this standard input. */
@@ -89,7 +91,7 @@ public final class Tool {
     var builder =
         new ProcessBuilder(
             "script", "-qefc", "%s %s -n %s".formatted(SCRIPT, arguments, namespace), "/dev/null");
-    builder.environment().put("KUBECONFIG", kubeconfig());
+    builder.environment().put("KUBECONFIG", kubeconfig);
     return builder.redirectErrorStream(true).start();
   }
 
@@ -98,19 +100,38 @@ public final class Tool {
     return runAsIs(List.of(arguments));
   }
 
-  private static Result runAsIs(List<String> arguments) {
+  private Result runAsIs(List<String> arguments) {
     return runAsIs(arguments, "");
   }
 
-  private static Result runAsIs(List<String> arguments, String input) {
+  /** Runs kubectl in the namespace. */
+  public Result runKubectl(String... arguments) {
+    return runProgram(
+        Stream.concat(Stream.of(kubectl(), "--namespace", namespace), Stream.of(arguments))
+            .toList(),
+        "");
+  }
+
+  /** Submits manifests with kubectl, which prints the API server's warnings, and stores nothing. */
+  public Result dryRun(String manifests) {
+    return runProgram(
+        List.of(kubectl(), "apply", "--dry-run=server", "--namespace", namespace, "-f", "-"),
+        manifests);
+  }
+
+  private Result runAsIs(List<String> arguments, String input) {
     var command = new ArrayList<String>(List.of(SCRIPT.toString()));
     command.addAll(arguments);
+    return runProgram(command, input);
+  }
+
+  private Result runProgram(List<String> command, String input) {
     try {
       Path out = Files.createTempFile("upm", ".out");
       Path err = Files.createTempFile("upm", ".err");
       var builder = new ProcessBuilder(command);
       builder.redirectOutput(out.toFile()).redirectError(err.toFile());
-      builder.environment().put("KUBECONFIG", kubeconfig());
+      builder.environment().put("KUBECONFIG", kubeconfig);
       Process process = builder.start();
       try (var stdin = process.getOutputStream()) {
         stdin.write(input.getBytes(StandardCharsets.UTF_8));

@@ -42,6 +42,11 @@ class ZookeeperScenariosIT extends NodeScenarios {
   }
 
   @Override
+  public Applicability<AwkwardData> awkwardData() {
+    return Applicability.of(new ZookeeperAwkwardData());
+  }
+
+  @Override
   public Applicability<Replication> replication() {
     return Applicability.of(new Replication("ZookeeperEnsemble", 1, Leadership.ELECTED_BY_ENGINE));
   }
