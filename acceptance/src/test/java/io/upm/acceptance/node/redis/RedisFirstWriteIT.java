@@ -3,7 +3,6 @@ package io.upm.acceptance.node.redis;
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.FirstWrite;
 import io.upm.acceptance.node.support.Tool;
-import io.upm.api.Names;
 import org.junit.jupiter.api.Tag;
 
 /** The first write to a new database of this engine. */
@@ -22,8 +21,14 @@ class RedisFirstWriteIT extends FirstWrite {
 
   @Override
   public void afterFirstWrite(Cluster cluster, Tool upm) {
-    // Without this label, the Secret counts as the user's own.
-    upm.runKubectl("label", "secret", SET + "-secret", Names.LABEL_GENERATED + "-").expect(0);
+    // A user's own Secret has neither UPM's label nor an owner.
+    upm.runKubectl(
+            "patch",
+            "secret",
+            SET + "-secret",
+            "--type=merge",
+            "--patch={\"metadata\": {\"labels\": null, \"ownerReferences\": null}}")
+        .expect(0);
 
     upm.runInProcess("delete", SET, "--delete-volumes", "--yes").expect(0);
 
