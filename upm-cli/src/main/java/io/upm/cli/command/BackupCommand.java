@@ -221,6 +221,8 @@ public final class BackupCommand implements Callable<Integer> {
     if (status.phase() != BackupStatus.Phase.SUCCEEDED) {
       throw new CliException(ExitCodes.FAILURE, "the backup failed: " + status.message());
     }
+    // The message names what the backup lacks or may change.
+    spec.commandLine().getErr().println(status.message());
     print(
         "stored %s in %s"
             .formatted(

@@ -221,7 +221,9 @@ public abstract class DisasterRecovery {
 
   /** Returns the name of the backup's folder. */
   private String backUp() {
-    return upm("backup", "orders").expect(0).out().strip().replaceFirst("(?s).*/([^/]+)/$", "$1");
+    Tool.Result result = upm("backup", "orders").expect(0);
+    assertThat(result.err()).contains("backup s3://");
+    return result.out().strip().replaceFirst("(?s).*/([^/]+)/$", "$1");
   }
 
   private void awaitOwner(String query, String result) {
