@@ -98,7 +98,7 @@ class DecideTestRestoreTest {
   void theUnitSetHasTheVariablesOfARealRestore() {
     UnitSetSpec original =
         Serialization.unmarshal(
-            "{type: acme, units: 3, env: [{name: HTTPS_PROXY, value: proxy}, {name: ACME_CLUSTER, value: production}]}",
+            "type: acme\nunits: 3\nenv: [{name: HTTPS_PROXY, value: proxy}, {name: ACME_CLUSTER, value: production}]",
             UnitSetSpec.class);
 
     assertThat(TestRestoreObjects.set(world.backup, original).getSpec().env())
