@@ -1,11 +1,17 @@
 package main
 
 import (
+	"cmp"
+	"context"
 	"errors"
 	"net/http"
 	"os"
+	"path/filepath"
+	"strings"
+	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/aws/retry"
 	"github.com/aws/aws-sdk-go-v2/credentials"
 	"github.com/aws/aws-sdk-go-v2/credentials/endpointcreds"
 	"github.com/aws/aws-sdk-go-v2/credentials/stscreds"
@@ -29,6 +35,9 @@ var errNoAccess = errors.New("spec.secretRef: it must name a Secret with the key
 // access returns the credentials for the object store: the user's key, or the Pod's role. The node's role is never
 // used.
 func (s *store) access(client *http.Client) (aws.CredentialsProvider, error) {
+	if s.SessionToken != "" && s.SecretDirectory != "" {
+		return aws.NewCredentialsCache(aws.CredentialsProviderFunc(s.readMountedCredentials)), nil
+	}
 	if s.AccessKey != "" {
 		return credentials.NewStaticCredentialsProvider(s.AccessKey, s.SecretKey, s.SessionToken), nil
 	}
@@ -39,7 +48,7 @@ func (s *store) access(client *http.Client) (aws.CredentialsProvider, error) {
 		}
 		provider := stscreds.NewWebIdentityRoleProvider(sts.New(options), role, stscreds.IdentityTokenFile(file),
 			func(o *stscreds.WebIdentityRoleOptions) { o.RoleSessionName = session })
-		return aws.NewCredentialsCache(provider), nil
+		return aws.NewCredentialsCache(provider, refreshEarly), nil
 	}
 	if where := os.Getenv(identityURL); where != "" {
 		return aws.NewCredentialsCache(endpointcreds.New(where, func(o *endpointcreds.Options) {
@@ -50,12 +59,44 @@ func (s *store) access(client *http.Client) (aws.CredentialsProvider, error) {
 					return string(token), err
 				})
 			}
-		})), nil
+		}), refreshEarly), nil
 	}
-	if os.Getenv(googleTokens) != "" {
+	if s.metadataServer() != "" {
 		return aws.AnonymousCredentials{}, nil
 	}
 	return nil, errNoAccess
+}
+
+func (s *store) metadataServer() string {
+	return cmp.Or(s.Options.MetadataServer, os.Getenv(googleTokens))
+}
+
+// refreshEarly keeps a request from being signed with credentials that expire before it arrives.
+func refreshEarly(options *aws.CredentialsCacheOptions) { options.ExpiryWindow = 5 * time.Minute }
+
+func (s *store) readMountedCredentials(context.Context) (aws.Credentials, error) {
+	var failed error
+	read := func(key string) string {
+		content, err := os.ReadFile(filepath.Join(s.SecretDirectory, key))
+		failed = cmp.Or(failed, err)
+		return strings.TrimSpace(string(content))
+	}
+	found := aws.Credentials{
+		AccessKeyID: read("accessKey"), SecretAccessKey: read("secretKey"), SessionToken: read("sessionToken"),
+		CanExpire: true, Expires: time.Now().Add(time.Minute),
+	}
+	return found, failed
+}
+
+// retryWithNewCredentials retries a request whose token has expired, if there is a source of new ones.
+func retryWithNewCredentials(provider aws.CredentialsProvider) retry.IsErrorRetryableFunc {
+	return func(err error) aws.Ternary {
+		if cache, ok := provider.(*aws.CredentialsCache); ok && isExpired(err) {
+			cache.Invalidate()
+			return aws.TrueTernary
+		}
+		return aws.UnknownTernary
+	}
 }
 
 // onTheNode is for requests to a service on the node itself, which must bypass the proxy.

@@ -18,9 +18,6 @@ const (
 	keyBytes = 32
 	// The unit of authentication. No data is passed on before its segment is verified.
 	segmentBytes = 1 << 20
-	// One goroutine finds matches while the other encodes them. Measured on a 200 MiB dump: the next compression
-	// level takes four times the CPU for the same size, and the low-memory mode doubles that again.
-	compressors = 2
 )
 
 // encoding describes how data is stored: compressed first, then encrypted.
@@ -33,7 +30,7 @@ type encoding struct {
 	Context string `json:"context"`
 }
 
-// meter counts and hashes the bytes that pass through it.
+// meter counts the bytes that pass through it, and hashes them if it has a digest.
 type meter struct {
 	bytes  atomic.Int64
 	digest hash.Hash
@@ -43,13 +40,21 @@ func newMeter() *meter { return &meter{digest: sha256.New()} }
 
 func (m *meter) Write(data []byte) (int, error) {
 	m.bytes.Add(int64(len(data)))
+	if m.digest == nil {
+		return len(data), nil
+	}
 	return m.digest.Write(data)
 }
 
-func (m *meter) sum() string { return hex.EncodeToString(m.digest.Sum(nil)) }
+func (m *meter) sum() string {
+	if m.digest == nil {
+		return ""
+	}
+	return hex.EncodeToString(m.digest.Sum(nil))
+}
 
 // encode returns a writer that encodes into the given one. Closing it completes the encoding.
-func (e *encoding) encode(to io.Writer) (io.WriteCloser, error) {
+func (e *encoding) encode(to io.Writer, framesAhead int) (io.WriteCloser, error) {
 	under := &layers{Writer: to}
 	if len(e.Key) > 0 {
 		cipher, err := e.cipher()
@@ -64,8 +69,7 @@ func (e *encoding) encode(to io.Writer) (io.WriteCloser, error) {
 	}
 	switch e.Compression {
 	case "zstd":
-		compressing, err := zstd.NewWriter(under.Writer,
-			zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderConcurrency(compressors), zstd.WithEncoderCRC(true))
+		compressing, err := newFrameWriter(under.Writer, framesAhead)
 		if err != nil {
 			return nil, err
 		}
@@ -89,7 +93,8 @@ func (e *encoding) decode(from io.Reader) (io.Reader, error) {
 	}
 	switch e.Compression {
 	case "zstd":
-		return zstd.NewReader(from, zstd.WithDecoderConcurrency(compressors))
+		// Without concurrency, the decoder has no goroutines that would need closing.
+		return zstd.NewReader(from, zstd.WithDecoderConcurrency(1))
 	case "gzip":
 		return gzip.NewReader(from)
 	default:

@@ -203,7 +203,7 @@ func TestWhoGivesUpEndsADirectory(t *testing.T) {
 	ended := make(chan error, 1)
 	go func() {
 		_, err := runFor(ctx, task{
-			Verb: "put", Store: server.store(), Key: "endless", Encoding: encoding{"zstd", nil, ""}, Directory: directory(made),
+			Verb: "put", Store: server.store(), Key: "endless", Encoding: encoding{"none", nil, ""}, Directory: directory(made),
 		})
 		ended <- err
 	}()

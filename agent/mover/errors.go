@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"os/exec"
 
+	"github.com/Azure/azure-sdk-for-go/sdk/azcore"
 	"github.com/aws/smithy-go"
 	smithyhttp "github.com/aws/smithy-go/transport/http"
 )
@@ -37,9 +38,10 @@ func mayPass(err error) bool {
 	if errors.As(err, &missing) || errors.As(err, &damaged) || errors.As(err, &ended) {
 		return false
 	}
-	var answer *smithyhttp.ResponseError
-	if errors.As(err, &answer) && answer.HTTPStatusCode() != 0 {
-		code := answer.HTTPStatusCode()
+	if isExpired(err) {
+		return true
+	}
+	if code := errorStatus(err); code != 0 {
 		return code >= http.StatusInternalServerError || code == http.StatusTooManyRequests
 	}
 	var network net.Error
@@ -47,17 +49,46 @@ func mayPass(err error) bool {
 	return errors.As(err, &network) || errors.As(err, &lost) || errors.Is(err, errAbandoned) || errors.Is(err, context.Canceled)
 }
 
+// errorStatus returns the HTTP status of the object store's refusal, or 0.
+func errorStatus(err error) int {
+	if refused, ok := errors.AsType[*smithyhttp.ResponseError](err); ok {
+		return refused.HTTPStatusCode()
+	}
+	if refused, ok := errors.AsType[*azcore.ResponseError](err); ok {
+		return refused.StatusCode
+	}
+	return 0
+}
+
+// errorCode returns the code of the object store's refusal, or an empty string.
+func errorCode(err error) string {
+	if refused, ok := errors.AsType[smithy.APIError](err); ok {
+		return refused.ErrorCode()
+	}
+	if refused, ok := errors.AsType[*azcore.ResponseError](err); ok {
+		return refused.ErrorCode
+	}
+	return ""
+}
+
+func isExpired(err error) bool {
+	code := errorCode(err)
+	return code == "ExpiredToken" || code == "ExpiredTokenException" || code == "TokenRefreshRequired"
+}
+
 // explain adds the object's location to the object store's error.
 func explain(err error, where string) error {
 	if err == nil {
 		return nil
 	}
-	var said smithy.APIError
-	if errors.As(err, &said) {
-		switch said.ErrorCode() {
-		case "NoSuchKey", "NotFound":
-			return &missingError{where}
-		}
+	switch errorCode(err) {
+	case "NoSuchKey", "NotFound", "BlobNotFound":
+		return &missingError{where}
+	}
+	if refused, ok := errors.AsType[*azcore.ResponseError](err); ok {
+		return &answeredError{fmt.Sprintf("%s: %s: HTTP %d", where, refused.ErrorCode, refused.StatusCode), err}
+	}
+	if said, ok := errors.AsType[smithy.APIError](err); ok {
 		return &answeredError{fmt.Sprintf("%s: %s: %s", where, said.ErrorCode(), said.ErrorMessage()), err}
 	}
 	var unsent *url.Error

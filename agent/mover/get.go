@@ -16,6 +16,11 @@ func get(ctx context.Context, bucket *bucket, t *task, reports *reports) (result
 	defer body.Close()
 	where := bucket.where(t.Key)
 	stored, raw := newMeter(), newMeter()
+	if t.Verb == "get" {
+		// Equal stored bytes decode to equal data, which the compression's checksums confirm. So only "check" spends
+		// time on the second digest.
+		raw = &meter{}
+	}
 	decoded, err := t.Encoding.decode(io.TeeReader(&sourced{body}, stored))
 	if err != nil {
 		return result{}, unreadable(where, err)
@@ -30,6 +35,8 @@ func get(ctx context.Context, bucket *bucket, t *task, reports *reports) (result
 	switch {
 	case t.Verb == "check":
 		_, err = io.Copy(io.Discard, data)
+	case t.File != "":
+		err = t.File.fillFrom(ctx, data)
 	case t.Directory != "":
 		err = t.Directory.unpack(ctx, data, where)
 	case t.Next != nil:
@@ -93,7 +100,8 @@ func unreadable(where string, err error) error {
 }
 
 func (s *sums) compare(found *sums, where string) error {
-	if s == nil || *s == *found {
+	if s == nil || s.StoredBytes == found.StoredBytes && s.StoredSHA256 == found.StoredSHA256 && s.Bytes == found.Bytes &&
+		(found.SHA256 == "" || s.SHA256 == found.SHA256) {
 		return nil
 	}
 	if s.StoredBytes != found.StoredBytes {

@@ -1,10 +1,10 @@
 // Mover streams data between a program in the database's Pod and an object store. It compresses, encrypts and
-// verifies the data in constant memory, without a copy on disk. The agent starts it for one task. A JVM would need
+// verifies the data in constant memory, without a copy on disk. A JVM would need
 // several times the memory, which the Pod has reserved for the database.
 //
-// The task is one line of JSON on standard input, where no other process can see its secrets. Standard input then
+// A task is one line of JSON on standard input, where no other process can see its secrets. Standard input then
 // stays open. If it closes, the agent has exited, and the mover aborts. Events are lines of JSON on standard
-// output, and the last one has "done" or "error".
+// output, and the last one has "done" or "error". If the first task has an id, further ones may follow: see taskServer.
 package main
 
 import (
@@ -46,6 +46,9 @@ func serve(ctx context.Context, input *bufio.Reader, reports *reports) (result, 
 	}
 	if err := json.Unmarshal(line, &task); err != nil {
 		return result{}, fmt.Errorf("the task is invalid: %w", err)
+	}
+	if task.ID != 0 {
+		return result{}, serveMany(ctx, &task, json.NewDecoder(input), reports)
 	}
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)

@@ -191,12 +191,12 @@ func TestSmallObjectsAreWrittenReadListedAndRemoved(t *testing.T) {
 	if string(read.Content) != "content of a/two" {
 		t.Errorf("%q", read.Content)
 	}
-	removed, err := run(t, task{Verb: "remove", Store: server.store(), Key: "a/"})
+	_, err = run(t, task{Verb: "remove", Store: server.store(), Key: "a/"})
 	must(t, err)
 	listed, err := run(t, task{Verb: "list", Store: server.store(), Key: ""})
 	must(t, err)
-	if fmt.Sprint(removed.Keys, listed.Keys) != "[a/one a/two] [b/three]" {
-		t.Error(removed.Keys, listed.Keys)
+	if fmt.Sprint(listed.Keys) != "[b/three]" {
+		t.Error(listed.Keys)
 	}
 
 	_, err = run(t, task{Verb: "read", Store: server.store(), Key: "a/two"})

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/s3"
 )
 
 // A response that sends nothing for this long during a read counts as a broken connection.
@@ -29,14 +28,16 @@ type object struct {
 	// tag is the ETag, which detects that the object was replaced during the download.
 	tag      *string
 	at, size int64
-	body     io.ReadCloser
-	stop     context.CancelCauseFunc
+	// end is where a range ends, or 0 for the whole object.
+	end  int64
+	body io.ReadCloser
+	stop context.CancelCauseFunc
 	// broken counts consecutive connections that delivered no data.
 	broken int
 }
 
 // stream starts to read an object.
-func (b *bucket) stream(ctx context.Context, key string) (io.ReadCloser, error) {
+func (b *bucket) stream(ctx context.Context, key string) (*object, error) {
 	o := &object{ctx: ctx, bucket: b, key: key}
 	if err := o.open(); err != nil {
 		return nil, err
@@ -46,25 +47,22 @@ func (b *bucket) stream(ctx context.Context, key string) (io.ReadCloser, error) 
 
 // open requests the object from the current offset.
 func (o *object) open() error {
-	wanted := &s3.GetObjectInput{Bucket: &o.bucket.name, Key: &o.key, IfMatch: o.tag}
-	if o.at > 0 {
-		wanted.Range = aws.String(fmt.Sprintf("bytes=%d-", o.at))
-	}
+
 	ctx, stop := context.WithCancelCause(o.ctx)
-	got, err := o.bucket.client.GetObject(ctx, wanted)
+	got, err := o.bucket.backend.getObject(ctx, o.key, o.at, max(0, o.end-o.at), o.tag)
 	if err != nil {
 		stop(nil)
 		return explain(err, o.where())
 	}
-	o.body, o.stop = got.Body, stop
-	if o.at == 0 {
-		o.tag, o.size = got.ETag, unknown
-		if got.ContentLength != nil {
-			o.size = *got.ContentLength
+	o.body, o.stop = got.body, stop
+	if o.at == 0 && o.end == 0 {
+		o.tag, o.size = got.tag, unknown
+		if got.length != nil {
+			o.size = *got.length
 		}
-	} else if !strings.HasPrefix(aws.ToString(got.ContentRange), fmt.Sprintf("bytes %d-", o.at)) {
+	} else if !strings.HasPrefix(aws.ToString(got.contentRange), fmt.Sprintf("bytes %d-", o.at)) {
 		o.Close()
-		return fmt.Errorf("%s: the connection broke after %d bytes, and the object store can't resume from that offset", o.where(), o.at)
+		return fmt.Errorf("%s: the object store can't resume from offset %d", o.where(), o.at)
 	}
 	return nil
 }
@@ -100,7 +98,8 @@ func (o *object) Read(into []byte) (int, error) {
 
 // some reads the next bytes, and closes a connection that has stalled.
 func (o *object) some(into []byte) (int, error) {
-	patient := time.AfterFunc(o.bucket.silence, func() { o.stop(errSilent) })
+	stop := o.stop
+	patient := time.AfterFunc(o.bucket.silence, func() { stop(errSilent) })
 	defer patient.Stop()
 	return o.body.Read(into)
 }

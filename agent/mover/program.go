@@ -11,6 +11,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"golang.org/x/sys/unix"
 )
 
 const (
@@ -49,12 +51,42 @@ func (p *program) command(ctx context.Context, said *tail) *exec.Cmd {
 
 // produce runs the program to completion, and passes on its standard output.
 func (p *program) produce(ctx context.Context, to io.Writer) (string, error) {
+	return p.produceInto(ctx, func(output io.Reader) error {
+		_, err := copyWhile(ctx, to, output, make([]byte, copyBytes))
+		return err
+	})
+}
+
+// produceInto runs the program while a function reads its standard output to the end.
+func (p *program) produceInto(ctx context.Context, read func(io.Reader) error) (string, error) {
 	said := &tail{}
 	command := p.command(ctx, said)
 	command.Stdin = bytes.NewReader(p.Input)
-	command.Stdout = to
-	err := command.Run()
-	return said.String(), p.explain(err, said)
+	output, err := command.StdoutPipe()
+	if err != nil {
+		return "", err
+	}
+	enlargePipe(output)
+	if err := command.Start(); err != nil {
+		return "", err
+	}
+	// A child of the program may ignore the signal, and keep the pipe open.
+	defer context.AfterFunc(ctx, func() { output.Close() })()
+	unread := read(output)
+	output.Close()
+	if err := command.Wait(); err != nil {
+		return said.String(), errors.Join(p.explain(err, said), unread)
+	}
+	return said.String(), unread
+}
+
+// enlargePipe saves most context switches between the two ends. The default size works too, so errors are ignored.
+func enlargePipe(end any) {
+	if file, ok := end.(*os.File); ok {
+		if connection, err := file.SyscallConn(); err == nil {
+			_ = connection.Control(func(fd uintptr) { _, _ = unix.FcntlInt(fd, unix.F_SETPIPE_SZ, 1<<20) })
+		}
+	}
 }
 
 // consume runs the program to completion with the data as its standard input. If the data can't be read completely,
@@ -77,9 +109,10 @@ func (p *program) consume(ctx context.Context, from io.Reader, to *os.File) (str
 	if err := command.Start(); err != nil {
 		return "", err
 	}
+	enlargePipe(input)
 	fed := make(chan error, 1)
 	go func() {
-		_, err := io.Copy(input, from)
+		_, err := copyWhile(ctx, input, from, make([]byte, copyBytes))
 		switch {
 		case err == nil:
 			err = input.Close()

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"io"
+	"sync"
 	"sync/atomic"
 
 	"golang.org/x/sync/errgroup"
@@ -18,25 +19,30 @@ const (
 	senders = 3
 )
 
-// put stores the program's output or the directory, either completely or not at all.
+// partBuffers lets tasks reuse each other's memory.
+var partBuffers = sync.Pool{New: func() any { return new([partBytes]byte) }}
+
+func newPartBuffer() *[partBytes]byte { return partBuffers.Get().(*[partBytes]byte) }
+
+// put stores the program's output, the file or the directory, either completely or not at all.
 func put(ctx context.Context, bucket *bucket, t *task, reports *reports) (result, error) {
-	series, err := bucket.beginSeries(ctx, t.Key)
-	if err != nil {
-		return result{}, err
+	parts := newParts(ctx, bucket, t.Key)
+	done, err := t.send(ctx, parts, reports)
+	parts.stop()
+	if err != nil && parts.series != nil {
+		parts.series.abort(ctx)
 	}
-	done, err := t.send(ctx, series, reports)
-	if err != nil {
-		series.abort(ctx)
-		return result{}, err
-	}
-	return done, nil
+	return done, err
 }
 
-func (t *task) send(ctx context.Context, series *series, reports *reports) (result, error) {
-	parts := newParts(ctx, series)
-	defer parts.stop()
+func (t *task) send(ctx context.Context, parts *parts, reports *reports) (result, error) {
 	stored, raw := newMeter(), newMeter()
-	encoded, err := t.Encoding.encode(io.MultiWriter(stored, parts))
+	framesAhead := compressors
+	if t.File != "" {
+		// Several files are uploaded at a time, so each gets less memory.
+		framesAhead = 1
+	}
+	encoded, err := t.Encoding.encode(io.MultiWriter(stored, parts), framesAhead)
 	if err != nil {
 		return result{}, err
 	}
@@ -70,6 +76,12 @@ func (t *task) produce(ctx context.Context, to io.Writer, head io.Writer) (strin
 	if t.Directory != "" {
 		return "", t.Directory.pack(ctx, to)
 	}
+	if t.File != "" {
+		return "", t.File.copyTo(ctx, to)
+	}
+	if t.Member != "" {
+		return t.Member.extractFrom(ctx, &t.Program, to)
+	}
 	return t.Program.produce(ctx, io.MultiWriter(to, head))
 }
 
@@ -78,20 +90,23 @@ type parts struct {
 	// This context is cancelled when the upload of a part fails.
 	ctx    context.Context
 	cancel context.CancelCauseFunc
+	bucket *bucket
+	key    string
+	// series is nil until the first part is full. A smaller object needs only one request.
 	series *series
 	group  *errgroup.Group
+	// free has a buffer, or nil, for each part that may still start.
 	free   chan []byte
 	now    []byte
 	failed atomic.Pointer[error]
 }
 
-func newParts(ctx context.Context, series *series) *parts {
-	p := &parts{series: series, group: &errgroup.Group{}, free: make(chan []byte, senders+1)}
+func newParts(ctx context.Context, bucket *bucket, key string) *parts {
+	p := &parts{bucket: bucket, key: key, group: &errgroup.Group{}, free: make(chan []byte, senders+1)}
 	p.ctx, p.cancel = context.WithCancelCause(ctx)
-	for range senders + 1 {
-		p.free <- make([]byte, 0, partBytes)
+	for range senders {
+		p.free <- nil
 	}
-	p.now = <-p.free
 	return p
 }
 
@@ -106,11 +121,15 @@ func (p *parts) failure() error {
 
 func (p *parts) Write(data []byte) (int, error) {
 	for rest := data; len(rest) > 0; {
+		if p.now == nil {
+			p.now = newPartBuffer()[:0]
+		}
 		n := copy(p.now[len(p.now):cap(p.now)], rest)
 		p.now = p.now[:len(p.now)+n]
 		rest = rest[n:]
 		if len(p.now) == cap(p.now) {
 			if err := p.push(); err != nil {
+				p.failed.CompareAndSwap(nil, &err)
 				return 0, err
 			}
 		}
@@ -120,6 +139,13 @@ func (p *parts) Write(data []byte) (int, error) {
 
 // push starts the upload of the filled part, and waits for a free buffer.
 func (p *parts) push() error {
+	if p.series == nil {
+		series, err := p.bucket.beginSeries(p.ctx, p.key)
+		if err != nil {
+			return err
+		}
+		p.series = series
+	}
 	if p.series.last.isFull() {
 		if err := p.wait(); err != nil {
 			return err
@@ -158,7 +184,14 @@ func (p *parts) wait() error {
 
 // finish uploads the last part, even if there is no data at all, and completes the multipart upload.
 func (p *parts) finish() error {
-	if len(p.now) > 0 || p.series.last.isEmpty() {
+	if p.series == nil {
+		err := p.bucket.backend.putObject(p.ctx, p.key, p.now, p.bucket.storageClass)
+		if err == nil && p.now != nil {
+			partBuffers.Put((*[partBytes]byte)(p.now[:partBytes]))
+		}
+		return explain(err, p.bucket.where(p.key))
+	}
+	if len(p.now) > 0 {
 		if err := p.push(); err != nil {
 			return err
 		}

@@ -15,11 +15,13 @@ const pace = 500 * time.Millisecond
 
 // reports writes events, one per line.
 type reports struct {
-	lock sync.Mutex
+	task int64
+	lock *sync.Mutex
 	out  *json.Encoder
 }
 
 type report struct {
+	ID int64 `json:"id,omitempty"`
 	// Bytes is the amount processed so far, before compression.
 	Bytes *int64   `json:"bytes,omitempty"`
 	Done  *result  `json:"done,omitempty"`
@@ -36,13 +38,17 @@ type problem struct {
 }
 
 func newReports(out io.Writer) *reports {
-	return &reports{out: json.NewEncoder(out)}
+	return &reports{lock: &sync.Mutex{}, out: json.NewEncoder(out)}
 }
+
+// of returns the reports of one of several tasks.
+func (r *reports) of(task int64) *reports { return &reports{task, r.lock, r.out} }
 
 // tell writes one line. Errors are ignored: if the agent is gone, EOF on standard input ends the task.
 func (r *reports) tell(said report) {
 	r.lock.Lock()
 	defer r.lock.Unlock()
+	said.ID = r.task
 	_ = r.out.Encode(said)
 }
 

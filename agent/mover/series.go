@@ -7,8 +7,6 @@ import (
 	"io"
 	"regexp"
 	"slices"
-
-	"github.com/aws/aws-sdk-go-v2/service/s3"
 )
 
 // later matches the key suffix of continuation objects.
@@ -77,8 +75,7 @@ func (s *series) abort(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), patience)
 	defer cancel()
 	for number := 2; number <= s.count; number++ {
-		key := continued(s.key, number)
-		_, _ = s.bucket.client.DeleteObject(ctx, &s3.DeleteObjectInput{Bucket: &s.bucket.name, Key: &key})
+		_ = s.bucket.backend.deleteObject(ctx, continued(s.key, number))
 	}
 }
 
@@ -94,7 +91,7 @@ type joined struct {
 
 // join starts to read an object and its continuation objects.
 func (b *bucket) join(ctx context.Context, key string, expected *sums) (io.ReadCloser, error) {
-	first, err := b.stream(ctx, key)
+	first, err := b.streamInRanges(ctx, key)
 	if err != nil {
 		return nil, err
 	}
@@ -115,7 +112,7 @@ func (j *joined) Read(into []byte) (int, error) {
 		if n > 0 {
 			return n, nil
 		}
-		next, err := j.bucket.stream(j.ctx, continued(j.key, j.count+1))
+		next, err := j.bucket.streamInRanges(j.ctx, continued(j.key, j.count+1))
 		var missing *missingError
 		if errors.As(err, &missing) {
 			// The caller's size check reports this.

@@ -77,7 +77,7 @@ func (s *server) uploads() int {
 	settings := s.store()
 	bucket, err := settings.open(context.Background())
 	must(s.t, err)
-	listed, err := bucket.client.ListMultipartUploads(context.Background(),
+	listed, err := bucket.backend.(*s3Backend).client.ListMultipartUploads(context.Background(),
 		&s3.ListMultipartUploadsInput{Bucket: &bucket.name})
 	must(s.t, err)
 	return len(listed.Uploads)

@@ -7,7 +7,9 @@ import (
 
 // task is the agent's request.
 type task struct {
-	// Verb is put, get, check, write, read, list, unfinished or remove.
+	// ID identifies one of several concurrent tasks. It is 0 for the only task of a process.
+	ID int64 `json:"id"`
+	// Verb is put, get, check, write, read, list, unfinished, remove, probe or cancel.
 	Verb  string `json:"verb"`
 	Store store  `json:"store"`
 	// Key is the object's key. For list, unfinished and remove, it is a key prefix.
@@ -17,6 +19,10 @@ type task struct {
 	Program program `json:"program"`
 	// Directory is uploaded by put or filled by get, instead of running a program.
 	Directory directory `json:"directory"`
+	// File is uploaded by put or written by get, instead of running a program.
+	File localFile `json:"file"`
+	// Member receives a copy of the member with its name, if put's program writes a tar stream.
+	Member localFile `json:"member"`
 	// Next is an optional second program, which reads the output of Program during get.
 	Next *program `json:"next"`
 	// Expected has the sizes and checksums that get and check verify.
@@ -30,8 +36,10 @@ type result struct {
 	Sums *sums `json:"sums,omitempty"`
 	// Content is the data that read returns.
 	Content []byte `json:"content,omitempty"`
-	// Keys are the keys that were listed or removed.
+	// Keys are the keys that were listed.
 	Keys []string `json:"keys,omitempty"`
+	// Outcomes has the error of each step of a probe, or an empty string.
+	Outcomes map[string]string `json:"outcomes,omitempty"`
 	// Head is the start of the data that put uploaded.
 	Head string `json:"head,omitempty"`
 	// Said is the end of what the program wrote to its standard error.
@@ -51,6 +59,10 @@ func (t *task) do(ctx context.Context, reports *reports) (result, error) {
 	if err != nil {
 		return result{}, err
 	}
+	return t.doIn(ctx, bucket, reports)
+}
+
+func (t *task) doIn(ctx context.Context, bucket *bucket, reports *reports) (result, error) {
 	switch t.Verb {
 	case "put", "get", "check":
 		return t.move(ctx, bucket, reports)
@@ -66,8 +78,9 @@ func (t *task) do(ctx context.Context, reports *reports) (result, error) {
 		keys, err := bucket.unfinished(ctx, t.Key)
 		return result{Keys: keys}, err
 	case "remove":
-		keys, err := bucket.remove(ctx, t.Key)
-		return result{Keys: keys}, err
+		return result{}, bucket.remove(ctx, t.Key)
+	case "probe":
+		return result{Outcomes: bucket.probe(ctx, t.Key)}, nil
 	default:
 		return result{}, fmt.Errorf("verb %q is unknown", t.Verb)
 	}

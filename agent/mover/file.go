@@ -1,0 +1,66 @@
+package main
+
+import (
+	"archive/tar"
+	"bufio"
+	"context"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+)
+
+// localFile is the path of a file that is transferred without a program.
+type localFile string
+
+func (f localFile) copyTo(ctx context.Context, to io.Writer) error {
+	file, err := os.Open(string(f))
+	if err != nil {
+		return &failedError{err.Error()}
+	}
+	defer file.Close()
+	_, err = copyWhile(ctx, to, file, make([]byte, copyBytes))
+	return err
+}
+
+func (f localFile) fillFrom(ctx context.Context, from io.Reader) error {
+	file, err := os.OpenFile(string(f), os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
+	if err != nil {
+		return &failedError{err.Error()}
+	}
+	_, err = copyWhile(ctx, file, from, make([]byte, copyBytes))
+	return errors.Join(err, file.Close())
+}
+
+// extractFrom passes on a program's tar stream, and copies the member with this file's name into the file.
+func (f localFile) extractFrom(ctx context.Context, producer *program, to io.Writer) (string, error) {
+	return producer.produceInto(ctx, func(output io.Reader) error {
+		stream := bufio.NewReaderSize(io.TeeReader(output, to), copyBytes)
+		// The member may follow an end-of-archive marker, so the stream is read as several archives.
+		for {
+			if _, err := stream.Peek(1); err == io.EOF {
+				return nil
+			} else if err != nil {
+				return err
+			}
+			if err := f.extractFromArchive(ctx, tar.NewReader(stream)); err != nil {
+				return err
+			}
+		}
+	})
+}
+
+func (f localFile) extractFromArchive(ctx context.Context, archive *tar.Reader) error {
+	for {
+		header, err := archive.Next()
+		if err == io.EOF {
+			return nil
+		}
+		if err == nil && header.Name == filepath.Base(string(f)) {
+			err = f.fillFrom(ctx, archive)
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
