@@ -245,4 +245,22 @@ public interface EnginePlugin {
   default List<TopologyManager<?, ?>> topologies(RuntimeContext context) {
     return List.of();
   }
+
+  /**
+   * Returns the profile of the sets that are created from now on, if it differs from {@link
+   * #backupProfile}. Existing sets keep that one, so an upgrade of the plugin replaces no Pod. If
+   * this profile has both archive settings and a log action, the action is used only for a set with
+   * a {@code logSchedule}.
+   */
+  default Optional<BackupProfile> backupProfileOfNewSets(String mode) {
+    return Optional.empty();
+  }
+
+  /**
+   * Whether every unit has all data in this mode, and the topology refills a unit that starts on
+   * empty volumes. The host may then replace volumes one unit at a time.
+   */
+  default boolean refillsEmptyUnits(String mode) {
+    return false;
+  }
 }

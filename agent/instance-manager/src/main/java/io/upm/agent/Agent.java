@@ -27,6 +27,7 @@ import io.upm.agent.report.StatusHolder;
 import io.upm.agent.rpc.RpcServer;
 import io.upm.agent.scrape.EngineScraper;
 import io.upm.agent.scrape.FullVolumes;
+import io.upm.agent.scrape.VolumeLevels;
 import io.upm.agent.scrape.VolumeScraper;
 import io.upm.agent.scrape.VolumeUsage;
 import io.upm.agent.state.StateDirectory;
@@ -36,12 +37,15 @@ import io.upm.agent.supervise.EngineTargetCache;
 import io.upm.agent.supervise.Supervisor;
 import io.upm.agent.supervise.SupervisorDependencies;
 import io.upm.agent.tree.AgentSelfUpgrade;
+import io.upm.host.document.BackupStoreSettings;
 import io.upm.host.document.InstanceDocument;
 import io.upm.host.plugin.PluginHost;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Instance;
+import io.upm.spi.store.ObjectStore;
+import io.upm.spi.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +77,7 @@ public final class Agent implements AutoCloseable {
   private final EngineTargetCache targets;
   private final Operations operations;
   private final LogFollower logs;
+  private final Mover mover;
   private final ContainerInspector inspector;
   private final Optional<AgentSelfUpgrade> selfUpgrade;
   private final HeapTrimmer heap = new HeapTrimmer();
@@ -95,8 +100,9 @@ public final class Agent implements AutoCloseable {
     this.host = new PluginHost(state.expanded(), EnginePlugin.SPI_VERSION);
     this.passwords = new PasswordStore(state.accounts());
     var accounts = new SecretAccounts(documents::current, passwords);
-    var mover = new Mover(settings.files().mover());
-    var agentContext = new DefaultAgentContext(processes, accounts, Clock.systemUTC(), mover::at);
+    this.mover = new Mover(settings.files().mover());
+    var agentContext =
+        new DefaultAgentContext(processes, accounts, Clock.systemUTC(), this::openLogStore);
     this.slot = new PluginSlot(store, host, agentContext);
     this.inspector = new ContainerInspector(agentContext, run);
     Path launcher = settings.files().launcher();
@@ -165,6 +171,15 @@ public final class Agent implements AutoCloseable {
     var agent = new Agent(settings, identity, mounted, state);
     agent.startComponents(document);
     return agent;
+  }
+
+  private ObjectStore openLogStore(StoreLocation location) {
+    return mover.at(
+        location,
+        documents
+            .current()
+            .map(document -> document.settings().get(BackupStoreSettings.VARIABLE))
+            .orElse(""));
   }
 
   private void startComponents(Optional<ParsedDocument> document) throws IOException {
@@ -274,22 +289,26 @@ public final class Agent implements AutoCloseable {
         startRpcServer();
         selfUpgrade.ifPresent(AgentSelfUpgrade::exitIfUpgradeAvailable);
         heap.trimIfGrown();
-        checkVolumes();
-        inspectContainer();
+        List<VolumeUsage> usage = volumes.scrape();
+        checkVolumes(usage);
+        inspectContainer(usage);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void inspectContainer() {
+  private void inspectContainer(List<VolumeUsage> usage) {
     ContainerReport report = inspector.inspect(slot.active().flatMap(this::target));
-    board.update(status -> status.withContainer(report));
+    board.update(status ->
+        status.withContainer(
+            report.toBuilder()
+                .addAllVolumes(VolumeLevels.of(usage, status.container().getVolumesList()))
+                .build()));
   }
 
   /** Keeps the previous result while a volume does not respond. */
-  private void checkVolumes() {
-    List<VolumeUsage> uses = volumes.scrape();
+  private void checkVolumes(List<VolumeUsage> uses) {
     if (!uses.isEmpty()) {
       board.update(status -> status.withFullVolumes(FullVolumes.among(uses, status.fullVolumes())));
     }
@@ -306,7 +325,7 @@ public final class Agent implements AutoCloseable {
     try {
       var services =
           new RpcServer.Services(
-              documents, supervisor, board, store, slot, operations, settings.tree());
+              documents, supervisor, board, store, slot, operations, mover, settings.tree());
       rpc = RpcServer.start(services, settings.files().tls(), settings.grpcPort(), version);
       if (selfUpgrade.isPresent()) {
         selfUpgrade.get().markServing();

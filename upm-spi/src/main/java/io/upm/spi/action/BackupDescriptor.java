@@ -51,6 +51,12 @@ public record BackupDescriptor(String discard) {
    */
   public static final String LOG_GAP = "logGap";
 
+  /**
+   * A full backup has this result value if the agents archive the logs that continue it, although
+   * the engine has a log action.
+   */
+  public static final String LOG_ARCHIVE = "logArchive";
+
   public BackupDescriptor {
     Objects.requireNonNull(discard, "discard");
   }

@@ -39,6 +39,12 @@ public record BackupProfile(String action, String logAction, Map<String, String>
    */
   public static final String FINAL_POSITION = "until";
 
+  /**
+   * The parameter of a backup action that can take incremental backups. It gets {@code
+   * spec.backup.fullEvery}, such as {@code 7d}.
+   */
+  public static final String FULL_EVERY = "fullEvery";
+
   public BackupProfile {
     Objects.requireNonNull(action, "action");
     Objects.requireNonNull(logAction, "logAction");

@@ -1,14 +1,16 @@
 package io.upm.spi.store;
 
+import io.upm.spi.instance.ProcessSpec;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
  * Streams data between an object store and programs or directories in the engine's container. The
  * data is buffered neither in the agent's memory nor in a file, and a failed upload leaves no
- * object.
+ * object. Several threads may use a store at once.
  *
  * <p>All methods throw a {@link io.upm.spi.PluginException}. It is of kind USER if the store
  * refuses the request, an object is missing or corrupt, the key is wrong, or the program fails. It
@@ -49,6 +51,37 @@ public interface ObjectStore {
    * @param progress receives the number of bytes that were extracted so far
    */
   void unpack(StoredObject object, Encoding encoding, Path directory, LongConsumer progress);
+
+  /** Uploads a file, which must not change meanwhile. Agents before SPI 0.1.3 lack this method. */
+  default StoredObject putFile(String key, Encoding encoding, Path file, LongConsumer progress) {
+    var cat = new ProcessSpec(List.of("cat", file.toString()), Map.of(), file.resolveSibling(""));
+    return put(key, encoding, Feed.of(cat), progress).object();
+  }
+
+  /**
+   * Writes an object to a file without flushing it. If that fails, the file may be incomplete.
+   * Agents before SPI 0.1.3 lack this method.
+   */
+  default void getFile(StoredObject object, Encoding encoding, Path file, LongConsumer progress) {
+    List<String> dd = List.of("dd", "of=" + file, "bs=1M", "iflag=fullblock", "status=none");
+    get(
+        object,
+        encoding,
+        Feed.of(new ProcessSpec(dd, Map.of(), file.resolveSibling(""))),
+        progress);
+  }
+
+  /**
+   * Uploads the tar stream that a program writes, and extracts one member on the way. Agents before
+   * SPI 0.1.3 lack this method.
+   *
+   * @param member the file to write, which has the member's name
+   * @return empty if this store can't do that; the program has then not run
+   */
+  default Optional<StoredObject> putTar(
+      String key, Encoding encoding, Feed writer, Path member, LongConsumer progress) {
+    return Optional.empty();
+  }
 
   /** Reads the whole object, and verifies that it is intact. */
   void check(StoredObject object, Encoding encoding, LongConsumer progress);

@@ -21,7 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
@@ -35,7 +35,7 @@ public final class FolderStore implements ObjectStore {
 
   private final EngineBox box;
   private final Path folder;
-  private final Map<String, BackupManifest> manifests = new TreeMap<>();
+  private final Map<String, BackupManifest> manifests = new ConcurrentSkipListMap<>();
 
   public FolderStore(EngineBox box) {
     this.box = box;

@@ -3,6 +3,7 @@ package io.upm.agent.action;
 import io.upm.agent.inspect.ImageContents;
 import io.upm.agent.plugin.ActivePlugin;
 import io.upm.agent.store.Mover;
+import io.upm.host.document.BackupStoreSettings;
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.Password;
@@ -74,7 +75,7 @@ record ActionExecution(
     P parameters = parameters(plugin.plugin(), action.descriptor().parameters());
     start.ready(action.descriptor());
     ImageContents.ofThisContainer().requireFor(order.action(), plugin, instance);
-    var context = new Context(this, operation);
+    var context = new Context(this, operation, new ProgressRate());
     if (order.stopsEngineFor(action.descriptor())) {
       context.progress(new ActionContext.Progress(0, 0, "checking preconditions"));
       action.precheck(parameters, context);
@@ -101,7 +102,8 @@ record ActionExecution(
   }
 
   /** The context that the action receives. */
-  private record Context(ActionExecution work, Operation operation) implements ActionContext {
+  private record Context(ActionExecution work, Operation operation, ProgressRate rate)
+      implements ActionContext {
     @Override
     public Instance instance() {
       return work.instance();
@@ -124,7 +126,8 @@ record ActionExecution(
 
     @Override
     public ObjectStore store(StoreLocation location) {
-      return work.mover().at(location);
+      return work.mover()
+          .at(location, secret(BackupStoreSettings.SECRET_KEY).map(Password::reveal).orElse(""));
     }
 
     @Override
@@ -134,11 +137,9 @@ record ActionExecution(
 
     @Override
     public void progress(Progress progress) {
+      String message = rate.describe(progress, System.nanoTime());
       operation.change(builder ->
-          builder
-              .setDone(progress.done())
-              .setTotal(progress.total())
-              .setMessage(progress.message()));
+          builder.setDone(progress.done()).setTotal(progress.total()).setMessage(message));
     }
 
     @Override

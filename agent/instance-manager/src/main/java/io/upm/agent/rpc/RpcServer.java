@@ -8,6 +8,7 @@ import io.upm.agent.document.DocumentStore;
 import io.upm.agent.plugin.PluginSlot;
 import io.upm.agent.plugin.PluginStore;
 import io.upm.agent.report.StatusHolder;
+import io.upm.agent.store.Mover;
 import io.upm.agent.supervise.Supervisor;
 import io.upm.agent.tree.AgentInstallation;
 import java.io.IOException;
@@ -48,6 +49,7 @@ public final class RpcServer implements AutoCloseable {
    * @param store the stored plugins
    * @param slot the active plugin
    * @param operations runs actions
+   * @param mover accesses object stores
    * @param tree the installation that the agent runs from; empty if it cannot upgrade itself
    */
   public record Services(
@@ -57,6 +59,7 @@ public final class RpcServer implements AutoCloseable {
       PluginStore store,
       PluginSlot slot,
       Operations operations,
+      Mover mover,
       Optional<AgentInstallation> tree) {}
 
   private RpcServer(TlsFiles tls, Server server) {
@@ -87,7 +90,8 @@ public final class RpcServer implements AutoCloseable {
                 services.board(),
                 new AgentReports(version, services.tree())),
             new PluginEndpoint(services.store(), services.slot()),
-            new ActionEndpoint(services.operations())),
+            new ActionEndpoint(services.operations()),
+            new StoreEndpoint(services.mover())),
         certificates,
         port);
   }

@@ -1,5 +1,7 @@
 package io.upm.agent.store;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.upm.host.document.BackupStoreSettings;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.store.BackupManifest;
@@ -9,14 +11,16 @@ import io.upm.spi.store.Feed;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoreLocation;
 import io.upm.spi.store.StoredObject;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /** An object store that is accessed through the mover. */
 public final class MoverStore implements ObjectStore {
@@ -25,7 +29,7 @@ public final class MoverStore implements ObjectStore {
   private final Mover mover;
   private final MoverTask.Store store;
 
-  public MoverStore(Mover mover, StoreLocation location) {
+  MoverStore(Mover mover, StoreLocation location, String options) {
     this.mover = mover;
     this.store =
         new MoverTask.Store(
@@ -35,27 +39,77 @@ public final class MoverStore implements ObjectStore {
             location.authority().getBytes(StandardCharsets.UTF_8),
             location.accessKey(),
             location.secretKey().reveal(),
-            location.sessionToken().reveal());
+            location.sessionToken().reveal(),
+            isMounted(location) ? BackupStoreSettings.MOUNT_PATH : "",
+            parse(options),
+            /* attempts= */ 0);
+  }
+
+  /**
+   * Whether these are temporary credentials that the mover can read again after they have expired.
+   */
+  private static boolean isMounted(StoreLocation location) {
+    try {
+      return !location.sessionToken().isEmpty()
+          && Files.readString(Path.of(BackupStoreSettings.MOUNT_PATH, "accessKey"))
+              .equals(location.accessKey());
+    } catch (IOException notMounted) {
+      return false;
+    }
+  }
+
+  private static Map<String, String> parse(String options) {
+    try {
+      return options.isEmpty()
+          ? Map.of()
+          : new JsonMapper().readerForMapOf(String.class).readValue(options);
+    } catch (IOException e) {
+      throw PluginException.user(
+          "Remove %s from spec.env, because UPM sets it.".formatted(BackupStoreSettings.VARIABLE),
+          e);
+    }
+  }
+
+  /**
+   * Writes, reads and deletes an object. Returns the error of each step by its name, or an empty
+   * string.
+   */
+  public Map<String, String> probe(String key) {
+    return Objects.requireNonNull(
+        done(MoverTask.of("probe", store.withoutRetries(), key), NO_PROGRESS).outcomes());
+  }
+
+  @Override
+  public StoredObject putFile(String key, Encoding encoding, Path file, LongConsumer progress) {
+    return stored(key, done(putTask(key, encoding).withFile(file), progress));
+  }
+
+  @Override
+  public void getFile(StoredObject object, Encoding encoding, Path file, LongConsumer progress) {
+    done(readTask("get", object, encoding).withFile(file), progress);
+  }
+
+  @Override
+  public Optional<StoredObject> putTar(
+      String key, Encoding encoding, Feed writer, Path member, LongConsumer progress) {
+    return Optional.of(
+        stored(
+            key,
+            done(
+                putTask(key, encoding).withPrograms(program(writer), null).withMember(member),
+                progress)));
   }
 
   @Override
   public Stored put(String key, Encoding encoding, Feed writer, LongConsumer progress) {
     MoverReport.Done done =
-        done(
-            new MoverTask(
-                "put", store, key, codec(encoding), program(writer), null, null, null, null),
-            progress);
+        done(putTask(key, encoding).withPrograms(program(writer), null), progress);
     return new Stored(stored(key, done), Objects.requireNonNullElse(done.head(), ""));
   }
 
   @Override
   public StoredObject pack(String key, Encoding encoding, Path directory, LongConsumer progress) {
-    return stored(
-        key,
-        done(
-            new MoverTask(
-                "put", store, key, codec(encoding), null, directory.toString(), null, null, null),
-            progress));
+    return stored(key, done(putTask(key, encoding).withDirectory(directory), progress));
   }
 
   private static StoredObject stored(String key, MoverReport.Done done) {
@@ -66,27 +120,27 @@ public final class MoverStore implements ObjectStore {
 
   @Override
   public void get(StoredObject object, Encoding encoding, Feed reader, LongConsumer progress) {
-    done(readTask("get", object, encoding, Optional.of(reader), null), progress);
+    done(
+        readTask("get", object, encoding)
+            .withPrograms(program(reader), reader.next().map(MoverStore::program).orElse(null)),
+        progress);
   }
 
   @Override
   public void unpack(
       StoredObject object, Encoding encoding, Path directory, LongConsumer progress) {
-    done(readTask("get", object, encoding, Optional.empty(), directory.toString()), progress);
+    done(readTask("get", object, encoding).withDirectory(directory), progress);
   }
 
   @Override
   public void check(StoredObject object, Encoding encoding, LongConsumer progress) {
-    done(readTask("check", object, encoding, Optional.empty(), null), progress);
+    done(readTask("check", object, encoding), progress);
   }
 
   @Override
   public void publish(String prefix, BackupManifest manifest) {
     byte[] content = StoredManifests.write(manifest);
-    done(
-        new MoverTask(
-            "write", store, prefix + BackupManifest.NAME, null, null, null, null, null, content),
-        NO_PROGRESS);
+    done(MoverTask.write(store, prefix + BackupManifest.NAME, content), NO_PROGRESS);
   }
 
   @Override
@@ -119,23 +173,16 @@ public final class MoverStore implements ObjectStore {
     done(MoverTask.of("remove", store, prefix), NO_PROGRESS);
   }
 
-  private MoverTask readTask(
-      String verb,
-      StoredObject object,
-      Encoding encoding,
-      Optional<Feed> reader,
-      @Nullable String directory) {
-    return new MoverTask(
-        verb,
-        store,
-        object.key(),
-        codec(encoding),
-        reader.map(MoverStore::program).orElse(null),
-        directory,
-        reader.flatMap(Feed::next).map(MoverStore::program).orElse(null),
-        new MoverTask.Sums(
-            object.storedBytes(), object.storedSha256(), object.bytes(), object.sha256()),
-        null);
+  private MoverTask putTask(String key, Encoding encoding) {
+    return MoverTask.of("put", store, key).encoded(codec(encoding), null);
+  }
+
+  private MoverTask readTask(String verb, StoredObject object, Encoding encoding) {
+    return MoverTask.of(verb, store, object.key())
+        .encoded(
+            codec(encoding),
+            new MoverTask.Sums(
+                object.storedBytes(), object.storedSha256(), object.bytes(), object.sha256()));
   }
 
   private static MoverTask.Codec codec(Encoding encoding) {

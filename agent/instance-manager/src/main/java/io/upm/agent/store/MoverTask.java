@@ -1,6 +1,7 @@
 package io.upm.agent.store;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,9 @@ record MoverTask(
     @Nullable String directory,
     @Nullable Program next,
     @Nullable Sums expected,
-    byte @Nullable [] content) {
+    byte @Nullable [] content,
+    @Nullable String file,
+    @Nullable String member) {
 
   record Store(
       String endpoint,
@@ -25,10 +28,27 @@ record MoverTask(
       byte[] ca,
       String accessKey,
       String secretKey,
-      String sessionToken) {
+      String sessionToken,
+      String secretDirectory,
+      Map<String, String> options,
+      int attempts) {
     @Override
     public String toString() {
       return bucket;
+    }
+
+    Store withoutRetries() {
+      return new Store(
+          endpoint,
+          region,
+          bucket,
+          ca,
+          accessKey,
+          secretKey,
+          sessionToken,
+          secretDirectory,
+          options,
+          1);
     }
   }
 
@@ -51,7 +71,66 @@ record MoverTask(
   record Sums(long storedBytes, String storedSha256, long bytes, String sha256) {}
 
   static MoverTask of(String verb, Store store, String key) {
-    return new MoverTask(verb, store, key, null, null, null, null, null, null);
+    return new MoverTask(verb, store, key, null, null, null, null, null, null, null, null);
+  }
+
+  static MoverTask write(Store store, String key, byte[] content) {
+    return new MoverTask("write", store, key, null, null, null, null, null, content, null, null);
+  }
+
+  MoverTask encoded(Codec codec, @Nullable Sums sums) {
+    return new MoverTask(
+        verb, store, key, codec, program, directory, next, sums, content, file, member);
+  }
+
+  MoverTask withPrograms(Program first, @Nullable Program second) {
+    return new MoverTask(
+        verb, store, key, encoding, first, directory, second, expected, content, file, member);
+  }
+
+  MoverTask withDirectory(Path path) {
+    return new MoverTask(
+        verb,
+        store,
+        key,
+        encoding,
+        program,
+        path.toString(),
+        next,
+        expected,
+        content,
+        file,
+        member);
+  }
+
+  MoverTask withFile(Path path) {
+    return new MoverTask(
+        verb,
+        store,
+        key,
+        encoding,
+        program,
+        directory,
+        next,
+        expected,
+        content,
+        path.toString(),
+        member);
+  }
+
+  MoverTask withMember(Path path) {
+    return new MoverTask(
+        verb,
+        store,
+        key,
+        encoding,
+        program,
+        directory,
+        next,
+        expected,
+        content,
+        file,
+        path.toString());
   }
 
   @Override
