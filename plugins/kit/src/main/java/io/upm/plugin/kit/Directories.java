@@ -12,6 +12,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -101,5 +103,39 @@ public final class Directories {
             return FileVisitResult.CONTINUE;
           }
         });
+  }
+
+  /** Returns the total size of the files under a root, which may be missing or change meanwhile. */
+  public static long size(Path root) {
+    return sum(root, BasicFileAttributes::size);
+  }
+
+  /** Returns the sum of a value of each file under a root. Files that can't be read are skipped. */
+  public static long sum(Path root, ToLongFunction<BasicFileAttributes> value) {
+    var total = new AtomicLong();
+    FileWork.run(
+        root + " can't be read",
+        () ->
+            Files.walkFileTree(
+                root,
+                new SimpleFileVisitor<>() {
+                  @Override
+                  public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                    total.addAndGet(value.applyAsLong(attributes));
+                    return FileVisitResult.CONTINUE;
+                  }
+
+                  @Override
+                  public FileVisitResult visitFileFailed(Path file, IOException failure) {
+                    return FileVisitResult.CONTINUE;
+                  }
+
+                  @Override
+                  public FileVisitResult postVisitDirectory(
+                      Path directory, @Nullable IOException failure) {
+                    return FileVisitResult.CONTINUE;
+                  }
+                }));
+    return total.get();
   }
 }

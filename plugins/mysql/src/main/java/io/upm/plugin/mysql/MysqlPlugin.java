@@ -9,12 +9,15 @@ import io.upm.plugin.mysql.action.GtidPurge;
 import io.upm.plugin.mysql.action.LoadTimeZones;
 import io.upm.plugin.mysql.action.MysqlSetVariable;
 import io.upm.plugin.mysql.backup.CloneUnit;
+import io.upm.plugin.mysql.backup.FullBackup;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
-import io.upm.plugin.mysql.backup.pitr.BackupArchive;
+import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
 import io.upm.plugin.mysql.backup.pitr.BinlogBackup;
+import io.upm.plugin.mysql.backup.pitr.FlushBinlogs;
+import io.upm.plugin.mysql.backup.pitr.MysqlDiscardBackup;
 import io.upm.plugin.mysql.bootstrap.MysqlInitSql;
 import io.upm.plugin.mysql.config.MysqlConfig;
 import io.upm.plugin.mysql.config.MysqlParameters;
@@ -62,6 +65,7 @@ public final class MysqlPlugin implements EnginePlugin {
   private final MysqlConfig config = new MysqlConfig();
   private final EventRefresh news = new EventRefresh();
   private final HeldStart start = new HeldStart();
+  private volatile Optional<BinlogArchiver> archiver = Optional.empty();
 
   @Override
   public EngineDescriptor descriptor() {
@@ -103,8 +107,19 @@ public final class MysqlPlugin implements EnginePlugin {
   }
 
   @Override
+  public boolean refillsEmptyUnits(String mode) {
+    return mode.equals(MysqlEngine.ASYNC) || mode.equals(MysqlEngine.SEMI_SYNC);
+  }
+
+  @Override
   public Optional<BackupProfile> backupProfile(String mode) {
     return Optional.of(new BackupProfile(LogicalBackup.NAME, BinlogBackup.NAME, Map.of()));
+  }
+
+  @Override
+  public Optional<BackupProfile> backupProfileOfNewSets(String mode) {
+    return Optional.of(
+        new BackupProfile(FullBackup.NAME, BinlogBackup.NAME, BinlogArchiver.VARIABLES));
   }
 
   @Override
@@ -145,7 +160,9 @@ public final class MysqlPlugin implements EnginePlugin {
 
   @Override
   public EngineLifecycle lifecycle(AgentContext context) {
-    return new MysqlLifecycle(context, news, start, new MysqlInitSql(context));
+    var created = new BinlogArchiver(context);
+    archiver = Optional.of(created);
+    return new MysqlLifecycle(context, news, start, new MysqlInitSql(context), created);
   }
 
   @Override
@@ -157,7 +174,9 @@ public final class MysqlPlugin implements EnginePlugin {
             new LoadTimeZones(),
             new LogicalBackup(context.clock()),
             new PhysicalBackup(context.clock()),
+            new FullBackup(context.clock()),
             new BinlogBackup(context.clock()),
+            new FlushBinlogs(() -> archiver.orElseThrow()),
             new VerifyBackup(MysqlEngine.DESCRIPTOR),
             new CheckData(),
             new MysqlRestore(context.clock()),
@@ -166,7 +185,7 @@ public final class MysqlPlugin implements EnginePlugin {
             new RestoreDatabase(),
             new EnableEvents(news),
             new DiscardReplaced(DataReplacement.DIVERGED, BinlogTruncation.ASIDE_PREFIX),
-            BackupArchive.discardAction(),
+            new MysqlDiscardBackup(),
             new ApplyDatabase(),
             new DropDatabase(),
             new ApplyUser(),

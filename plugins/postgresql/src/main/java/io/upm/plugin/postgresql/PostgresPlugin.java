@@ -90,6 +90,11 @@ public final class PostgresPlugin implements EnginePlugin {
   }
 
   @Override
+  public boolean refillsEmptyUnits(String mode) {
+    return PostgresEngine.isReplicated(mode);
+  }
+
+  @Override
   public Optional<BackupProfile> backupProfile(String mode) {
     return Optional.of(new BackupProfile(BaseBackups.METHOD, "", ArchiveSettings.NAMES));
   }

@@ -99,6 +99,11 @@ public final class RedisPlugin implements EnginePlugin {
   }
 
   @Override
+  public boolean refillsEmptyUnits(String mode) {
+    return mode.equals(RedisEngine.REPLICATION_MODE);
+  }
+
+  @Override
   public Optional<BackupProfile> backupProfile(String mode) {
     return Optional.of(
         BackupProfile.withoutLogs(RedisEngine.isCluster(mode) ? ClusterBackup.NAME : "backup"));

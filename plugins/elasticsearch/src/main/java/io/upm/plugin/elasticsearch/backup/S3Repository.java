@@ -51,8 +51,19 @@ record S3Repository(Map<String, String> settings, Map<String, String> credential
                 "region",
                 store.region()));
     if (!store.endpoint().isEmpty()) {
-      settings.put("endpoint", store.endpoint().replace("{bucket}.", ""));
-      settings.put("path_style_access", String.valueOf(!store.endpoint().contains("{bucket}")));
+      // Alibaba Cloud and Tencent Cloud refuse path-style requests.
+      boolean byHost =
+          store.endpoint().matches("(?i).*(\\{bucket}.*|\\.(aliyuncs|myqcloud)\\.com/?)");
+      String endpoint = store.endpoint().replace("{bucket}.", "");
+      settings.put(
+          "endpoint", byHost ? endpoint.replace("://" + place.bucket() + ".", "://") : endpoint);
+      settings.put("path_style_access", String.valueOf(!byHost));
+    } else if (!store.region().equals("us-east-1")) {
+      // OpenSearch would use the global endpoint, which refuses other regions.
+      settings.put(
+          "endpoint",
+          "https://s3.%s.amazonaws.com%s"
+              .formatted(store.region(), store.region().startsWith("cn-") ? ".cn" : ""));
     }
     return new S3Repository(settings, Map.of());
   }

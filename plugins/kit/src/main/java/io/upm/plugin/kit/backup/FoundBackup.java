@@ -5,7 +5,6 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
-import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.Encoding;
 import io.upm.spi.store.EncryptionKey;
@@ -14,8 +13,6 @@ import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoredObject;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
@@ -133,8 +130,7 @@ public record FoundBackup(
    * @param file a file in an existing directory
    */
   public void getFile(String name, Path file, LongConsumer progress) {
-    List<String> command = List.of("dd", "of=" + file, "bs=1M", "iflag=fullblock", "status=none");
-    get(name, Feed.of(new ProcessSpec(command, Map.of(), file.resolveSibling(""))), progress);
+    StoredFiles.get(store, object(name), encoding(name), file, progress);
   }
 
   /**

@@ -8,7 +8,6 @@ import io.upm.spi.action.ActionContext.Progress;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.instance.Instance;
-import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.Feed;
 import io.upm.spi.store.ObjectStore;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -119,10 +119,23 @@ public final class NewBackup implements AutoCloseable {
    * @param progress receives the number of bytes read so far
    */
   public void putFile(String name, Path file, LongConsumer progress) {
-    var reader =
-        new ProcessSpec(
-            List.of("cat", file.toString()), Map.of(), context.instance().layout().data());
-    put(name, new Feed(reader, new byte[0], size(file)), progress);
+    add(StoredFiles.put(store, place.prefix() + name, encoding.of(name), file, progress).at(name));
+  }
+
+  /**
+   * Stores a program's tar stream, and extracts the member with a file's name into that file.
+   *
+   * @return false if the agent can't do that; the program has then not run
+   */
+  public boolean putTar(String name, Feed writer, Path member, LongConsumer progress) {
+    try {
+      Optional<StoredObject> stored =
+          store.putTar(place.prefix() + name, encoding.of(name), writer, member, progress);
+      stored.ifPresent(object -> add(object.at(name)));
+      return stored.isPresent();
+    } catch (NoSuchMethodError olderAgent) {
+      return false;
+    }
   }
 
   private static long size(Path file) {

@@ -155,6 +155,51 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
         bytes, FileWork.get("the volume's free space can't be read", this::freeBytes));
   }
 
+  /** Whether new data of this size fit only after {@link #discardData}. */
+  public boolean fitsOnlyInsteadOfData(long bytes) {
+    long free = FileWork.get("the volume's free space can't be read", this::freeBytes);
+    // A copy also brings the logs that are written meanwhile.
+    return free < bytes + bytes / 10
+        && free + paths().stream().mapToLong(Directories::size).sum() >= bytes;
+  }
+
+  /**
+   * Deletes the current data, as if the volume were new. Call it only with a stopped engine, and if
+   * another unit has everything in them.
+   */
+  public void discardData() {
+    FileWork.run(
+        "the outdated data can't be deleted",
+        () -> {
+          try (StagingFolder trash = StagingFolder.make(root(), STAGING)) {
+            moveAside(trash.path());
+          }
+        });
+  }
+
+  /**
+   * Returns advice for {@link io.upm.plugin.kit.PeriodicAdvice} if the volume can't hold a second
+   * copy of the data.
+   */
+  public Map<String, String> recloneAdvice() {
+    return FileWork.get(
+        "the volume's free space can't be read",
+        () -> {
+          long free = freeBytes();
+          // Most volumes are less than half full, and need no walk over their files.
+          return free > Files.getFileStore(root()).getTotalSpace() / 2
+                  || free >= Directories.size(data)
+              ? Map.of()
+              : Map.of(
+                  "recloneSpace",
+                  "A re-clone would not fit beside the data, so this unit can't be rebuilt automatically if it diverges. Expand the data volume to twice the size of the data.");
+        });
+  }
+
+  private List<Path> paths() {
+    return Stream.concat(Stream.of(data), companions.stream()).toList();
+  }
+
   /**
    * Builds new data and swaps it with the current data. After the first move, a cancellation has no
    * effect.
@@ -276,14 +321,18 @@ public record DataExchange(Path data, List<Path> companions, Optional<Path> fini
     }
   }
 
-  private void move(Path newData, Path aside) throws IOException {
-    for (Path each : Stream.concat(Stream.of(data), companions.stream()).toList()) {
+  private void moveAside(Path aside) throws IOException {
+    for (Path each : paths()) {
       if (Files.exists(each)) {
         Files.move(each, aside.resolve(each.getFileName()), StandardCopyOption.ATOMIC_MOVE);
       }
     }
     Directories.flush(aside);
     Directories.flush(root());
+  }
+
+  private void move(Path newData, Path aside) throws IOException {
+    moveAside(aside);
     Files.move(newData, data, StandardCopyOption.ATOMIC_MOVE);
     Directories.flush(root());
     Files.delete(journal());

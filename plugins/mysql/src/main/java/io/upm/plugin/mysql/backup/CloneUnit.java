@@ -5,10 +5,14 @@ import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.volume.DataExchange;
+import io.upm.plugin.kit.volume.DirectoryProgress;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.action.GtidParameter;
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MessageText;
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.plugin.mysql.client.SuperuserAccounts;
 import io.upm.plugin.mysql.clone.CloneDonor;
 import io.upm.plugin.mysql.clone.CloneQuorum;
 import io.upm.plugin.mysql.clone.CloneRules;
@@ -29,6 +33,8 @@ import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Pattern;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -41,8 +47,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
   public static final String NAME = "clone";
+  private static final Duration STALL_TIMEOUT = Duration.ofHours(1);
 
   private final InstantSource clock;
+
+  /** The precheck decides this, because only a running server can show its transactions. */
+  private boolean discardsFirst;
 
   /**
    * The action's parameters.
@@ -119,7 +129,15 @@ public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
     DataExchange exchange = MysqlDataLayout.of(context.instance()).exchange();
     exchange.checkOverwrite(parameters.overwrite());
     parameters.requiredGtids();
-    exchange.checkRoom(CloneDonor.find(parameters.donor(), context).bytes());
+    long bytes = CloneDonor.find(parameters.donor(), context).bytes();
+    deletePreviouslyDiverged(parameters, context);
+    discardsFirst =
+        parameters.isDiverged()
+            && exchange.fitsOnlyInsteadOfData(bytes)
+            && isOnlyOutdated(parameters, context);
+    if (!discardsFirst) {
+      exchange.checkRoom(bytes);
+    }
     // Only the topology passes "holds", and it has its own rules for the quorum.
     if (parameters.holds() == null) {
       CloneQuorum.requireOtherReplicas(context);
@@ -138,11 +156,10 @@ public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
     GtidSet required = parameters.requiredGtids();
     CloneDonor donor = CloneDonor.find(parameters.donor(), context);
     long bytes = donor.bytes();
-    if (parameters.isDiverged()) {
-      FileWork.run(
-          "the previously diverged data can't be deleted",
-          () ->
-              Directories.deleteAll(context.instance().layout().data(), DataReplacement.DIVERGED));
+    deletePreviouslyDiverged(parameters, context);
+    if (discardsFirst) {
+      context.log("The volume has no space for two copies, so the outdated data is deleted first.");
+      MysqlDataLayout.of(context.instance()).exchange().discardData();
     }
     return DataReplacement.run(
         MysqlDataLayout.of(context.instance()),
@@ -159,6 +176,28 @@ public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
               "the data of unit %s was cloned".formatted(donor.unit()),
               Map.of(LogicalBackup.GTID_SET, executed.toString()));
         });
+  }
+
+  private static void deletePreviouslyDiverged(Parameters parameters, ActionContext context) {
+    if (parameters.isDiverged()) {
+      FileWork.run(
+          "the previously diverged data can't be deleted",
+          () ->
+              Directories.deleteAll(context.instance().layout().data(), DataReplacement.DIVERGED));
+    }
+  }
+
+  /** Whether this is a read-only server, and the donor has all of its transactions. */
+  private static boolean isOnlyOutdated(Parameters parameters, ActionContext context) {
+    try (MysqlSession own = LocalMysql.open(context);
+        MysqlSession donor =
+            SuperuserAccounts.openForReading(
+                CloneDonor.find(parameters.donor(), context).administrator(), LocalMysql.TIMEOUT)) {
+      return own.row("SELECT 1 FROM DUAL WHERE @@GLOBAL.super_read_only").isPresent()
+          && donor.executed().contains(own.executed().plus(parameters.requiredGtids()));
+    } catch (SQLException unknown) {
+      return false;
+    }
   }
 
   private static void requireTransactions(CloneDonor donor, GtidSet required, GtidSet executed) {
@@ -181,7 +220,13 @@ public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
         .initialize(fresh, staging, new byte[0]);
     try (PrivateServer server = PrivateServer.open(instance, context.processes(), fresh, staging)) {
       context.progress(new Progress(0, bytes, "copies"));
-      server.execute(donor.statements(newData), "unit %s can't be cloned".formatted(donor.unit()));
+      new DirectoryProgress(newData, STALL_TIMEOUT)
+          .run(
+              "the clone",
+              () ->
+                  server.execute(
+                      donor.statements(newData), "unit %s can't be cloned".formatted(donor.unit())),
+              copied -> context.progress(new Progress(Math.min(copied, bytes), bytes, "copies")));
       server.stop("");
     }
     Directories.delete(fresh);

@@ -8,6 +8,7 @@ import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.event.DisabledEvents;
@@ -104,7 +105,9 @@ public final class LogicalBackup extends BackupAction<LogicalBackup.Parameters> 
       List<String> limits = dump.describeLimits();
       DisabledEvents idle = DisabledEvents.read(context);
 
-      var position = new LinkedHashMap<>(facts.known());
+      var position =
+          new LinkedHashMap<>(
+              BinlogArchiver.markIfContinued(facts.known(), backup, context.instance()));
       position.putAll(
           FileWork.get("the dump's files can't be written", () -> dump.storeIn(backup)));
       backup.publish(idle.addTo(position));

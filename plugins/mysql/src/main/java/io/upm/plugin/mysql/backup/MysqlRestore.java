@@ -5,6 +5,7 @@ import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
+import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
@@ -72,8 +73,8 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
           @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
           @Nullable String overwrite,
       @JsonPropertyDescription(
-              "Target of a point-in-time recovery from the logs that binlog-backup"
-                  + " archived: a time such as 2026-11-22T10:15:00Z, or the last transaction to"
+              "Target of a point-in-time recovery from the archived binary logs:"
+                  + " latest, a time such as 2026-11-22T10:15:00Z, or the last transaction to"
                   + " replay, such as 3e11fa47-71ca-11e1-9e33-c80aa9429562:23. If omitted, only"
                   + " the backup is restored.")
           @Nullable String until) {
@@ -113,7 +114,9 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
     if (MysqlDataLayout.of(context.instance()).exchange().hasData()) {
       MysqlRestoreRules.requireSingleUnit(context.instance());
     }
-    Optional<BinlogRecoveryTarget> until = BinlogRecoveryTarget.parse(parameters.until());
+    boolean isLatest = WantedEncoding.said(parameters.until(), "").equalsIgnoreCase("latest");
+    Optional<BinlogRecoveryTarget> until =
+        isLatest ? Optional.empty() : BinlogRecoveryTarget.parse(parameters.until());
     FoundBackup source = FoundBackup.find(parameters.from(), MysqlEngine.DESCRIPTOR, context);
     if (!ArchivedBackup.of(source).isFull()) {
       throw source.refusal(
@@ -122,8 +125,9 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
     MysqlRestoreRules.checkVersion(source.manifest().version(), context.instance().version());
     return new Plan(
         source,
-        until.map(
-            to -> PointInTimePlan.find(source, to, String.valueOf(parameters.until()), context)));
+        (isLatest ? PointInTimePlan.findLatest(source) : until)
+            .map(to ->
+                PointInTimePlan.find(source, to, String.valueOf(parameters.until()), context)));
   }
 
   /**

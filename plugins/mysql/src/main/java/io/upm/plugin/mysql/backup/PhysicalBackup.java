@@ -7,6 +7,7 @@ import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -32,7 +33,7 @@ public final class PhysicalBackup extends BackupAction<BackupParameters> {
   public static final String NAME = "physical-backup";
   public static final String DATA = "data.tar";
 
-  private static final String STAGING = ".backup-";
+  static final String STAGING = ".backup-";
 
   /** The position key for the server's GTID set at the end of the clone. */
   public static final String GTIDS_AT_END = "gtidAtEnd";
@@ -94,6 +95,7 @@ public final class PhysicalBackup extends BackupAction<BackupParameters> {
         packed ->
             context.progress(
                 new Progress(bytes + packed, bytes + Math.max(bytes, packed), "stores")));
+    position = BinlogArchiver.markIfContinued(position, backup, context.instance());
     backup.publish(disabledEvents.addTo(position), ended);
     return backup.result(position);
   }

@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.backup;
 
+import io.upm.plugin.kit.volume.DirectoryProgress;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.engine.PrivateServerOptions;
@@ -21,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A temporary server on a data directory that is not in use yet. It is reachable only through its
@@ -28,7 +30,8 @@ import java.util.concurrent.TimeoutException;
  * its directory is discarded.
  */
 public final class PrivateServer implements AutoCloseable {
-  private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration STALL_TIMEOUT = Duration.ofMinutes(30);
+  private static final Duration PING_INTERVAL = Duration.ofMillis(250);
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration RUN_TIMEOUT = Duration.ofDays(7);
   private static final Duration STOP_TIMEOUT = Duration.ofMinutes(30);
@@ -121,7 +124,9 @@ public final class PrivateServer implements AutoCloseable {
         new PrivateServer(
             processes, directory, socket(instance), new ProcessSpec(command, Map.of(), directory));
     try {
-      server.awaitReady();
+      // The recovery of a large copy may take hours.
+      new DirectoryProgress(directory, STALL_TIMEOUT)
+          .run("the starting private server", server::awaitReady, _ -> {});
     } catch (RuntimeException e) {
       server.close();
       throw e;
@@ -263,8 +268,8 @@ public final class PrivateServer implements AutoCloseable {
   }
 
   private void awaitReady() {
-    ProcessSpec ping = program("mysqladmin", List.of("--connect-timeout=2", "--wait=1", "ping"));
-    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+    ProcessSpec ping = program("mysqladmin", List.of("--connect-timeout=2", "ping"));
+
     while (!processes.run(ping, new byte[0], QUERY_TIMEOUT).succeeded()) {
       if (exit.isDone()) {
         throw PluginException.retryable(
@@ -272,10 +277,9 @@ public final class PrivateServer implements AutoCloseable {
                 + ServerLog.firstError(awaitExit(QUERY_TIMEOUT).output()),
             null);
       }
-      if (System.nanoTime() > deadline) {
-        throw PluginException.retryable(
-            "the private server did not start within %d s".formatted(START_TIMEOUT.toSeconds()),
-            null);
+      LockSupport.parkNanos(PING_INTERVAL.toNanos());
+      if (Thread.currentThread().isInterrupted()) {
+        throw PluginException.retryable("interrupted", null);
       }
     }
   }

@@ -27,7 +27,7 @@ public final class CloneRules {
   /**
    * The minimum space for changes during the clone, which go into both the copy and the original.
    */
-  private static final long MIN_RESERVE = 128 << 20;
+  static final long MIN_RESERVE = 128 << 20;
 
   /** From this release on, all patch releases of a series can clone from each other. */
   private static final String CROSS_PATCH_CLONE_SINCE = "8.0.37";

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongConsumer;
 
@@ -69,5 +70,23 @@ public final class LocalClone {
 
   private static long bytes(MysqlSession session, String sql) throws SQLException {
     return Long.parseLong(session.row(sql).orElseThrow().get("bytes"));
+  }
+
+  /**
+   * Returns why a routine backup shouldn't clone the server. A copy must leave a quarter of the
+   * volume free, so that it triggers no alert and no growth.
+   */
+  public static Optional<String> findObstacle(
+      MysqlSession session, long volumeBytes, long freeBytes) throws SQLException {
+    String table = session.row(CloneRules.NOT_COPIED).map(row -> row.get("found")).orElse("");
+    if (!table.isEmpty()) {
+      return Optional.of("table %s doesn't use InnoDB".formatted(table));
+    }
+    long bytes = bytes(session, CloneRules.BYTES);
+    // A node's shared disk is often fuller than that, and still has plenty of space.
+    long reserve = Math.min(volumeBytes / 4, 10 * bytes);
+    return freeBytes - bytes < Math.max(reserve, CloneRules.MIN_RESERVE)
+        ? Optional.of("the data volume has too little free space for a copy")
+        : Optional.empty();
   }
 }

@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.engine;
 
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.plugin.kit.config.UnlistedSettings;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
@@ -50,11 +51,19 @@ public final class MysqlLifecycle implements EngineLifecycle {
   private final MysqlMetrics metrics;
   private final ServerCertificate certificate;
   private final HeldStart start;
+  private final BackgroundWork archiver;
+  private final PeriodicAdvice diskSpace;
   private final LoginWatch logins;
   private final SuperuserWatch superuser;
 
   public MysqlLifecycle(
-      AgentContext context, EventRefresh news, HeldStart start, NewDataStep initSql) {
+      AgentContext context,
+      EventRefresh news,
+      HeldStart start,
+      NewDataStep initSql,
+      BackgroundWork archiver) {
+    this.archiver = archiver;
+    this.diskSpace = new PeriodicAdvice(context.clock());
     this.start = start;
     this.superuser = new SuperuserWatch(context.accounts(), context.clock());
     this.accounts = context.accounts();
@@ -169,6 +178,10 @@ public final class MysqlLifecycle implements EngineLifecycle {
     if (!health.alive()) {
       return health;
     }
+    health = archiver.onProbe(instance, health);
+    if (instance.peers().size() > 1 && MysqlEngine.sharesData(instance.mode())) {
+      health = diskSpace.addTo(health, MysqlDataLayout.of(instance).exchange()::recloneAdvice);
+    }
     Health refreshed = superuser.reconcile(instance, certificate.refresh(instance, health));
     return logins
         .advice(instance)
@@ -221,6 +234,8 @@ public final class MysqlLifecycle implements EngineLifecycle {
 
   @Override
   public void close() {
+    archiver.close();
+    diskSpace.close();
     superuser.close();
     probe.close();
     metrics.close();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.mysql.MysqlInstances;
+import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
 import io.upm.plugin.mysql.bootstrap.MysqlInitSql;
 import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.spi.PluginException;
@@ -30,7 +31,12 @@ class InitializationTest {
     instance = MysqlInstances.anInstance().root(root).build();
     data = Files.createDirectories(instance.layout().data());
     lifecycle =
-        new MysqlLifecycle(context, new EventRefresh(), new HeldStart(), new MysqlInitSql(context));
+        new MysqlLifecycle(
+            context,
+            new EventRefresh(),
+            new HeldStart(),
+            new MysqlInitSql(context),
+            new BinlogArchiver(context));
   }
 
   private List<String> content() throws IOException {

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.archive;
 
+import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.instance.AgentContext;
@@ -12,7 +13,7 @@ import java.util.TreeSet;
  * Checks on a primary that the newest base backup and the WAL archive can restore the current
  * state.
  */
-record ArchiveAudit(ArchiveSettings settings, AgentContext agent) {
+record ArchiveAudit(LogArchiveSettings settings, AgentContext agent) {
   private static final String NOT_RESTORABLE =
       "the current state can't be restored, because %s. To fix this, %s";
   private static final String BACK_UP = "take a physical-backup";

@@ -61,7 +61,7 @@ public final class FinishWalArchive implements AgentAction<FinishWalArchive.Para
   @Override
   public ActionResult run(Parameters parameters, ActionContext context) {
     Instance instance = context.instance();
-    var settings = new ArchiveSettings(instance);
+    var settings = ArchiveSettings.of(instance);
     if (!settings.isEnabled()) {
       throw PluginException.user(
           "this unit doesn't archive its WAL: set spec.backup of its UnitSet");

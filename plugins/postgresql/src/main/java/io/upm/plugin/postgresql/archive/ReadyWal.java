@@ -36,7 +36,7 @@ public record ReadyWal(Path data) {
    * there, so neither a rewind nor a re-clone has to wait for the object store.
    */
   public static List<ReadyWal> pendingInReplacedData(Instance instance) {
-    return new ArchiveSettings(instance).isEnabled()
+    return ArchiveSettings.of(instance).isEnabled()
         ? inReplacedData(instance).stream().filter(entry -> !entry.names().isEmpty()).toList()
         : List.of();
   }

@@ -18,7 +18,7 @@ public record UnarchivedWal(List<Path> files, Optional<String> gap) {
 
   /** Searches the unit's data directory, then the replaced ones, starting with the newest. */
   public static UnarchivedWal after(WalReplayPath replayPath, Instance instance) {
-    if (replayPath.gap().isPresent() || !new ArchiveSettings(instance).isEnabled()) {
+    if (replayPath.gap().isPresent() || !ArchiveSettings.of(instance).isEnabled()) {
       return NONE;
     }
     var directories = new ArrayList<>(List.of(ReadyWal.of(instance)));

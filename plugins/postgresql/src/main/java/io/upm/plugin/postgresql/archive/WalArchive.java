@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The archived WAL of one generation. Each file is an object with a manifest, in a folder that is
  * named after the file's name and content. So no file ever replaces another, whichever server
  * archives it. Files are grouped by 4 GiB of WAL, and an index lists the groups, because all keys
- * don't fit in an agent's memory. Not thread-safe.
+ * don't fit in an agent's memory. Only {@link #file} and {@link #has} are thread-safe.
  */
 public final class WalArchive {
   /** The key of a history file's content in its manifest's position. */
@@ -196,7 +196,7 @@ public final class WalArchive {
         name.endsWith(TimelineHistory.SUFFIX) ? TIMELINES : name.substring(0, GROUP_DIGITS));
   }
 
-  private List<String> variants(String name) {
+  private synchronized List<String> variants(String name) {
     if (!group(name).equals(listedGroup)) {
       listed = published(group(name), "");
       listedGroup = group(name);

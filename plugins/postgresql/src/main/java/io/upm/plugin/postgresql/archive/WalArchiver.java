@@ -1,6 +1,9 @@
 package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.kit.archive.LogArchiver;
+import io.upm.plugin.kit.backup.ParallelTransfers;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
@@ -14,12 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,8 +30,9 @@ public final class WalArchiver implements AutoCloseable {
   public static final String FACT = Health.ADVICE + "walArchive";
 
   private static final Logger LOG = LoggerFactory.getLogger(WalArchiver.class);
+  private static final String UNREADABLE = "a file in pg_wal can't be read";
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+  private static final Duration RETRY_INTERVAL = LogArchiver.RETRY_INTERVAL;
   private static final Duration AUDIT_INTERVAL = Duration.ofMinutes(10);
   private static final Duration AUDIT_RETRY_INTERVAL = Duration.ofMinutes(1);
 
@@ -45,11 +43,8 @@ public final class WalArchiver implements AutoCloseable {
   private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
   private final AgentContext agent;
-  private final AtomicLong failures = new AtomicLong();
-  private @Nullable ScheduledExecutorService thread;
-  private boolean closed;
+  private final LogArchiver archiver = new LogArchiver(this::archiveAndAudit);
   private volatile @Nullable Instance instance;
-  private volatile String failure = "";
 
   /** The result of the last audit; null before the first one, and on a standby. */
   private volatile @Nullable String auditResult;
@@ -57,7 +52,6 @@ public final class WalArchiver implements AutoCloseable {
   /** When the segment that is being uploaded was completed; null if there is none. */
   private volatile @Nullable Instant pendingSince;
 
-  private Instant nextAttempt = Instant.MIN;
   private Instant nextAudit = Instant.MIN;
   private Instant nextChangeCheck = Instant.MIN;
   private String auditedKey = "";
@@ -70,70 +64,62 @@ public final class WalArchiver implements AutoCloseable {
   }
 
   /** Records the current instance, and starts archiving if it is enabled. */
-  public synchronized void update(Instance current) {
+  public void update(Instance current) {
     instance = current;
-    if (thread == null && !closed && new ArchiveSettings(current).isEnabled()) {
-      thread = Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("wal").factory());
-      var _ =
-          thread.scheduleWithFixedDelay(
-              this::archiveAndAudit, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-    }
+    archiver.update(ArchiveSettings.of(current));
   }
 
-  private void archiveAndAudit() {
-    var settings = new ArchiveSettings(Objects.requireNonNull(instance));
-    if (!settings.isEnabled() || agent.clock().instant().isBefore(nextAttempt)) {
-      return;
+  private Duration archiveAndAudit(LogArchiveSettings settings) {
+    ReadyWal ready = ReadyWal.of(settings.instance());
+    boolean complete = true;
+    for (ReadyWal each : ReadyWal.all(settings.instance())) {
+      complete &= uploadAll(settings, each);
     }
-    try {
-      ReadyWal ready = ReadyWal.of(settings.instance());
-      for (ReadyWal each : ReadyWal.all(settings.instance())) {
-        if (!uploadAll(settings, each)) {
-          nextAttempt = agent.clock().instant().plus(RETRY_INTERVAL);
-        }
-      }
-      pendingSince = null;
-      if (ready.isStandby() || !PostgresLayout.of(settings.instance()).exchange().hasData()) {
-        auditResult = null;
-        nextAudit = Instant.MIN;
-      } else if (agent.clock().instant().isAfter(nextAudit) || needsEarlyAudit(settings, ready)) {
-        audit(settings, ready);
-      }
-      failure = "";
-    } catch (RuntimeException e) {
-      failures.incrementAndGet();
-      String reason = e instanceof PluginException ? String.valueOf(e.getMessage()) : e.toString();
-      failure =
-          "WAL can't be archived, and is filling the volume: "
-              + ArchiveSettings.withEnvFieldName(reason);
-      nextAttempt = agent.clock().instant().plus(RETRY_INTERVAL);
+    pendingSince = null;
+    if (ready.isStandby() || !PostgresLayout.of(settings.instance()).exchange().hasData()) {
+      auditResult = null;
+      nextAudit = Instant.MIN;
+    } else if (agent.clock().instant().isAfter(nextAudit) || needsEarlyAudit(settings, ready)) {
+      audit(settings, ready);
     }
+    return complete ? POLL_INTERVAL : RETRY_INTERVAL;
   }
 
-  private boolean uploadAll(ArchiveSettings settings, ReadyWal ready) {
+  /**
+   * Uploads files in parallel, but publishes them in order, so that the archive never has a gap.
+   */
+  private boolean uploadAll(LogArchiveSettings settings, ReadyWal ready) {
     List<String> names = ready.names();
     if (names.isEmpty()) {
       return true;
     }
     var uploader = new WalUploader(settings, ready, agent);
-    for (String name : names) {
-      Instant now = agent.clock().instant();
-      Instant completed = now.minus(ready.waitingTime(name, now));
-      pendingSince = completed;
-      if (!FileWork.get("a file in pg_wal can't be read", () -> uploader.archiveFile(name))) {
-        return false;
-      }
-      failure = "";
-      if (name.matches(LocalWal.SEGMENT) && ready.equals(ReadyWal.of(settings.instance()))) {
-        knownRelease = name;
-        new ArchivedTime(settings.instance()).record(completed);
+    try (var uploads =
+        new ParallelTransfers<>(
+            names.iterator(),
+            ParallelTransfers.parallelismOf(settings.instance()),
+            name -> FileWork.get(UNREADABLE, () -> uploader.upload(name)))) {
+      for (String name : names) {
+        Instant now = agent.clock().instant();
+        Instant completed = now.minus(ready.waitingTime(name, now));
+        pendingSince = completed;
+        Optional<WalUploader.Upload> upload = uploads.next();
+        if (upload.isEmpty()) {
+          return false;
+        }
+        FileWork.run(UNREADABLE, () -> uploader.publishAndRelease(upload.get()));
+        archiver.clearFailure();
+        if (name.matches(LocalWal.SEGMENT) && ready.equals(ReadyWal.of(settings.instance()))) {
+          knownRelease = name;
+          new ArchivedTime(settings.instance()).record(completed);
+        }
       }
     }
     return true;
   }
 
   /** A changed key, or a segment that something else has released, requires an immediate audit. */
-  private boolean needsEarlyAudit(ArchiveSettings settings, ReadyWal ready) {
+  private boolean needsEarlyAudit(LogArchiveSettings settings, ReadyWal ready) {
     Instant now = agent.clock().instant();
     if (!"".equals(auditResult) || now.isBefore(nextChangeCheck)) {
       return false;
@@ -143,7 +129,7 @@ public final class WalArchiver implements AutoCloseable {
         || new LocalWal(ready.data()).newestDone().compareTo(knownRelease) > 0;
   }
 
-  private void audit(ArchiveSettings settings, ReadyWal ready) {
+  private void audit(LogArchiveSettings settings, ReadyWal ready) {
     String key = settings.encoding(agent).keyId();
     String released = new LocalWal(ready.data()).newestDone();
     String found = new ArchiveAudit(settings, agent).run(ready);
@@ -156,11 +142,13 @@ public final class WalArchiver implements AutoCloseable {
 
   /** Returns why the last attempt failed; empty if it didn't. */
   String lastFailure() {
-    return failure;
+    String reason = archiver.lastFailure();
+    return reason.isEmpty() ? "" : "WAL can't be archived, and is filling the volume: " + reason;
   }
 
   /** Adds how far the data can be restored, and {@link #FACT} if something is wrong. */
   public Health report(Health health) {
+    String failure = lastFailure();
     String problem = failure.isEmpty() ? Objects.requireNonNullElse(auditResult, "") : failure;
     Health reported =
         restorableUntil().map(end -> health.withFact(Health.RESTORABLE_UNTIL, end)).orElse(health);
@@ -173,7 +161,7 @@ public final class WalArchiver implements AutoCloseable {
     String audit = auditResult;
     Instant pending = pendingSince;
     boolean isBehind =
-        !failure.isEmpty()
+        !lastFailure().isEmpty()
             || (pending != null && pending.plus(MAX_DELAY).isBefore(agent.clock().instant()));
     if (current == null || (audit == null && !isBehind) || ReadyWal.of(current).isStandby()) {
       return Optional.empty();
@@ -192,7 +180,7 @@ public final class WalArchiver implements AutoCloseable {
    * object store hangs.
    */
   public Map<String, String> metricValues(Instance current) {
-    if (!new ArchiveSettings(current).isEnabled()) {
+    if (!ArchiveSettings.of(current).isEnabled()) {
       return Map.of();
     }
     int pending = 0;
@@ -209,7 +197,7 @@ public final class WalArchiver implements AutoCloseable {
     var metricValues = new HashMap<String, String>();
     metricValues.put("pending", String.valueOf(pending));
     metricValues.put("waited", String.valueOf(waited));
-    metricValues.put("failures", String.valueOf(failures.get()));
+    metricValues.put("failures", String.valueOf(archiver.failureCount()));
     String found = auditResult;
     if (found != null) {
       metricValues.put("restorable", found.isEmpty() ? "1" : "0");
@@ -223,28 +211,21 @@ public final class WalArchiver implements AutoCloseable {
    * ready.
    */
   @Override
-  public synchronized void close() {
-    if (thread != null && !closed) {
-      uploadAfterShutdown(thread, new ArchiveSettings(Objects.requireNonNull(instance)));
-      thread.shutdownNow();
-      thread.close();
-    }
-    closed = true;
+  public void close() {
+    Optional.ofNullable(instance).ifPresent(this::uploadAfterShutdown);
+    archiver.close();
   }
 
-  private void uploadAfterShutdown(ScheduledExecutorService executor, ArchiveSettings settings) {
-    ReadyWal ready = ReadyWal.of(settings.instance());
-    if (!settings.isEnabled() || Files.exists(ready.data().resolve("postmaster.pid"))) {
+  private void uploadAfterShutdown(Instance stopped) {
+    ReadyWal ready = ReadyWal.of(stopped);
+    if (!ArchiveSettings.of(stopped).isEnabled()
+        || Files.exists(ready.data().resolve("postmaster.pid"))) {
       return;
     }
     try {
-      executor
-          .submit(() -> uploadAll(settings, ready))
-          .get(FINAL_UPLOAD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (ExecutionException | TimeoutException e) {
+      archiver.runBetweenRounds(settings -> uploadAll(settings, ready), FINAL_UPLOAD_TIMEOUT);
+    } catch (PluginException e) {
       LOG.warn("the last WAL files were not archived, and stay on the volume: {}", e.toString());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 }

@@ -1,13 +1,13 @@
 package io.upm.plugin.postgresql.archive;
 
+import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.kit.backup.StoredFiles;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
-import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.store.BackupManifest;
-import io.upm.spi.store.Feed;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoredObject;
 import java.io.IOException;
@@ -18,6 +18,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -29,6 +30,8 @@ final class WalUploader {
   /** How long a standby waits for its primary to archive a file. */
   static final Duration STANDBY_DELAY = Duration.ofMinutes(1);
 
+  private static final int LONG_BACKLOG = 100;
+
   private final Instance instance;
   private final ReadyWal ready;
   private final Clock clock;
@@ -36,8 +39,9 @@ final class WalUploader {
   private final ObjectStore store;
   private final WantedEncoding encoding;
   private final WalArchive archive;
+  private List<String> waiting = List.of();
 
-  WalUploader(ArchiveSettings settings, ReadyWal ready, AgentContext agent) {
+  WalUploader(LogArchiveSettings settings, ReadyWal ready, AgentContext agent) {
     this.instance = settings.instance();
     this.ready = ready;
     this.clock = agent.clock();
@@ -47,27 +51,42 @@ final class WalUploader {
     this.archive = new WalArchive(settings.backupLocation(store), generation, store);
   }
 
-  /** Returns false if the file, and all that follow it, must wait until later. */
-  boolean archiveFile(String name) throws IOException {
+  /**
+   * A file that can be published and released.
+   *
+   * @param object empty if the archive doesn't need the file from this server
+   */
+  record Upload(String name, Optional<StoredObject> object) {}
+
+  /**
+   * Returns empty if the file, and all that follow it, must wait until later. Several threads may
+   * call this at once.
+   */
+  Optional<Upload> upload(String name) throws IOException {
     if (isRewinding()) {
-      return false;
+      return Optional.empty();
     }
     // Recovery reads neither .backup nor .partial files. The next timeline starts with a .partial
     // file's content.
-    if (name.matches("\\p{XDigit}{24}|\\p{XDigit}{8}\\.history")
-        && Files.exists(ready.file(name))) {
-      if (!ready.isStandby()) {
-        upload(name);
-      } else if (isOfOwnGeneration(name) && !archive.has(name)) {
-        if (ready.waitingTime(name, clock.instant()).compareTo(STANDBY_DELAY) < 0) {
-          return false;
-        }
-        upload(name);
-      }
+    boolean isNeeded =
+        name.matches("\\p{XDigit}{24}|\\p{XDigit}{8}\\.history")
+            && Files.exists(ready.file(name))
+            && (!ready.isStandby() || (isOfOwnGeneration(name) && !archive.has(name)));
+    if (isNeeded
+        && ready.isStandby()
+        && ready.waitingTime(name, clock.instant()).compareTo(STANDBY_DELAY) < 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Upload(name, isNeeded ? Optional.of(storeFile(name)) : Optional.empty()));
+  }
+
+  void publishAndRelease(Upload upload) throws IOException {
+    if (upload.object().isPresent()) {
+      publish(upload.name(), upload.object().get());
     }
     checkGenerationUnchanged();
-    ready.release(name);
-    return true;
+    ready.release(upload.name());
   }
 
   /**
@@ -84,27 +103,28 @@ final class WalUploader {
         .orElse(true);
   }
 
-  private void upload(String name) throws IOException {
+  private StoredObject storeFile(String name) throws IOException {
     Path file = ready.file(name);
     FileTime written = Files.getLastModifiedTime(file);
     // Concurrent uploads of the same file use different objects, so either manifest is valid.
     String object = name + "." + UUID.randomUUID().toString().substring(0, 8);
-    var cat = new ProcessSpec(List.of("cat", file.toString()), Map.of(), instance.layout().data());
-    var feed = new Feed(cat, new byte[0], Files.size(file));
     StoredObject stored =
-        store
-            .put(archive.group(name).prefix() + object, encoding.of(object), feed, bytes -> {})
-            .object();
+        StoredFiles.put(
+            store, archive.group(name).prefix() + object, encoding.of(object), file, _ -> {});
     if (!Files.getLastModifiedTime(file).equals(written)) {
       throw new IOException(name + " changed during its upload");
     }
+    return stored.at(object);
+  }
+
+  private void publish(String name, StoredObject stored) throws IOException {
     Map<String, String> position =
         name.endsWith(TimelineHistory.SUFFIX)
-            ? Map.of(WalArchive.HISTORY, Files.readString(file))
+            ? Map.of(WalArchive.HISTORY, Files.readString(ready.file(name)))
             : Map.of(WalArchive.BACKLOG, String.valueOf(backlog(name)));
     boolean fromPrimary = name.endsWith(TimelineHistory.SUFFIX) && isLegitimatePrimary();
     checkGenerationUnchanged();
-    BackupManifest manifest = manifest(position, stored.at(object));
+    BackupManifest manifest = manifest(position, stored);
     archive.publish(name, manifest);
     if (fromPrimary) {
       archive.markPrimaryTimeline(name, manifest);
@@ -121,8 +141,12 @@ final class WalUploader {
         && !(PostgresEngine.isReplicated(instance.mode()) && ready.hasPrimaryConninfo());
   }
 
+  /** A long backlog is not listed again for each file, so its count is a lower bound. */
   private long backlog(String name) {
-    return ready.names().stream()
+    if (waiting.size() < LONG_BACKLOG) {
+      waiting = ready.names();
+    }
+    return waiting.stream()
         .filter(other -> other.length() == name.length() && other.compareTo(name) > 0)
         .count();
   }

@@ -50,7 +50,7 @@ record ArchiveUsage(Place set, ObjectStore store, ActionContext context, Instant
 
   private boolean isWrittenByOwnSet(String generation) {
     Instance instance = context.instance();
-    var settings = new ArchiveSettings(instance);
+    var settings = ArchiveSettings.of(instance);
     if (!settings.isEnabled() || !settings.backupLocation(store).equals(set)) {
       return false;
     }

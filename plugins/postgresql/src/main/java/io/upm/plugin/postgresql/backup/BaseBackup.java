@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.backup;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.BackupParameters;
@@ -36,6 +37,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -44,6 +46,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,8 +67,8 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
 
   /**
    * The server's backup_manifest ends the stream, and is extracted on the way. It says where the
-   * backup ends, and an incremental backup needs it without the other files. Values are passed as
-   * arguments.
+   * backup ends, and an incremental backup needs it without the other files. This script does that
+   * for older agents. Values are passed as arguments.
    */
   private static final String EXTRACT_MANIFEST =
       "folder=$1; shift; exec 3>&1; \"$@\" | tee /dev/fd/3 | tar -C \"$folder\" -xf - "
@@ -80,6 +83,9 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
    */
   private static final String INCREMENTAL_UNAVAILABLE =
       "(?s).*(WAL summar|manifest requires|found in manifest).*";
+
+  /** Scheduled backups don't start on the second, which must not postpone a full one. */
+  private static final Duration START_JITTER = Duration.ofMinutes(10);
 
   /** The {@link BackupParameters}, and the backup type. */
   public record Parameters(
@@ -109,7 +115,28 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
               "full (the default), or incremental, which has the changes since the last"
                   + " full backup and needs PostgreSQL 17 or later.")
           @Pattern(regexp = "(full|incremental)?", message = "full or incremental")
-          @Nullable String backupType) {
+          @Nullable String backupType,
+      @JsonPropertyDescription(
+              "Takes an incremental backup unless the last full one is this old, such as 7d. Before PostgreSQL 17, every backup is a full one.")
+          @Pattern(regexp = "([1-9][0-9]{0,4}[hdw])?", message = "hours, days or weeks, such as 7d")
+          @FormField(advanced = true)
+          @Nullable String fullEvery) {
+    /**
+     * Returns after which time a full backup must have begun to be the base; empty for a full
+     * backup.
+     */
+    private Optional<Instant> oldestBase(Instant now) {
+      if (fullEvery == null || fullEvery.isEmpty() || "full".equals(backupType)) {
+        return Optional.of(Instant.MIN).filter(_ -> "incremental".equals(backupType));
+      }
+      int hours = fullEvery.endsWith("h") ? 1 : fullEvery.endsWith("d") ? 24 : 7 * 24;
+      return Optional.of(
+          now.minus(
+                  Duration.ofHours(
+                      hours * Long.parseLong(fullEvery, 0, fullEvery.length() - 1, 10)))
+              .plus(START_JITTER));
+    }
+
     /** Manifests for unit-operator give the compression as true or false. */
     private BackupParameters common() {
       String algorithm =
@@ -139,12 +166,17 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
         PostgresSession session =
             PostgresSession.openLocal(instance, context.accounts(), Duration.ofMinutes(1))) {
       long segmentBytes = prepare(session);
+      long bytes = Directories.size(PostgresLayout.of(instance).data().resolve("base"));
+      Optional<Instant> oldestBase =
+          parameters
+              .oldestBase(clock().instant())
+              .filter(_ -> PostgresEngine.majorVersion(instance) >= 17);
       return FileWork.get(
           "the backup_manifest can't be saved",
           () -> {
             try (StagingFolder staging = StagingFolder.make(instance.layout().data(), ".backup-")) {
-              return new BackupRun(backup, staging.path(), context, clock())
-                  .run(incremental, segmentBytes);
+              return new BackupRun(backup, staging.path(), context, clock(), bytes)
+                  .run(oldestBase, segmentBytes);
             }
           });
     } catch (SQLException e) {
@@ -175,10 +207,11 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
   }
 
   private record BackupRun(
-      NewBackup backup, Path staging, ActionContext context, InstantSource clock) {
-    ActionResult run(boolean incremental, long segmentBytes) throws IOException {
+      NewBackup backup, Path staging, ActionContext context, InstantSource clock, long dataBytes) {
+    ActionResult run(Optional<Instant> oldestBase, long segmentBytes) throws IOException {
       String generation = ArchiveGeneration.of(PostgresLayout.of(context.instance()).data());
-      Optional<Place> base = incremental ? tryIncremental(generation) : Optional.empty();
+      Optional<Place> base =
+          oldestBase.isPresent() ? tryIncremental(generation, oldestBase.get()) : Optional.empty();
       if (base.isEmpty()) {
         streamBackup(List.of());
       }
@@ -195,7 +228,8 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
      * Returns the full backup that the increment is based on, or empty if the caller must take a
      * full backup instead.
      */
-    private Optional<Place> tryIncremental(String generation) throws IOException {
+    private Optional<Place> tryIncremental(String generation, Instant oldestBase)
+        throws IOException {
       Optional<BaseBackups.Entry> full =
           BaseBackups.of(backup.place().parent(), generation, backup.store())
               .filter(entry -> !entry.manifest().position().containsKey(BackupDescriptor.BASE))
@@ -204,6 +238,9 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
       if (full.isEmpty() || !List.of("", key).contains(full.get().manifest().keyId())) {
         context.log(
             "taking a full backup, because this data has none that this Secret can decrypt");
+        return Optional.empty();
+      }
+      if (Instant.parse(full.get().manifest().began()).isBefore(oldestBase)) {
         return Optional.empty();
       }
       Place base = full.get().place();
@@ -242,6 +279,17 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
                   "--no-estimate-size"));
       arguments.addAll(extraArguments);
       ProcessSpec program = BackupClient.spec(context, "pg_basebackup", "postgres", arguments);
+      // The size of an increment isn't known in advance.
+      LongConsumer progress =
+          bytes ->
+              context.progress(
+                  new Progress(
+                      bytes,
+                      extraArguments.isEmpty() ? Math.max(bytes, dataBytes) : 0,
+                      "uploading"));
+      if (backup.putTar(DATA, Feed.of(program), staging.resolve(PG_MANIFEST), progress)) {
+        return;
+      }
       var command =
           new ArrayList<>(
               List.of(
@@ -250,7 +298,7 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
       var environment = new HashMap<>(program.environment());
       environment.putAll(BaseFiles.TAR_OPTIONS);
       Feed feed = Feed.of(new ProcessSpec(command, environment, program.directory()));
-      backup.put(DATA, feed, bytes -> context.progress(new Progress(bytes, 0, "uploading")));
+      backup.put(DATA, feed, progress);
     }
 
     /**
@@ -275,7 +323,7 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
     }
 
     private String archiveLocation(String generation) {
-      var settings = new ArchiveSettings(context.instance());
+      var settings = ArchiveSettings.of(context.instance());
       Place set = backup.place().parent();
       if (settings.isEnabled() && settings.backupLocation(backup.store()).equals(set)) {
         return new WalArchive(set, generation, backup.store()).place().toString();

@@ -41,7 +41,7 @@ public final class FlushWal implements AgentAction<FlushWal.Parameters> {
 
   @Override
   public ActionResult run(Parameters parameters, ActionContext context) {
-    if (!new ArchiveSettings(context.instance()).isEnabled()) {
+    if (!ArchiveSettings.of(context.instance()).isEnabled()) {
       throw PluginException.user(
           "this unit doesn't archive its WAL: set spec.backup of its UnitSet");
     }

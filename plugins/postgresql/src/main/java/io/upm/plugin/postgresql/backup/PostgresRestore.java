@@ -251,7 +251,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
   /** Returns how many WAL files of the backup's generation this unit has yet to archive. */
   private static int countUnarchived(BaseFiles files, Instance instance) {
     return ReadyWal.all(instance).stream()
-        .filter(ready -> new ArchiveSettings(instance).isEnabled() && !ready.names().isEmpty())
+        .filter(ready -> ArchiveSettings.of(instance).isEnabled() && !ready.names().isEmpty())
         .filter(ready -> ArchiveGeneration.of(ready.data()).equals(files.point().generation()))
         .mapToInt(ready -> ready.names().size())
         .sum();

@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.backup;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.backup.ParallelTransfers;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
@@ -100,6 +101,7 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
               .formatted(BasePoint.formatLsn(endPoint.lsn())));
     }
     Directories.delete(staging.resolve("fetched"));
+    Directories.delete(staging.resolve("downloading"));
     Directories.delete(staging.resolve("due"));
     return endPoint;
   }
@@ -113,6 +115,7 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
 
   private void prepare(WalReplayPath replayPath) throws IOException {
     Files.createDirectory(staging.resolve("fetched"));
+    Files.createDirectory(staging.resolve("downloading"));
     Path due = Files.createDirectory(staging.resolve("due"));
     for (String name : replayPath.names()) {
       Files.createFile(due.resolve(name));
@@ -203,16 +206,28 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
       throws IOException {
     Path fetched = staging.resolve("fetched");
     long done = 0;
-    for (String name : replayPath.names()) {
-      await(server, () -> isPromoted() || names(fetched).size() < PREFETCH_FILES);
-      if (server.isDone() || isPromoted()) {
-        return;
+    try (var downloads =
+        new ParallelTransfers<>(
+            replayPath.names().iterator(),
+            ParallelTransfers.parallelismOf(context.instance()),
+            name -> download(name, archive))) {
+      for (String name : replayPath.names()) {
+        await(server, () -> isPromoted() || names(fetched).size() < PREFETCH_FILES);
+        if (server.isDone() || isPromoted()) {
+          return;
+        }
+        context.progress(new Progress(done++, replayPath.files(), "replaying WAL files"));
+        Files.move(downloads.next(), fetched.resolve(name));
+        Files.delete(staging.resolve("due").resolve(name));
       }
-      context.progress(new Progress(done++, replayPath.files(), "replaying WAL files"));
-      FoundBackup file = archive.file(name, context);
-      file.getFile(file.manifest().objects().getFirst().key(), fetched.resolve(name), bytes -> {});
-      Files.delete(staging.resolve("due").resolve(name));
     }
+  }
+
+  private Path download(String name, WalArchive archive) {
+    Path target = staging.resolve("downloading").resolve(name);
+    FoundBackup file = archive.file(name, context);
+    file.getFile(file.manifest().objects().getFirst().key(), target, _ -> {});
+    return target;
   }
 
   private interface FileCondition {

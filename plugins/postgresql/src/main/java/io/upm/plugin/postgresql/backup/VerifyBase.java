@@ -71,7 +71,7 @@ public final class VerifyBase implements AgentAction<SourceParameters> {
 
   /** The released WAL is known only if this unit's server archives into the backup's archive. */
   private static Optional<ReleasedWal> releasedInto(BaseFiles files, Instance instance) {
-    var settings = new ArchiveSettings(instance);
+    var settings = ArchiveSettings.of(instance);
     ReadyWal ready = ReadyWal.of(instance);
     return settings.isEnabled()
             && settings

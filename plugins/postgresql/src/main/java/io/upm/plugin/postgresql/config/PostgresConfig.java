@@ -46,7 +46,7 @@ public final class PostgresConfig implements ConfigRenderer {
         new ConfigCheck(input, PostgresEngine.DESCRIPTOR.minimum())
             .parameters(catalog, values -> PostgresValues.check(instance, values))
             .then(() -> new SettingRules(instance, catalog, configurableSettings(input)).problems())
-            .then(new ArchiveSettings(instance)::problems)
+            .then(ArchiveSettings.of(instance)::problems)
             .socket(PostgresLayout.of(instance).sockets().resolve(".s.PGSQL.65535"));
     for (Account account : PostgresEngine.DESCRIPTOR.accounts()) {
       String user = instance.user(account);
@@ -88,8 +88,9 @@ public final class PostgresConfig implements ConfigRenderer {
         PostgresSizing.settings(
             instance.limits(),
             Long.parseLong(userSettings.getOrDefault("max_connections", "100"))));
-    if (new ArchiveSettings(instance).isEnabled()) {
-      settings.put("archive_timeout", "60s");
+    if (ArchiveSettings.of(instance).isEnabled()) {
+      // This leaves time for the upload within an RPO of one minute.
+      settings.put("archive_timeout", "50s");
     }
     if (SettingRules.syncsSlots(instance, userSettings)) {
       settings.putAll(Map.of("sync_replication_slots", "on", "hot_standby_feedback", "on"));
@@ -113,7 +114,7 @@ public final class PostgresConfig implements ConfigRenderer {
     settings.put("wal_log_hints", "on");
     // A standby also keeps its WAL until it is archived, because its primary may be lost before
     // that.
-    settings.put("archive_mode", new ArchiveSettings(instance).isEnabled() ? "always" : "off");
+    settings.put("archive_mode", ArchiveSettings.of(instance).isEnabled() ? "always" : "off");
     if (PostgresEngine.majorVersion(instance) >= 17) {
       // For incremental backups.
       settings.put("summarize_wal", "on");

@@ -23,7 +23,7 @@ record PostgresImageRequirements(Instance instance) {
       Stream.of("pg_basebackup", "pg_verifybackup", "pg_rewind", "pg_waldump")
           .forEach(name -> all.add(postgresProgram(name).forFeature("replication")));
     }
-    if (new ArchiveSettings(instance).isEnabled()) {
+    if (ArchiveSettings.of(instance).isEnabled()) {
       all.add(ImageRequirement.program("cat").forFeature("WAL archiving"));
       Stream.concat(
               Stream.of(postgresProgram("pg_waldump")),

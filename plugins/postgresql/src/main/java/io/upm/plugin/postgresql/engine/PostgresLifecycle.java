@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.engine;
 
+import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
@@ -34,6 +35,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   private final AgentContext context;
   private final PostgresProbe probe;
   private final WalArchiver archiver;
+  private final PeriodicAdvice diskSpace;
   private final SummarizerWatch summarizer;
   private final PostgresMetrics metrics;
   private final ServerMaintenance upkeep;
@@ -42,6 +44,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
 
   public PostgresLifecycle(AgentContext context) {
     this.context = context;
+    this.diskSpace = new PeriodicAdvice(context.clock());
     this.archiver = new WalArchiver(context);
     this.summarizer = new SummarizerWatch(context);
     this.probe = new PostgresProbe(context);
@@ -125,6 +128,9 @@ public final class PostgresLifecycle implements EngineLifecycle {
     archiver.update(instance);
     Health health =
         upkeep.report(instance, new UpgradePreparation(instance).report(probe.run(instance)));
+    if (instance.peers().size() > 1 && PostgresEngine.isReplicated(instance.mode())) {
+      health = diskSpace.addTo(health, PostgresLayout.of(instance).exchange()::recloneAdvice);
+    }
     return archiver.report(summarizer.report(instance, RebuildIndexes.report(instance, health)));
   }
 
@@ -156,6 +162,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   @Override
   public void close() {
     addresses.close();
+    diskSpace.close();
     archiver.close();
     summarizer.close();
     metrics.close();

@@ -65,7 +65,7 @@ public final class ServerStart {
   /** Returns the settings for the command line, which ALTER SYSTEM can't override. */
   private static List<String> pinnedSettings(Instance instance) {
     var options = new ArrayList<String>();
-    if (new ArchiveSettings(instance).isEnabled()) {
+    if (ArchiveSettings.of(instance).isEnabled()) {
       // The server's own archiver would release WAL files before the agent has stored them.
       options.addAll(List.of("--archive_mode=always", "--archive_command=", "--archive_library="));
     }

@@ -5,8 +5,10 @@ import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.volume.DataExchange;
+import io.upm.plugin.kit.volume.DirectoryProgress;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.ReadyWal;
 import io.upm.plugin.postgresql.client.Passfile;
 import io.upm.plugin.postgresql.client.PostgresFailure;
@@ -38,6 +40,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +52,7 @@ public final class CloneStandby implements AgentAction<CloneStandby.Parameters> 
 
   static final Duration COPY_TIMEOUT = Duration.ofDays(7);
 
+  private static final Duration STALL_TIMEOUT = Duration.ofHours(1);
   private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
 
   private static final String HAS_FREE_SLOT =
@@ -125,7 +129,9 @@ public final class CloneStandby implements AgentAction<CloneStandby.Parameters> 
         DonorLogin.withAcceptedPasswords(originalContext, donorLogin(parameters, originalContext));
     long bytes = checkDonor(parameters, context);
     if (!OldDataPolicy.REWIND.parameterValue().equals(parameters.former())) {
-      PostgresLayout.of(context.instance()).exchange().checkRoom(bytes);
+      if (!mustDiscardFirst(parameters, context.instance(), bytes)) {
+        PostgresLayout.of(context.instance()).exchange().checkRoom(bytes);
+      }
       baseBackupOptions(parameters, context);
     }
   }
@@ -153,6 +159,18 @@ public final class CloneStandby implements AgentAction<CloneStandby.Parameters> 
     return replaceData(parameters, context, bytes);
   }
 
+  /**
+   * Data that would be deleted after the clone is deleted before it, if there is no space for both.
+   */
+  private static boolean mustDiscardFirst(Parameters parameters, Instance instance, long bytes) {
+    PostgresLayout layout = PostgresLayout.of(instance);
+    return OldDataPolicy.DELETE.parameterValue().equals(parameters.former())
+        && parameters.epoch() != null
+        && Files.exists(layout.data().resolve(StandbyStart.STANDBY_SIGNAL))
+        && (!ArchiveSettings.of(instance).isEnabled() || ReadyWal.of(instance).names().isEmpty())
+        && layout.exchange().fitsOnlyInsteadOfData(bytes);
+  }
+
   private ActionResult replaceData(Parameters parameters, ActionContext context, long bytes) {
     PostgresLayout layout = PostgresLayout.of(context.instance());
     List<String> options = baseBackupOptions(parameters, context);
@@ -160,7 +178,16 @@ public final class CloneStandby implements AgentAction<CloneStandby.Parameters> 
     if (Files.exists(StandbyStart.rewindMarker(layout))) {
       FileWork.run("pg_wal can't be cleaned up", ready::clearReadyMarks);
     }
-    context.progress(new ActionContext.Progress(0, bytes, "copying from " + parameters.donor()));
+    if (mustDiscardFirst(parameters, context.instance(), bytes)) {
+      context.log("The volume has no space for two copies, so the outdated data is deleted first.");
+      layout.exchange().discardData();
+    }
+    LongConsumer progress =
+        copied ->
+            context.progress(
+                new ActionContext.Progress(
+                    Math.min(copied, bytes), bytes, "copying from " + parameters.donor()));
+    progress.accept(0);
     ActionResult result =
         layout
             .exchange()
@@ -168,7 +195,7 @@ public final class CloneStandby implements AgentAction<CloneStandby.Parameters> 
                 DataExchange.REPLACED,
                 bytes,
                 clock,
-                (newData, _) -> runBaseBackup(parameters, context, options, newData));
+                (newData, _) -> runBaseBackup(parameters, context, options, newData, progress));
     String movedAside = result.values().get("replaced");
     return FileWork.get(
         "the volume can't be cleaned up",
@@ -336,7 +363,11 @@ public final class CloneStandby implements AgentAction<CloneStandby.Parameters> 
   }
 
   private static ActionResult runBaseBackup(
-      Parameters parameters, ActionContext context, List<String> options, Path newData)
+      Parameters parameters,
+      ActionContext context,
+      List<String> options,
+      Path newData,
+      LongConsumer progress)
       throws IOException {
     PostgresLogin donor = donorLogin(parameters, context);
     PostgresPrograms programs = PostgresPrograms.of(context.instance());
@@ -349,7 +380,11 @@ public final class CloneStandby implements AgentAction<CloneStandby.Parameters> 
                 "--no-password",
                 "--no-sync"));
     arguments.addAll(options);
-    programs.run(context.processes(), "pg_basebackup", arguments, "", COPY_TIMEOUT);
+    new DirectoryProgress(newData, STALL_TIMEOUT)
+        .run(
+            "the clone",
+            () -> programs.run(context.processes(), "pg_basebackup", arguments, "", COPY_TIMEOUT),
+            progress);
     programs.run(
         context.processes(),
         "pg_verifybackup",

@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.replication;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.volume.DataExchange;
+import io.upm.plugin.kit.volume.DirectoryProgress;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.ReadyWal;
 import io.upm.plugin.postgresql.client.PostgresFailure;
@@ -42,7 +43,7 @@ record Rewind(
       " connect_timeout=10 keepalives_idle=10 keepalives_interval=5 keepalives_count=4";
 
   private static final Duration CHECKPOINT_TIMEOUT = Duration.ofMinutes(15);
-  private static final Duration REPLAY_TIMEOUT = Duration.ofMinutes(30);
+  private static final Duration STALL_TIMEOUT = Duration.ofMinutes(30);
 
   /** The offset of the page's WAL position in a page header. */
   private static final int PAGE_ADDRESS_OFFSET = 8;
@@ -156,9 +157,7 @@ record Rewind(
     checkpointPrimary();
     // Recover to consistency here. Until then the server accepts no connections, so the topology
     // couldn't redirect it.
-    programs.run(
-        context.processes(),
-        "postgres",
+    List<String> arguments =
         List.of(
             "-D",
             layout.data().toString(),
@@ -167,8 +166,13 @@ record Rewind(
             "--logging_collector=off",
             "--recovery_target=immediate",
             "--recovery_target_action=shutdown",
-            "--primary_conninfo=" + CloneStandby.replicationConninfo(context, primary)),
-        "",
-        REPLAY_TIMEOUT);
+            "--primary_conninfo=" + CloneStandby.replicationConninfo(context, primary));
+    new DirectoryProgress(layout.data(), STALL_TIMEOUT)
+        .run(
+            "the replay after the rewind",
+            () ->
+                programs.run(
+                    context.processes(), "postgres", arguments, "", CloneStandby.COPY_TIMEOUT),
+            _ -> {});
   }
 }

@@ -25,7 +25,7 @@ class ArchiveSettingsTest {
             variables,
             Map.of(),
             List.of());
-    return new ArchiveSettings(instance).problems().stream().map(Problem::field).toList();
+    return ArchiveSettings.of(instance).problems().stream().map(Problem::field).toList();
   }
 
   @Test

@@ -60,17 +60,17 @@ class WalUploaderTest implements AgentContext {
     Files.createFile(
         Files.createDirectories(ready.file("archive_status")).resolve(NAME + ".ready"));
     Files.writeString(ready.file(NAME), "half");
-    shipment = new WalUploader(new ArchiveSettings(instance), ready, this);
+    shipment = new WalUploader(ArchiveSettings.of(instance), ready, this);
   }
 
   @Test
   void waitsUntilARewindIsOver() throws IOException {
     Files.createFile(rewinding);
-    assertThat(shipment.archiveFile(NAME)).isFalse();
+    assertThat(archiveFile(NAME)).isFalse();
     assertThat(asked).isEmpty();
 
     Files.delete(rewinding);
-    assertThat(shipment.archiveFile(NAME)).isTrue();
+    assertThat(archiveFile(NAME)).isTrue();
     assertThat(asked).contains("publish");
     assertThat(ready.names()).isEmpty();
   }
@@ -79,9 +79,8 @@ class WalUploaderTest implements AgentContext {
   void publishesNothingWhenARewindBeginsMeanwhile() {
     whileStoring = () -> FileWork.run("note", () -> Files.createFile(rewinding));
 
-    assertThatThrownBy(() -> shipment.archiveFile(NAME))
-        .hasMessageContaining("replaced in the meantime");
-    assertThat(asked).containsExactly("put");
+    assertThatThrownBy(() -> archiveFile(NAME)).hasMessageContaining("replaced in the meantime");
+    assertThat(asked).containsExactly("putFile");
     assertThat(ready.names()).containsExactly(NAME);
   }
 
@@ -106,7 +105,7 @@ class WalUploaderTest implements AgentContext {
       await().until(() -> ReadyWal.pendingInReplacedData(instance).isEmpty());
     }
 
-    assertThat(asked).contains("put", "publish");
+    assertThat(asked).contains("putFile", "publish");
     assertThat(discard.run(new DiscardReplaced.NoParameters(), context).message())
         .isEqualTo("deleted replaced-1");
   }
@@ -137,7 +136,7 @@ class WalUploaderTest implements AgentContext {
     for (String name :
         List.of("00000004.history", "00000005.history", "000000050000000000000003")) {
       Files.createFile(ready.file("archive_status").resolve(name + ".ready"));
-      assertThat(shipment.archiveFile(name)).isTrue();
+      assertThat(archiveFile(name)).isTrue();
     }
     assertThat(asked).isEmpty();
     assertThat(ready.names()).containsExactly(NAME);
@@ -167,7 +166,7 @@ class WalUploaderTest implements AgentContext {
             (_, method, _) -> {
               asked.add(method.getName());
               whileStoring.run();
-              return new ObjectStore.Stored(new StoredObject(NAME, 4, "", 4, "a".repeat(64)), "");
+              return new StoredObject(NAME, 4, "", 4, "a".repeat(64));
             });
   }
 
@@ -184,5 +183,13 @@ class WalUploaderTest implements AgentContext {
   @Override
   public Accounts accounts() {
     throw new UnsupportedOperationException();
+  }
+
+  private boolean archiveFile(String name) throws IOException {
+    var upload = shipment.upload(name);
+    if (upload.isPresent()) {
+      shipment.publishAndRelease(upload.get());
+    }
+    return upload.isPresent();
   }
 }

@@ -125,7 +125,8 @@ final class ObjectStoreFixture implements AutoCloseable {
   }
 
   Map<String, String> backUp(PostgresUnit unit, String type, Runnable beforePublishing) {
-    var wanted = new BaseBackup.Parameters(DESTINATION, endpoint(unit), null, null, "AES256", type);
+    var wanted =
+        new BaseBackup.Parameters(DESTINATION, endpoint(unit), null, null, "AES256", type, null);
     return unit.run("physical-backup", wanted, context(unit, beforePublishing)).values();
   }
 

@@ -89,7 +89,7 @@ public record ArchivedBackup(Place place, BackupManifest manifest) {
     return Instant.parse(isFull() ? manifest.ended() : position(UNTIL));
   }
 
-  private String position(String name) {
+  String position(String name) {
     return manifest.position().getOrDefault(name, "");
   }
 }

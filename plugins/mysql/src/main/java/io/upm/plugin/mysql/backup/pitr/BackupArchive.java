@@ -62,6 +62,25 @@ public final class BackupArchive {
         || BinlogBackup.FILE.matcher(name).matches();
   }
 
+  Optional<ArchivedBackup> newestFull() {
+    return firstFull(locations.reversed());
+  }
+
+  Optional<ArchivedBackup> oldestFull() {
+    return firstFull(locations);
+  }
+
+  /** The listing shows which manifests are worth reading. */
+  private Optional<ArchivedBackup> firstFull(List<Place> places) {
+    return places.stream()
+        .filter(place ->
+            keys.contains(place.prefix() + LogicalBackup.DATA)
+                || keys.contains(place.prefix() + PhysicalBackup.DATA))
+        .map(this::read)
+        .filter(ArchivedBackup::isFull)
+        .findFirst();
+  }
+
   /** Returns the newest full or binary log backup. Names start with the time. */
   Optional<ArchivedBackup> newest() {
     return locations.reversed().stream()
@@ -122,9 +141,14 @@ public final class BackupArchive {
    * Finds the backups that lead from a full backup to a recovery target.
    *
    * @param text the target as the user wrote it
+   * @param archiveEnd how far the continuous archive leads, for the message
    * @throws PluginException of kind USER if the target can't be reached or an object is missing
    */
-  BackupChain.Route route(ArchivedBackup full, BinlogRecoveryTarget until, String text) {
+  BackupChain.Route route(
+      ArchivedBackup full,
+      BinlogRecoveryTarget until,
+      String text,
+      Optional<ArchivedBackup> archiveEnd) {
     List<ArchivedBackup> later = new ArrayList<>();
     List<ArchivedBackup> earlier = earlierBinlogBackups(full);
     for (Place place : locations) {
@@ -141,6 +165,11 @@ public final class BackupArchive {
       }
     }
     BackupChain chain = chain(full, later, earlier);
+    BackupChain longest =
+        archiveEnd
+            .filter(end -> end.until().isAfter(chain.tip().until()))
+            .map(end -> new BackupChain(full, List.of(end)))
+            .orElse(chain);
     return requireAllObjects(
         chain
             .routeTo(until)
@@ -148,7 +177,7 @@ public final class BackupArchive {
                 Place.wrong(
                     "until",
                     text,
-                    chain.describeRecoveryWindow(
+                    longest.describeRecoveryWindow(
                         later.stream().filter(ArchivedBackup::isFull).toList()))));
   }
 
@@ -181,7 +210,7 @@ public final class BackupArchive {
     return found;
   }
 
-  private static boolean passesTarget(ArchivedBackup one, BinlogRecoveryTarget until) {
+  static boolean passesTarget(ArchivedBackup one, BinlogRecoveryTarget until) {
     return one.isBinlogBackup()
         && switch (until) {
           case BinlogRecoveryTarget.Time(var time) ->

@@ -124,10 +124,5 @@ record BackupChain(ArchivedBackup full, List<ArchivedBackup> links) {
       cut.ifPresent(all::add);
       return all;
     }
-
-    /** Returns the GTID set after the completely replayed backups. */
-    GtidSet gtidsBeforePartial() {
-      return (whole.isEmpty() ? full : whole.getLast()).gtids();
-    }
   }
 }

@@ -149,7 +149,7 @@ public final class BinlogBackup extends BackupAction<BackupParameters> {
     return times;
   }
 
-  private static void scan(Path file, CommitTimeRange times) {
+  static void scan(Path file, CommitTimeRange times) {
     try {
       LogScan.read(file, times);
     } catch (IOException e) {

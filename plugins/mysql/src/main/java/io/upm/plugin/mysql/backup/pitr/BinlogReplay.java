@@ -1,11 +1,9 @@
 package io.upm.plugin.mysql.backup.pitr;
 
-import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.mysql.backup.PrivateServer;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.event.EventStates;
 import io.upm.spi.PluginException;
-import io.upm.spi.store.StoredObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -16,7 +14,7 @@ import java.util.function.Predicate;
 
 /**
  * Replays archived binary logs into a private server after a full backup. Each file is downloaded,
- * verified, applied as a relay log and deleted, so only one is on the volume at a time.
+ * verified, applied as a relay log and deleted. Only a few are on the volume at a time.
  */
 public final class BinlogReplay {
   private final PrivateServer server;
@@ -49,15 +47,7 @@ public final class BinlogReplay {
   public GtidSet run(PointInTimePlan history) throws IOException {
     server.loadGrantTables();
     executed = server.executed();
-    for (FoundBackup backup : history.whole()) {
-      for (StoredObject object : backup.manifest().objects()) {
-        replay(backup, object, _ -> true);
-      }
-    }
-    GtidSet expected = history.route().gtidsBeforePartial();
-    if (history.partial().isPresent()) {
-      expected = replayUpToTarget(history.partial().get(), history.until(), expected);
-    }
+    GtidSet expected = replayUpToTarget(history);
     GtidSet found = server.executed();
     if (!found.equals(expected)) {
       throw PluginException.user(
@@ -73,37 +63,41 @@ public final class BinlogReplay {
   }
 
   /** Returns the transactions that the server must have afterwards. */
-  private GtidSet replayUpToTarget(FoundBackup backup, BinlogRecoveryTarget until, GtidSet before)
-      throws IOException {
-    var stop = new RecoveryStopPoint(until, before);
-    for (StoredObject object : backup.manifest().objects()) {
-      replay(backup, object, stop);
-      if (stop.ended()) {
-        return before.plus(stop.included());
+  private GtidSet replayUpToTarget(PointInTimePlan plan) throws IOException {
+    GtidSet before = plan.gtidsBeforePartial();
+    var stop = new RecoveryStopPoint(plan.until(), before);
+    try (var downloads = plan.downloadInto(applier.file().resolveSibling(""))) {
+      for (PointInTimePlan.LogFile file : plan.files()) {
+        Files.move(downloads.next(), applier.file());
+        replay(
+            file,
+            plan.partial().filter(last -> last.place().equals(file.backup())).isPresent()
+                ? stop
+                : _ -> true);
+        if (stop.ended()) {
+          return before.plus(stop.included());
+        }
       }
     }
-    return ArchivedBackup.of(backup).gtids();
+    return plan.partial().map(ArchivedBackup::gtids).orElse(before);
   }
 
-  private void replay(
-      FoundBackup backup, StoredObject object, Predicate<CommittedTransaction> withinTarget)
+  private void replay(PointInTimePlan.LogFile file, Predicate<CommittedTransaction> withinTarget)
       throws IOException {
-    // The download counts as the first half of a file's progress.
     long before = replayedBytes;
-    backup.getFile(object.key(), applier.file(), bytes -> progress.accept(before + bytes / 2));
     DoubleConsumer applied =
-        fraction -> reportUnlessCancelled(before + (long) (object.bytes() * (1 + fraction) / 2));
+        fraction -> reportUnlessCancelled(before + (long) (file.bytes() * fraction));
     applied.accept(0);
     ReplayRange range =
         ReplayRange.find(
             applier.file(), executed, recordingCommitTime(withinTarget), events::follow);
     if (!range.transactions().isEmpty()) {
-      applier.apply(backup.place() + object.key(), range, applied);
+      applier.apply(file.backup() + file.name(), range, applied);
       executed = executed.plus(range.transactions());
     }
     Files.deleteIfExists(applier.file());
     applied.accept(1);
-    replayedBytes += object.bytes();
+    replayedBytes += file.bytes();
   }
 
   private Predicate<CommittedTransaction> recordingCommitTime(

@@ -1,68 +1,191 @@
 package io.upm.plugin.mysql.backup.pitr;
 
 import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.backup.ParallelTransfers;
+import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.mysql.backup.MysqlRestoreRules;
+import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.spi.action.ActionContext;
-import io.upm.spi.store.StoredObject;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
- * The binary log backups to replay after a full backup. The Secret can decrypt all of them.
- *
- * @param until the recovery target
- * @param route the backups that lead to it
- * @param links the opened binary log backups
+ * The binary logs to replay after a full backup. The Secret can decrypt all of them. There may be
+ * tens of thousands, so their manifests are not kept.
  */
-public record PointInTimePlan(
-    BinlogRecoveryTarget until, BackupChain.Route route, List<FoundBackup> links) {
-  public PointInTimePlan {
-    links = List.copyOf(links);
+public final class PointInTimePlan {
+  private static final int PARALLEL_READS = 16;
+  private static final long PREFETCH_BYTES = 256L << 20;
+
+  private final BinlogRecoveryTarget until;
+  private final BinlogArchive archive;
+  private final ActionContext context;
+  private final List<LogFile> files = new ArrayList<>();
+
+  /** The last backup that is replayed completely. */
+  private ArchivedBackup tip;
+
+  private Optional<ArchivedBackup> partial = Optional.empty();
+
+  /** One object of a backup. */
+  record LogFile(Place backup, String name, long bytes) {}
+
+  private PointInTimePlan(FoundBackup full, BinlogRecoveryTarget until, ActionContext context) {
+    this.until = until;
+    this.archive = archiveOf(full);
+    this.context = context;
+    this.tip = ArchivedBackup.of(full);
+  }
+
+  private static BinlogArchive archiveOf(FoundBackup full) {
+    return new BinlogArchive(full.place().parent(), full.store());
+  }
+
+  /** Returns the end of the archived logs, or empty if none is newer than the backup. */
+  public static Optional<BinlogRecoveryTarget> findLatest(FoundBackup full) {
+    return Stream.of(
+            archiveOf(full).head(),
+            BackupArchive.open(full.place().parent(), full.store())
+                .newest()
+                .filter(ArchivedBackup::isBinlogBackup))
+        .flatMap(Optional::stream)
+        .map(ArchivedBackup::until)
+        .max(Comparator.naturalOrder())
+        .filter(ArchivedBackup.of(full).until()::isBefore)
+        .map(BinlogRecoveryTarget.Time::new);
   }
 
   /**
-   * Plans the recovery.
+   * Plans the recovery from the continuous archive, or else from scheduled binary log backups.
    *
    * @param text the target as the user wrote it
-   * @throws io.upm.spi.PluginException of kind USER if the target can't be reached on this unit
+   * @throws PluginException of kind USER if the target can't be reached on this unit
    */
   public static PointInTimePlan find(
       FoundBackup full, BinlogRecoveryTarget until, String text, ActionContext context) {
-    BackupChain.Route route =
-        BackupArchive.open(full.place().parent(), full.store())
-            .route(ArchivedBackup.of(full), until, text);
-    for (ArchivedBackup link : route.links()) {
-      MysqlRestoreRules.checkVersion(link.manifest().version(), context.instance().version());
+    ArchivedBackup base = ArchivedBackup.of(full);
+    var ends = new ArrayList<ArchivedBackup>();
+    for (ArchivedBackup head : archiveOf(full).headsFor(until)) {
+      var plan = new PointInTimePlan(full, until, context);
+      if (plan.followGeneration(base, head)) {
+        return plan;
+      }
+      ends.add(plan.tip);
     }
-    return new PointInTimePlan(
-        until,
-        route,
-        route.links().stream()
-            .map(link -> FoundBackup.of(link.place(), link.manifest(), full.store(), context))
-            .toList());
+    var plan = new PointInTimePlan(full, until, context);
+    plan.add(
+        BackupArchive.open(full.place().parent(), full.store())
+            .route(base, until, text, ends.stream().findFirst()));
+    return plan;
+  }
+
+  /** Adds links until the target is reached, and returns whether it was. */
+  private boolean followGeneration(ArchivedBackup full, ArchivedBackup head) {
+    boolean isAfterBackup =
+        switch (until) {
+          case BinlogRecoveryTarget.Time(var time) -> !time.isBefore(full.until());
+          case BinlogRecoveryTarget.Transaction(var gtid) -> !full.maxGtids().contains(gtid);
+        };
+    List<Place> links = archive.linksAfter(full, head);
+    try (var manifests = new ParallelTransfers<>(links.iterator(), PARALLEL_READS, archive::read)) {
+      for (int done = 0; done < links.size(); done++) {
+        context.progress(new ActionContext.Progress(done, links.size(), "finding the binary logs"));
+        ArchivedBackup link = manifests.next();
+        if (!tip.gtids().contains(link.baseGtids()) || !link.gtids().contains(tip.gtids())) {
+          continue;
+        }
+        addFilesOf(link);
+        if (isAfterBackup && BackupArchive.passesTarget(link, until)) {
+          partial = Optional.of(link);
+          return true;
+        }
+        tip = link;
+        if (isAfterBackup && hasReachedTime()) {
+          return true;
+        }
+      }
+    }
+    // An idle source advances only the head.
+    if (head.gtids().equals(tip.gtids()) && head.until().isAfter(tip.until())) {
+      tip = head;
+    }
+    return isAfterBackup && hasReachedTime();
+  }
+
+  private boolean hasReachedTime() {
+    return until instanceof BinlogRecoveryTarget.Time(var time) && !time.isAfter(tip.until());
+  }
+
+  private void add(BackupChain.Route route) {
+    route.links().forEach(this::addFilesOf);
+    tip = route.whole().isEmpty() ? route.full() : route.whole().getLast();
+    partial = route.cut();
+  }
+
+  private void addFilesOf(ArchivedBackup link) {
+    MysqlRestoreRules.checkVersion(link.manifest().version(), context.instance().version());
+    open(link)
+        .manifest()
+        .objects()
+        .forEach(object -> files.add(new LogFile(link.place(), object.key(), object.bytes())));
+  }
+
+  private FoundBackup open(ArchivedBackup link) {
+    return FoundBackup.of(link.place(), link.manifest(), archive.store(), context);
+  }
+
+  public BinlogRecoveryTarget until() {
+    return until;
   }
 
   /** Returns the total size of the binary logs. */
   public long bytes() {
-    return links.stream().mapToLong(FoundBackup::bytes).sum();
+    return files.stream().mapToLong(LogFile::bytes).sum();
   }
 
-  /** Returns the size of the largest file. The files are downloaded one at a time. */
+  /** Returns the disk space for the file that is being replayed, and those that are prefetched. */
   public long stagingBytes() {
-    return links.stream()
-        .flatMap(link -> link.manifest().objects().stream())
-        .mapToLong(StoredObject::bytes)
-        .max()
-        .orElse(0);
+    return Math.min(bytes(), (prefetchedFiles() + 1) * largestFile());
   }
 
-  /** Returns the backups that are replayed completely. */
-  List<FoundBackup> whole() {
-    return links.subList(0, route.whole().size());
+  private long largestFile() {
+    return files.stream().mapToLong(LogFile::bytes).max().orElse(1);
+  }
+
+  /** Small files are limited by the latency, and large ones by the replay. */
+  private int prefetchedFiles() {
+    return Math.clamp(
+        PREFETCH_BYTES / largestFile(), 1, ParallelTransfers.parallelismOf(context.instance()));
+  }
+
+  List<LogFile> files() {
+    return List.copyOf(files);
+  }
+
+  /** Downloads the {@link #files} into a directory. */
+  ParallelTransfers<LogFile, Path> downloadInto(Path directory) {
+    return new ParallelTransfers<>(
+        files.iterator(),
+        prefetchedFiles(),
+        file -> {
+          Path target = directory.resolve(UUID.randomUUID().toString());
+          open(archive.read(file.backup())).getFile(file.name(), target, _ -> {});
+          return target;
+        });
+  }
+
+  /** Returns the GTID set after the completely replayed backups. */
+  GtidSet gtidsBeforePartial() {
+    return tip.gtids();
   }
 
   /** Returns the last backup, if it may be replayed only in part. */
-  Optional<FoundBackup> partial() {
-    return links.size() > whole().size() ? Optional.of(links.getLast()) : Optional.empty();
+  Optional<ArchivedBackup> partial() {
+    return partial;
   }
 }

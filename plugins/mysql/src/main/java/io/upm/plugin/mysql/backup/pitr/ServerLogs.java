@@ -1,23 +1,78 @@
 package io.upm.plugin.mysql.backup.pitr;
 
 import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.client.LocalMysql;
+import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.SemiSyncCheck;
 import io.upm.spi.PluginException;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.regex.Pattern;
 
 /** Reads and rotates the binary logs of a running server. */
-final class ServerLogs {
+final class ServerLogs implements AutoCloseable {
+  /** ER_CANNOT_PURGE_BINLOG_WITH_BACKUP_LOCK. */
+  private static final int BACKUP_IS_RUNNING = 4085;
+
   private static final Pattern NAME = Pattern.compile("[\\w.-]+");
 
   private final MysqlSession session;
 
   ServerLogs(MysqlSession session) {
     this.session = session;
+  }
+
+  /** Opens a session of its own, which must be closed. */
+  ServerLogs(Instance instance, Accounts accounts) throws SQLException {
+    this(MysqlSession.open(MysqlLogin.administrator(instance, accounts), LocalMysql.TIMEOUT));
+  }
+
+  /**
+   * Whether the server is a source. A replica or a fenced server may have transactions that the
+   * set's history lacks.
+   */
+  boolean isWritable() throws SQLException {
+    session.within(LocalMysql.TIMEOUT);
+    return session.row("SELECT 1 FROM DUAL WHERE NOT @@GLOBAL.super_read_only").isPresent();
+  }
+
+  /** Whether the server has these transactions, and its files have all of its other ones. */
+  boolean continues(GtidSet archived) throws SQLException {
+    session.within(LocalMysql.TIMEOUT);
+    return executed().contains(archived) && archived.contains(purged());
+  }
+
+  /** Returns the size of each file, oldest first. */
+  SequencedMap<String, Long> sizes() throws SQLException {
+    var sizes = new LinkedHashMap<String, Long>();
+    for (Map<String, String> row : session.rows("SHOW BINARY LOGS")) {
+      sizes.put(
+          row.getOrDefault("log_name", ""), Long.parseLong(row.getOrDefault("file_size", "0")));
+    }
+    return sizes;
+  }
+
+  /** Does nothing while a backup holds its lock. The name was checked by {@link #previous}. */
+  void purgeBefore(String name) throws SQLException {
+    try {
+      session.run("PURGE BINARY LOGS TO '%s'".formatted(name));
+    } catch (SQLException e) {
+      if (e.getErrorCode() != BACKUP_IS_RUNNING) {
+        throw e;
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    session.close();
   }
 
   /** Returns the server's executed GTID set. */
@@ -74,7 +129,7 @@ final class ServerLogs {
             .orElse(""));
   }
 
-  private GtidSet previous(String name) throws SQLException {
+  GtidSet previous(String name) throws SQLException {
     if (!NAME.matcher(name).matches()) {
       throw PluginException.internal(
           "binary log \"%s\" has an unexpected name".formatted(name), null);

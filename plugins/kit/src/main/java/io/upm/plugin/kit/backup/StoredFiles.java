@@ -1,0 +1,46 @@
+package io.upm.plugin.kit.backup;
+
+import io.upm.spi.instance.ProcessSpec;
+import io.upm.spi.store.Encoding;
+import io.upm.spi.store.Feed;
+import io.upm.spi.store.ObjectStore;
+import io.upm.spi.store.StoredObject;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongConsumer;
+
+/**
+ * Transfers single files, also with agents before SPI 0.1.3. Those need {@code cat} and {@code dd}
+ * in the image.
+ */
+public final class StoredFiles {
+  private StoredFiles() {}
+
+  /** See {@link ObjectStore#putFile}. */
+  public static StoredObject put(
+      ObjectStore store, String key, Encoding encoding, Path file, LongConsumer progress) {
+    try {
+      return store.putFile(key, encoding, file, progress);
+    } catch (NoSuchMethodError olderAgent) {
+      return store.put(key, encoding, feed(file, "cat", file.toString()), progress).object();
+    }
+  }
+
+  static void get(
+      ObjectStore store, StoredObject object, Encoding encoding, Path file, LongConsumer progress) {
+    try {
+      store.getFile(object, encoding, file, progress);
+    } catch (NoSuchMethodError olderAgent) {
+      store.get(
+          object,
+          encoding,
+          feed(file, "dd", "of=" + file, "bs=1M", "iflag=fullblock", "status=none"),
+          progress);
+    }
+  }
+
+  private static Feed feed(Path file, String... command) {
+    return Feed.of(new ProcessSpec(List.of(command), Map.of(), file.resolveSibling("")));
+  }
+}

@@ -1,0 +1,207 @@
+package io.upm.plugin.mysql.backup.pitr;
+
+import io.upm.plugin.kit.backup.Place;
+import io.upm.spi.PluginException;
+import io.upm.spi.store.BackupManifest;
+import io.upm.spi.store.ObjectStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The binary logs that a set's agents archive continuously. They are in {@code <set>_logs/}, and
+ * not among the backups, which are listed often.
+ *
+ * <p>A generation is one history without gaps, which starts at a full backup. It consists of
+ * numbered links, each with one file. After each link, its position becomes the head. The head is
+ * written twice: into an index of generations and days, and among the set's backups, where it shows
+ * the end of the recovery window. An archiver continues from there, so a link that the head doesn't
+ * cover is uploaded again.
+ *
+ * @param set the location of the set's backups
+ */
+record BinlogArchive(Place set, ObjectStore store) {
+  static final String METHOD = "binlog-archive";
+  static final String GENERATION = "generation";
+  static final String SEQUENCE = "sequence";
+
+  /**
+   * The position key for the periods between the last generations, each as {@code " FROM/UNTIL"}.
+   */
+  static final String GAPS = "gaps";
+
+  /** It has the form of a backup's name, and sorts before all of them. */
+  private static final String HEAD = "00000000T000000Z-logs";
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+  private static final int DAY_DIGITS = 8;
+
+  /**
+   * A full backup may come from a lagging replica, so links from before its start may continue it.
+   */
+  private static final Duration MAX_REPLICA_LAG = Duration.ofHours(1);
+
+  /** An entry of the index. */
+  private record Day(String generation, String date) {
+    String folder() {
+      return generation + "/" + date;
+    }
+  }
+
+  static String generationFrom(Instant start) {
+    return TIME.format(start);
+  }
+
+  Optional<ArchivedBackup> head() {
+    return find(set.below(HEAD));
+  }
+
+  Place newLink(String generation, long sequence, Instant now) {
+    return root()
+        .below(generation)
+        .below(
+            "%s-%010d-%s"
+                .formatted(
+                    TIME.format(now), sequence, UUID.randomUUID().toString().substring(0, 8)));
+  }
+
+  ArchivedBackup publishHead(BackupManifest manifest) {
+    var head = new ArchivedBackup(set.below(HEAD), manifest);
+    // A link that was started before midnight needs the entry of its own day.
+    Stream.of(manifest.began(), manifest.ended())
+        .map(time -> new Day(head.position(GENERATION), dateOf(Instant.parse(time))))
+        .distinct()
+        .forEach(day -> store.publish(index().below(day.folder()).prefix(), manifest));
+    store.publish(head.place().prefix(), manifest);
+    return head;
+  }
+
+  /**
+   * Returns the heads of the generations that may contain a target, newest first. A time belongs to
+   * only one.
+   */
+  List<ArchivedBackup> headsFor(BinlogRecoveryTarget target) {
+    var lastDays = new TreeMap<String, Day>();
+    days().forEach(day -> lastDays.put(day.generation(), day));
+    Stream<Day> candidates =
+        target instanceof BinlogRecoveryTarget.Time(var time)
+            ? Stream.ofNullable(lastDays.floorEntry(generationFrom(time))).map(Map.Entry::getValue)
+            : lastDays.reversed().values().stream();
+    return candidates.map(day -> read(index().below(day.folder()))).toList();
+  }
+
+  /**
+   * Returns the complete links of a head's generation that may continue a full backup, in order.
+   */
+  List<Place> linksAfter(ArchivedBackup full, ArchivedBackup head) {
+    Place folder = root().below(head.position(GENERATION));
+    String first = folder.prefix() + TIME.format(earliestLink(full));
+    var links = new ArrayList<Place>();
+    for (Day day : days()) {
+      if (day.generation().equals(head.position(GENERATION))
+          && day.date().compareTo(dateOf(earliestLink(full))) >= 0) {
+        // A link has two objects: the file and the manifest.
+        store.list(root().prefix() + day.folder()).stream()
+            .filter(key -> key.compareTo(first) >= 0)
+            .collect(
+                Collectors.groupingBy(
+                    key -> key.substring(0, key.lastIndexOf('/') + 1), Collectors.counting()))
+            .forEach((prefix, objects) -> {
+              if (objects > 1) {
+                links.add(new Place(set.bucket(), prefix));
+              }
+            });
+      }
+    }
+    links.sort(Comparator.comparingLong(BinlogArchive::sequenceOf).thenComparing(Place::prefix));
+    return links;
+  }
+
+  /**
+   * Whether the links lead from a full backup to the head. Reads only the manifests next to missing
+   * numbers.
+   */
+  boolean isComplete(ArchivedBackup full, ArchivedBackup head) {
+    if (full.gtids().contains(head.gtids())) {
+      return true;
+    }
+    long previous = -1;
+    for (Place link : linksAfter(full, head)) {
+      if (sequenceOf(link) > previous + 1 && !full.gtids().contains(read(link).baseGtids())) {
+        return false;
+      }
+      previous = sequenceOf(link);
+    }
+    return previous >= Long.parseLong(head.position(SEQUENCE))
+        && head.gtids().contains(full.gtids());
+  }
+
+  /** Deletes the days that no full backup needs. */
+  void prune() {
+    List<Day> days = days();
+    if (days.isEmpty()) {
+      return;
+    }
+    Optional<ArchivedBackup> oldest = BackupArchive.open(set, store).oldestFull();
+    if (oldest.isEmpty()) {
+      store.remove(set.below(HEAD).prefix());
+    }
+    for (Day day : days) {
+      if (oldest.isEmpty() || day.date().compareTo(dateOf(earliestLink(oldest.get()))) < 0) {
+        store.remove(root().prefix() + day.folder());
+        store.remove(index().below(day.folder()).prefix());
+      }
+    }
+  }
+
+  ArchivedBackup read(Place place) {
+    return find(place)
+        .orElseThrow(() -> PluginException.retryable(place + " was deleted in the meantime", null));
+  }
+
+  private Optional<ArchivedBackup> find(Place place) {
+    return store.manifest(place.prefix()).map(manifest -> new ArchivedBackup(place, manifest));
+  }
+
+  private List<Day> days() {
+    return store.list(index().prefix()).stream()
+        .map(key -> key.substring(index().prefix().length()))
+        .filter(key -> key.matches("\\w+/\\d{8}/.+"))
+        .map(key -> key.split("/", 3))
+        .map(parts -> new Day(parts[0], parts[1]))
+        .toList();
+  }
+
+  private static long sequenceOf(Place link) {
+    int end = link.prefix().lastIndexOf('-');
+    return Long.parseLong(link.prefix(), link.prefix().lastIndexOf('-', end - 1) + 1, end, 10);
+  }
+
+  private static Instant earliestLink(ArchivedBackup full) {
+    return Instant.parse(full.manifest().began()).minus(MAX_REPLICA_LAG);
+  }
+
+  private static String dateOf(Instant time) {
+    return TIME.format(time).substring(0, DAY_DIGITS);
+  }
+
+  private Place index() {
+    return root().below("index");
+  }
+
+  private Place root() {
+    return new Place(set.bucket(), set.prefix().replaceFirst("/$", "_logs/"));
+  }
+}

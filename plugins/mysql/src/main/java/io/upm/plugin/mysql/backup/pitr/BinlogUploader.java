@@ -1,0 +1,213 @@
+package io.upm.plugin.mysql.backup.pitr;
+
+import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.kit.backup.ParallelTransfers;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.StoredFiles;
+import io.upm.plugin.kit.backup.WantedEncoding;
+import io.upm.plugin.mysql.MysqlDataLayout;
+import io.upm.plugin.mysql.MysqlEngine;
+import io.upm.plugin.mysql.backup.LogicalBackup;
+import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.store.BackupManifest;
+import io.upm.spi.store.StoredObject;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * Adds a source's new transactions to the {@link BinlogArchive}. It compares only GTID sets, so any
+ * source can continue where another one stopped. One instance serves one round.
+ */
+final class BinlogUploader {
+  private static final int MAX_RECORDED_GAPS = 10;
+
+  private final Instance instance;
+  private final InstantSource clock;
+  private final BinlogArchive archive;
+  private final WantedEncoding encoding;
+  private final Consumer<ArchivedBackup> onHead;
+
+  private record Upload(Place place, Instant began, StoredObject object, CommitTimeRange times) {}
+
+  /**
+   * @param onHead receives each head that was read or written
+   */
+  BinlogUploader(
+      LogArchiveSettings settings,
+      AgentContext agent,
+      BinlogArchive archive,
+      Consumer<ArchivedBackup> onHead) {
+    this.instance = settings.instance();
+    this.clock = agent.clock();
+    this.archive = archive;
+    this.encoding = settings.encoding(agent);
+    this.onHead = onHead;
+  }
+
+  /**
+   * Archives every commit up to now, and returns the new head. Returns empty if the set has no full
+   * backup yet.
+   */
+  Optional<ArchivedBackup> run(ServerLogs logs) throws SQLException {
+    Optional<ArchivedBackup> stored = archive.head();
+    stored.ifPresent(onHead);
+    Optional<ArchivedBackup> start =
+        stored.isPresent() && logs.continues(stored.get().gtids())
+            ? stored
+            : startGeneration(stored, logs);
+    if (start.isEmpty()) {
+      return start;
+    }
+    ArchivedBackup head = start.get();
+    // Every commit that was acknowledged before this time is in the following query's result.
+    Instant now = clock.instant();
+    if (!logs.isWritable()) {
+      throw PluginException.retryable("this unit is not the source", null);
+    }
+    return Optional.of(
+        logs.executed().equals(head.gtids())
+            ? publishHead(advanced(head, head.gtids(), now), now)
+            : uploadAll(head, logs.flush(head.gtids()), now));
+  }
+
+  private Optional<ArchivedBackup> startGeneration(
+      Optional<ArchivedBackup> previous, ServerLogs logs) throws SQLException {
+    Optional<ArchivedBackup> found =
+        BackupArchive.open(archive.set(), archive.store()).newestFull();
+    if (found.isEmpty()) {
+      return found;
+    }
+    ArchivedBackup full = found.get();
+    if (!logs.continues(full.gtids())) {
+      throw PluginException.user(
+          "this server's logs continue neither the archive nor the newest backup. "
+              + BinlogArchiver.backupAdvice(instance));
+    }
+    Instant previousEnd = previous.map(ArchivedBackup::until).orElse(Instant.MIN);
+    // Earlier times belong to the previous generation, whose history may differ.
+    Instant start =
+        full.until().isAfter(previousEnd)
+            ? full.until()
+            : later(clock.instant(), previousEnd.plusSeconds(1)).truncatedTo(ChronoUnit.SECONDS);
+    String gaps =
+        previous
+            .map(head ->
+                "%s %s/%s"
+                    .formatted(head.position(BinlogArchive.GAPS), previousEnd, start)
+                    .replaceFirst("^.*((?: \\S+){%d})$".formatted(MAX_RECORDED_GAPS), "$1"))
+            .orElse("");
+    Map<String, String> position =
+        Map.of(
+            BinlogBackup.BASE,
+            full.place().toString(),
+            BinlogArchive.GENERATION,
+            BinlogArchive.generationFrom(start),
+            BinlogArchive.SEQUENCE,
+            "0",
+            BinlogArchive.GAPS,
+            gaps,
+            LogicalBackup.GTID_SET,
+            full.gtids().toString(),
+            ArchivedBackup.UNTIL,
+            full.until().toString());
+    return Optional.of(
+        new ArchivedBackup(
+            full.place(), manifest(BinlogArchive.METHOD, position, start, List.of())));
+  }
+
+  /** Uploads files in parallel, but publishes them in order. */
+  private ArchivedBackup uploadAll(ArchivedBackup start, BinlogSelection selection, Instant now) {
+    List<BinlogFile> files = selection.filesAfter(start.gtids());
+    long first = Long.parseLong(start.position(BinlogArchive.SEQUENCE)) + 1;
+    ArchivedBackup head = start;
+    // A large file has several parts in flight, and needs the memory of two small ones.
+    try (var uploads =
+        new ParallelTransfers<Integer, Upload>(
+            IntStream.range(0, files.size()).iterator(),
+            ParallelTransfers.parallelismOf(instance) / 2,
+            index -> upload(files.get(index), start, first + index))) {
+      for (int index = 0; index < files.size(); index++) {
+        Upload upload = uploads.next();
+        Map<String, String> position =
+            index == files.size() - 1
+                ? advanced(head, selection.reached(), now)
+                : advanced(
+                    head,
+                    files.get(index + 1).previous(),
+                    upload.times().last().orElse(Instant.EPOCH));
+        position.put(BinlogArchive.SEQUENCE, String.valueOf(first + index));
+        var ofLink = new HashMap<>(position);
+        ofLink.put(ArchivedBackup.GTID_BASE, head.gtids().toString());
+        upload.times().last().ifPresent(time -> ofLink.put(ArchivedBackup.LAST, time.toString()));
+        archive
+            .store()
+            .publish(
+                upload.place().prefix(),
+                manifest(BinlogBackup.NAME, ofLink, upload.began(), List.of(upload.object())));
+        head = publishHead(position, upload.began());
+      }
+    }
+    return head;
+  }
+
+  private Upload upload(BinlogFile file, ArchivedBackup start, long sequence) {
+    Path path = MysqlDataLayout.of(instance).binaryLogs().resolve(file.name());
+    var times = new CommitTimeRange(start.gtids());
+    BinlogBackup.scan(path, times);
+    Instant began = clock.instant();
+    Place place = archive.newLink(start.position(BinlogArchive.GENERATION), sequence, began);
+    StoredObject object =
+        StoredFiles.put(
+            archive.store(), place.prefix() + file.name(), encoding.of(file.name()), path, _ -> {});
+    return new Upload(place, began, object.at(file.name()), times);
+  }
+
+  private static Map<String, String> advanced(ArchivedBackup head, GtidSet reached, Instant until) {
+    var position = new HashMap<>(head.manifest().position());
+    position.put(LogicalBackup.GTID_SET, head.gtids().plus(reached).toString());
+    position.put(ArchivedBackup.UNTIL, later(until, head.until()).toString());
+    return position;
+  }
+
+  private static Instant later(Instant one, Instant other) {
+    return one.isAfter(other) ? one : other;
+  }
+
+  private ArchivedBackup publishHead(Map<String, String> position, Instant began) {
+    ArchivedBackup head =
+        archive.publishHead(manifest(BinlogArchive.METHOD, position, began, List.of()));
+    onHead.accept(head);
+    return head;
+  }
+
+  private BackupManifest manifest(
+      String method, Map<String, String> position, Instant began, List<StoredObject> objects) {
+    Instance.Identity identity = instance.identity();
+    return new BackupManifest(
+        BackupManifest.FORMAT,
+        MysqlEngine.DESCRIPTOR.engine(),
+        instance.version().toString(),
+        method,
+        identity.namespace(),
+        identity.set(),
+        identity.unit(),
+        began.toString(),
+        clock.instant().toString(),
+        position,
+        encoding.compression(),
+        encoding.keyId(),
+        objects);
+  }
+}

@@ -1,0 +1,38 @@
+package io.upm.plugin.mysql.backup.pitr;
+
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+import java.time.Instant;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Makes the source's archiver store every commit up to now. */
+public record FlushBinlogs(Supplier<BinlogArchiver> archiver)
+    implements AgentAction<FlushBinlogs.Parameters> {
+  /** Equals {@code BackupProfile.FLUSH_ACTION}, which older agents lack. */
+  private static final String NAME = "flush-log-archive";
+
+  /** The action has no parameters. */
+  public record Parameters() {}
+
+  @Override
+  public ActionDescriptor<Parameters> descriptor() {
+    return new ActionDescriptor<>(
+        NAME, Parameters.class, false, ActionDescriptor.Engine.RUNNING, true);
+  }
+
+  @Override
+  public String description() {
+    return "Archives the source's current binary log, so that any time up to now can be restored.";
+  }
+
+  @Override
+  public ActionResult run(Parameters parameters, ActionContext context) {
+    Instant until = archiver.get().flush(context.instance());
+    return new ActionResult(
+        "the binary logs are archived up to " + until,
+        Map.of(ArchivedBackup.UNTIL, until.toString()));
+  }
+}

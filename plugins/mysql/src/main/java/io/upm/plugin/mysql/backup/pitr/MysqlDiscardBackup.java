@@ -1,0 +1,32 @@
+package io.upm.plugin.mysql.backup.pitr;
+
+import io.upm.plugin.kit.backup.DiscardBackup;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.SourceParameters;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.action.AgentAction;
+
+/** Deletes a backup, and then the continuously archived logs that no remaining one needs. */
+public final class MysqlDiscardBackup implements AgentAction<SourceParameters> {
+  private final DiscardBackup discard = BackupArchive.discardAction();
+
+  @Override
+  public ActionDescriptor<SourceParameters> descriptor() {
+    return discard.descriptor();
+  }
+
+  @Override
+  public String description() {
+    return discard.description();
+  }
+
+  @Override
+  public ActionResult run(SourceParameters parameters, ActionContext context) {
+    ActionResult result = discard.run(parameters, context);
+    new BinlogArchive(Place.of("source", parameters.source()).parent(), parameters.store(context))
+        .prune();
+    return result;
+  }
+}
