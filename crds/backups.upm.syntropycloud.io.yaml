@@ -145,7 +145,7 @@ spec:
                     maxItems: 16
                     type: array
                   timeoutSeconds:
-                    description: "Timeout of the test restore in seconds. Defaults to 21600, which is six hours."
+                    description: Timeout of the test restore in seconds. By default it fails after six hours without progress.
                     minimum: 60.0
                     type: integer
                 type: object

@@ -28,6 +28,18 @@ spec:
       name: ENCRYPTION
       priority: 0
       type: string
+    - jsonPath: ".status.conditions[?(@.type==\"Writable\")].status"
+      name: WRITABLE
+      priority: 0
+      type: string
+    - jsonPath: ".status.conditions[?(@.type==\"Readable\")].status"
+      name: READABLE
+      priority: 0
+      type: string
+    - jsonPath: ".status.conditions[?(@.type==\"Deletable\")].status"
+      name: DELETABLE
+      priority: 0
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: AGE
       priority: 0
@@ -55,9 +67,29 @@ spec:
                 description: URL of the object store. Defaults to Amazon S3.
                 maxLength: 512
                 type: string
+              kmsKey:
+                description: "KMS key with which the object store encrypts new objects. For Azure, the name of an encryption scope."
+                maxLength: 2048
+                minLength: 1
+                type: string
+              metadataServer:
+                description: "For GKE Workload Identity: metadata.google.internal."
+                maxLength: 253
+                minLength: 1
+                type: string
               prefix:
                 description: Folder in the bucket. A set's backups are in <prefix>/<namespace>/<unitset>/.
                 maxLength: 255
+                type: string
+              provider:
+                description: "s3 (the default) or azure. For Azure Blob Storage, bucket is the container, and the Secret's accessKey and secretKey are the storage account's name and key."
+                maxLength: 16
+                minLength: 1
+                type: string
+              proxy:
+                description: URL of the HTTP proxy through which Pods reach the object store.
+                maxLength: 512
+                minLength: 1
                 type: string
               region:
                 description: Region of the bucket. Detected for Amazon S3; otherwise defaults to us-east-1.
@@ -74,6 +106,16 @@ spec:
                 required:
                 - name
                 type: object
+              serviceAccountName:
+                description: "Service account that may access the bucket. Sets that back up to this store or are restored from it run with it, unless they name their own."
+                maxLength: 253
+                minLength: 1
+                type: string
+              storageClass:
+                description: "Storage class of new backups and logs, such as STANDARD_IA. For Azure, the access tier, such as Cool."
+                maxLength: 63
+                minLength: 1
+                type: string
             required:
             - bucket
             type: object
@@ -96,10 +138,49 @@ spec:
             - fieldPath: .secretRef
               message: encryption needs a Secret with the key encryptionKey
               rule: '!has(self.encryption) || self.encryption.lowerAscii() != ''aes256'' || has(self.secretRef)'
+            - fieldPath: .provider
+              message: use s3 or azure
+              rule: "!has(self.provider) || self.provider.trim().lowerAscii() in ['s3', 'azure']"
+            - fieldPath: .endpoint
+              message: "Azure needs the storage account's URL, such as https://ACCOUNT.blob.core.windows.net"
+              rule: '!has(self.provider) || self.provider.trim().lowerAscii() != ''azure'' || has(self.endpoint)'
+            - fieldPath: .proxy
+              message: "use a URL without a password, such as http://proxy.example.com:3128"
+              rule: "!has(self.proxy) || self.proxy.trim().matches('^(?i)https?://[a-z0-9.-]+(:[0-9]{1,5})?/?$')"
+            - fieldPath: .storageClass
+              message: "use a class whose objects can be read at once, such as STANDARD_IA, GLACIER_IR or Cool"
+              rule: '!has(self.storageClass) || !self.storageClass.trim().matches(''^(?i)(glacier|(deep.)?archive)$'')'
           status:
+            properties:
+              conditions:
+                description: "Writable, Readable and Deletable: whether a unit of a set with scheduled backups in this store can do that, and why not."
+                items:
+                  properties:
+                    lastTransitionTime:
+                      type: string
+                      description: When the status changed last.
+                    message:
+                      type: string
+                      description: "Why, as a sentence; says what to do when something has to be done."
+                    observedGeneration:
+                      type: integer
+                      description: Generation of the spec that the condition is about.
+                    reason:
+                      type: string
+                      description: "Why, as one word."
+                    status:
+                      type: string
+                      description: "True, False or Unknown."
+                    type:
+                      type: string
+                      description: What the condition is about.
+                  type: object
+                type: array
             type: object
         type: object
         required:
         - spec
     served: true
     storage: true
+    subresources:
+      status: {}

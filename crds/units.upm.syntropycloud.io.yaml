@@ -4506,6 +4506,9 @@ spec:
                     name:
                       description: Name of the PVC.
                       type: string
+                    neededSize:
+                      description: "Size that the volume should grow to, while it has less free space than the storage policy asks for."
+                      type: string
                     phase:
                       description: "Pending, Bound or Lost, or Terminating while the PVC is being deleted."
                       type: string

@@ -63,13 +63,18 @@ spec:
                   archiveLogs:
                     description: "Whether logs are archived for point-in-time recovery, if the engine supports that. Defaults to true. For some engines a change is rolled out unit by unit."
                     type: boolean
+                  fullEvery:
+                    description: "If set, scheduled backups are incremental, and a full one is taken at this interval, such as 7d."
+                    maxLength: 16
+                    minLength: 1
+                    type: string
                   keepFor:
                     description: "How far back a restore can go, in hours, days or weeks, such as 30d. Older backups and logs are deleted. Defaults to 14d."
                     maxLength: 16
                     minLength: 1
                     type: string
                   logSchedule:
-                    description: "When logs are archived, in cron format, if the engine doesn't archive each file as soon as it is complete. Defaults to every five minutes."
+                    description: "For an engine that can do both: continuous, or when logs are archived in cron format. Defaults to continuous, and to every five minutes for a set that was created before UPM 0.3.0."
                     maxLength: 200
                     minLength: 1
                     type: string
@@ -2558,6 +2563,28 @@ spec:
                 maxLength: 253
                 minLength: 1
                 type: string
+              storagePolicy:
+                description: "Whether volumes grow by themselves, and whether they may be replaced."
+                properties:
+                  allowReplacement:
+                    description: "If true, a replicated set with at least three units can get smaller volumes or another storage class. UPM deletes the PVCs of one replica at a time, and re-clones it."
+                    type: boolean
+                  growUpTo:
+                    description: "If set, each volume grows by itself up to this size, such as 500Gi. Its storage class must allow expansion."
+                    maxLength: 32
+                    minLength: 1
+                    type: string
+                  minFreePercent:
+                    description: A volume grows when less than this percentage of it is free. Defaults to 20.
+                    maximum: 75.0
+                    minimum: 5.0
+                    type: integer
+                  stepPercent:
+                    description: By which percentage a volume grows at a time. Defaults to 25.
+                    maximum: 100.0
+                    minimum: 10.0
+                    type: integer
+                type: object
               storageSize:
                 description: "Size of each unit's data volume, such as 10Gi. It is short for an entry in storages."
                 maxLength: 32
@@ -2579,12 +2606,12 @@ spec:
                       minLength: 1
                       type: string
                     size:
-                      description: "Size, such as 10Gi. It can be increased if the storage class allows that, but never decreased."
+                      description: "Size, such as 10Gi. It can be increased if the storage class allows that, and decreased only with storagePolicy.allowReplacement."
                       maxLength: 32
                       minLength: 1
                       type: string
                     storageClassName:
-                      description: Storage class. Defaults to the cluster's default class. It can't be changed once a volume exists.
+                      description: "Storage class. Defaults to the cluster's default class. It can't be changed once a volume exists, except with storagePolicy.allowReplacement."
                       maxLength: 253
                       minLength: 1
                       type: string
@@ -2597,6 +2624,11 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - name
+              terminationGracePeriodSeconds:
+                description: How long a Pod may take to shut down before it is killed. Defaults to 300. A change is rolled out unit by unit.
+                maximum: 86400.0
+                minimum: 60.0
+                type: integer
               tls:
                 description: "The certificate that UPM issues, unless certificateSecret or certificateProfile is set."
                 properties:
@@ -2946,6 +2978,9 @@ spec:
                   secret:
                     description: Secret with the generated passwords while spec.secret is omitted.
                     type: string
+                  serviceAccountName:
+                    description: "Service account of the BackupStore, while spec.serviceAccountName is omitted."
+                    type: string
                   singleUnitMode:
                     description: The value of mode while the set has one unit.
                     type: string
@@ -2958,6 +2993,11 @@ spec:
                   volume:
                     description: Name of the volume that spec.storageSize stands for.
                     type: string
+                  volumeSizes:
+                    additionalProperties:
+                      type: string
+                    description: "The sizes that volumes have grown to, by name. They apply while the spec has a smaller one."
+                    type: object
                 type: object
               externalService:
                 description: The external Service.
@@ -3019,8 +3059,8 @@ spec:
           rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')"
         - message: "metadata.name must not be longer than 50 characters: names of at most 63 characters are derived from it"
           rule: size(self.metadata.name) <= 50
-        - message: "storageClassName of a storage can't be changed: Kubernetes can't move a volume"
-          rule: "!has(oldSelf.status) || !has(oldSelf.status.readyUnits) || oldSelf.status.readyUnits == 0 || !has(oldSelf.spec.storages) || !has(self.spec.storages) || self.spec.storages.all(s, !oldSelf.spec.storages.exists(o, o.name == s.name && (has(o.storageClassName) ? o.storageClassName : '') != (has(s.storageClassName) ? s.storageClassName : '')))"
+        - message: "storageClassName of a storage can't be changed: Kubernetes can't move a volume, unless spec.storagePolicy.allowReplacement lets UPM re-clone it"
+          rule: "!has(oldSelf.status) || !has(oldSelf.status.readyUnits) || oldSelf.status.readyUnits == 0 || has(self.spec.storagePolicy) || !has(oldSelf.spec.storages) || !has(self.spec.storages) || self.spec.storages.all(s, !oldSelf.spec.storages.exists(o, o.name == s.name && (has(o.storageClassName) ? o.storageClassName : '') != (has(s.storageClassName) ? s.storageClassName : '')))"
         required:
         - spec
     served: true

@@ -3268,6 +3268,7 @@ components:
         action: {type: string}
         archiveLogs: {type: boolean}
         logSchedule: {type: string}
+        fullEvery: {type: string}
         verify: {type: boolean}
       additionalProperties: false
     BackupSchedule:

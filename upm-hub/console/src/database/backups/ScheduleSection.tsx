@@ -25,7 +25,7 @@ import { useStoreChoice } from './useStoreChoice';
 
 /** The defaults of spec.backup. */
 const KEEP_FOR = '14d';
-const LOG_SCHEDULE = '*/5 * * * *';
+const LOG_SCHEDULE = 'continuous';
 
 const PRESETS = { daily: '', sixHourly: '0 */6 * * *', hourly: '0 * * * *', weekly: '0 2 * * 0' };
 
@@ -160,6 +160,7 @@ function PolicyDialog({
     action: optional(mode && !mode.backupAction ? action : values.action),
     archiveLogs: values.archiveLogs && policy?.archiveLogs === undefined ? undefined : values.archiveLogs,
     logSchedule: optional(values.logSchedule),
+    fullEvery: policy?.fullEvery,
     verify: !values.verify && policy?.verify === undefined ? undefined : values.verify,
   };
   return (

@@ -20,10 +20,20 @@ import org.jspecify.annotations.Nullable;
 @AdditionalPrinterColumn(name = "ENDPOINT", jsonPath = ".spec.endpoint")
 @AdditionalPrinterColumn(name = "ENCRYPTION", jsonPath = ".spec.encryption")
 @AdditionalPrinterColumn(
+    name = "WRITABLE",
+    jsonPath = ".status.conditions[?(@.type==\"Writable\")].status")
+@AdditionalPrinterColumn(
+    name = "READABLE",
+    jsonPath = ".status.conditions[?(@.type==\"Readable\")].status")
+@AdditionalPrinterColumn(
+    name = "DELETABLE",
+    jsonPath = ".status.conditions[?(@.type==\"Deletable\")].status")
+@AdditionalPrinterColumn(
     name = "AGE",
     jsonPath = ".metadata.creationTimestamp",
     type = AdditionalPrinterColumn.Type.DATE)
-public final class BackupStore extends UpmResource<BackupStoreSpec, Void> implements Namespaced {
+public final class BackupStore extends UpmResource<BackupStoreSpec, BackupStoreStatus>
+    implements Namespaced {
   private static final long serialVersionUID = 1L;
 
   /**
@@ -32,6 +42,11 @@ public final class BackupStore extends UpmResource<BackupStoreSpec, Void> implem
    */
   @Override
   protected @Nullable BackupStoreSpec initSpec() {
+    return null;
+  }
+
+  @Override
+  protected @Nullable BackupStoreStatus initStatus() {
     return null;
   }
 }

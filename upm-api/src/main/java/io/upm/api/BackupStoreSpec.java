@@ -2,6 +2,8 @@ package io.upm.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -15,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** An S3 bucket, its credentials, and how backups in it are encoded. */
+/** A bucket, its credentials, and how backups in it are encoded. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value = "self.bucket.matches('^[a-z0-9][a-z0-9._-]{1,61}[a-z0-9]$')",
@@ -44,6 +46,27 @@ import org.jspecify.annotations.Nullable;
         "!has(self.encryption) || self.encryption.lowerAscii() != 'aes256' || has(self.secretRef)",
     message = "encryption needs a Secret with the key encryptionKey",
     fieldPath = ".secretRef")
+@ValidationRule(
+    value = "!has(self.provider) || self.provider.trim().lowerAscii() in ['s3', 'azure']",
+    message = "use s3 or azure",
+    fieldPath = ".provider")
+@ValidationRule(
+    value =
+        "!has(self.provider) || self.provider.trim().lowerAscii() != 'azure' || has(self.endpoint)",
+    message =
+        "Azure needs the storage account's URL, such as https://ACCOUNT.blob.core.windows.net",
+    fieldPath = ".endpoint")
+@ValidationRule(
+    value =
+        "!has(self.proxy) || self.proxy.trim().matches('^(?i)https?://[a-z0-9.-]+(:[0-9]{1,5})?/?$')",
+    message = "use a URL without a password, such as http://proxy.example.com:3128",
+    fieldPath = ".proxy")
+@ValidationRule(
+    value =
+        "!has(self.storageClass) || !self.storageClass.trim().matches('^(?i)(glacier|(deep.)?archive)$')",
+    message =
+        "use a class whose objects can be read at once, such as STANDARD_IA, GLACIER_IR or Cool",
+    fieldPath = ".storageClass")
 public record BackupStoreSpec(
     @Required
         @Size(min = 1, max = 255)
@@ -69,7 +92,29 @@ public record BackupStoreSpec(
         @JsonPropertyDescription(
             "AES256 or none (the default). AES256 encrypts data before it leaves the Pod, with the"
                 + " Secret's encryptionKey.")
-        @Nullable String encryption) {
+        @Nullable String encryption,
+    @Size(min = 1, max = 16)
+        @JsonPropertyDescription(
+            "s3 (the default) or azure. For Azure Blob Storage, bucket is the container, and the Secret's accessKey and secretKey are the storage account's name and key.")
+        @Nullable String provider,
+    @Size(min = 1, max = 2048)
+        @JsonPropertyDescription(
+            "KMS key with which the object store encrypts new objects. For Azure, the name of an encryption scope.")
+        @Nullable String kmsKey,
+    @Size(min = 1, max = 63)
+        @JsonPropertyDescription(
+            "Storage class of new backups and logs, such as STANDARD_IA. For Azure, the access tier, such as Cool.")
+        @Nullable String storageClass,
+    @Size(min = 1, max = 512)
+        @JsonPropertyDescription("URL of the HTTP proxy through which Pods reach the object store.")
+        @Nullable String proxy,
+    @Size(min = 1, max = 253)
+        @JsonPropertyDescription(
+            "Service account that may access the bucket. Sets that back up to this store or are restored from it run with it, unless they name their own.")
+        @Nullable String serviceAccountName,
+    @Size(min = 1, max = 253)
+        @JsonPropertyDescription("For GKE Workload Identity: metadata.google.internal.")
+        @Nullable String metadataServer) {
   /** The action parameter with the URL of the folder that backups are stored below. */
   public static final String DESTINATION = "destination";
 
@@ -87,6 +132,55 @@ public record BackupStoreSpec(
   /** Returns the URL of the folder that backups are stored below. */
   public String destination() {
     return "s3://" + bucket + "/" + keyPrefix();
+  }
+
+  /** Creates an S3 store with only the settings that plugins know. */
+  public BackupStoreSpec(
+      String bucket,
+      @Nullable String prefix,
+      @Nullable String endpoint,
+      @Nullable String region,
+      @Nullable SecretReference secretRef,
+      @Nullable String compression,
+      @Nullable String encryption) {
+    this(
+        bucket,
+        prefix,
+        endpoint,
+        region,
+        secretRef,
+        compression,
+        encryption,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
+  }
+
+  public boolean usesAzure() {
+    return text(provider).equalsIgnoreCase("azure");
+  }
+
+  /**
+   * Returns the settings that the agent applies for any plugin, as JSON; empty if there are none.
+   */
+  public Optional<String> agentOptions() {
+    String normalClass = text(storageClass).toUpperCase(Locale.ROOT).replaceAll("[- ]", "_");
+    if (usesAzure() && !normalClass.isEmpty()) {
+      normalClass = normalClass.charAt(0) + normalClass.substring(1).toLowerCase(Locale.ROOT);
+    }
+    ObjectNode options =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("provider", usesAzure() ? "azure" : "")
+            .put("kmsKey", text(kmsKey))
+            .put("storageClass", normalClass)
+            .put("proxy", text(proxy))
+            .put("metadataServer", text(metadataServer));
+    options.properties().removeIf(entry -> entry.getValue().asText().isEmpty());
+    return options.isEmpty() ? Optional.empty() : Optional.of(options.toString());
   }
 
   public boolean encrypts() {

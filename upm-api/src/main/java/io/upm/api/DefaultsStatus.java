@@ -30,11 +30,54 @@ public record DefaultsStatus(
     @JsonPropertyDescription("Whether UPM issues a certificate while spec.tls.enabled is omitted.")
         @Nullable Boolean tls,
     @JsonPropertyDescription("Secret with the certificate that UPM issues.")
-        @Nullable String certificateSecret) {
+        @Nullable String certificateSecret,
+    @JsonPropertyDescription(
+            "Service account of the BackupStore, while spec.serviceAccountName is omitted.")
+        @Nullable String serviceAccountName,
+    @JsonPropertyDescription(
+            "The sizes that volumes have grown to, by name. They apply while the spec has a smaller one.")
+        Map<String, String> volumeSizes) {
 
   /** The defaults of a set whose spec omits nothing. */
   public static final DefaultsStatus NONE =
-      new DefaultsStatus(null, null, null, null, null, null, null, null, null, null);
+      new DefaultsStatus(
+          null, null, null, null, null, null, null, null, null, null, null, Map.of());
+
+  public DefaultsStatus {
+    volumeSizes = Lists.copy(volumeSizes);
+  }
+
+  public DefaultsStatus withServiceAccountName(@Nullable String name) {
+    return new DefaultsStatus(
+        version,
+        mode,
+        singleUnitMode,
+        replicatedMode,
+        memory,
+        cpu,
+        volume,
+        secret,
+        tls,
+        certificateSecret,
+        name,
+        volumeSizes);
+  }
+
+  public DefaultsStatus withVolumeSizes(Map<String, String> sizes) {
+    return new DefaultsStatus(
+        version,
+        mode,
+        singleUnitMode,
+        replicatedMode,
+        memory,
+        cpu,
+        volume,
+        secret,
+        tls,
+        certificateSecret,
+        serviceAccountName,
+        sizes);
+  }
 
   /** Returns the spec with these values in the fields that it omits. */
   public UnitSetSpec applyTo(UnitSetSpec spec) {
@@ -78,6 +121,23 @@ public record DefaultsStatus(
         && certificateSecret != null) {
       effective.certificateSecret(new CertificateSecretSpec(certificateSecret, null));
     }
+    if (spec.serviceAccountName() == null) {
+      effective.serviceAccountName(serviceAccountName);
+    }
+    if (!volumeSizes.isEmpty()) {
+      effective.storages(effective.build().storages().stream().map(this::grown).toList());
+    }
     return effective.build();
+  }
+
+  private StorageSpec grown(StorageSpec storage) {
+    String size = volumeSizes.getOrDefault(storage.name(), storage.size());
+    try {
+      return new Quantity(size).compareTo(new Quantity(storage.size())) > 0
+          ? new StorageSpec(storage.name(), storage.mountPath(), size, storage.storageClassName())
+          : storage;
+    } catch (IllegalArgumentException | ArithmeticException reportedByValidation) {
+      return storage;
+    }
   }
 }

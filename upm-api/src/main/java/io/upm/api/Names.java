@@ -88,6 +88,15 @@ public final class Names {
   /** On a Unit: the actions that its set's {@code spec.backup} runs, separated by commas. */
   public static final String ANNOTATION_BACKUP_ACTIONS = "upm.io/backup-actions";
 
+  /** On a Unit: its set was created with the plugin's backup profile for new sets. */
+  public static final String ANNOTATION_BACKUP_DEFAULTS = "upm.io/backup-defaults";
+
+  /** On a BackupSchedule: continuous archiving has replaced it, so even its last backup expires. */
+  public static final String ANNOTATION_SUPERSEDED = "upm.io/superseded";
+
+  /** On a Unit: its set's {@code spec.storagePolicy}, as JSON. */
+  public static final String ANNOTATION_STORAGE_POLICY = "upm.io/storage-policy";
+
   /** On a Backup: the scheduled time that it was created for. */
   public static final String ANNOTATION_SCHEDULED = "upm.io/scheduled-at";
 

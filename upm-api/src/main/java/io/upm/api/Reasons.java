@@ -30,4 +30,10 @@ public final class Reasons {
 
   /** A Unit has no Pod, because its spec asks for hibernation. */
   public static final String HIBERNATED = "Hibernated";
+
+  /**
+   * A Unit's volumes differ from their templates in a way that needs new PVCs, and the data would
+   * fit.
+   */
+  public static final String NEEDS_REPLACEMENT = "NeedsReplacement";
 }

@@ -37,15 +37,20 @@ public record SetBackupSpec(
         @Nullable Boolean archiveLogs,
     @Size(min = 1, max = 200)
         @JsonPropertyDescription(
-            "When logs are archived, in cron format, if the engine doesn't archive each file as"
-                + " soon as it is complete. Defaults to every five minutes.")
+            "For an engine that can do both: continuous, or when logs are archived in cron format. Defaults to continuous, and to every five minutes for a set that was created before UPM 0.3.0.")
         @Nullable String logSchedule,
     @JsonPropertyDescription("If true, each full backup gets a test restore.")
-        @Nullable Boolean verify) {
+        @Nullable Boolean verify,
+    @Size(min = 1, max = 16)
+        @JsonPropertyDescription(
+            "If set, scheduled backups are incremental, and a full one is taken at this interval, such as 7d.")
+        @Nullable String fullEvery) {
+  /** The value of logSchedule with which the agents archive logs by themselves. */
+  public static final String CONTINUOUS = "continuous";
 
   /** Returns the defaults for a store. */
   public static SetBackupSpec in(String store) {
-    return new SetBackupSpec(store, null, null, null, null, null, null, null);
+    return new SetBackupSpec(store, null, null, null, null, null, null, null, null);
   }
 
   public boolean archivesLogs() {

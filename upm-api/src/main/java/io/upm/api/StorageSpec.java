@@ -25,12 +25,12 @@ public record StorageSpec(
         @Size(min = 1, max = 32)
         @JsonPropertyDescription(
             "Size, such as 10Gi. It can be increased if the storage class allows that,"
-                + " but never decreased.")
+                + " and decreased only with storagePolicy.allowReplacement.")
         String size,
     @Size(min = 1, max = 253)
         @JsonPropertyDescription(
             "Storage class. Defaults to the cluster's default class. It can't be"
-                + " changed once a volume exists.")
+                + " changed once a volume exists, except with storagePolicy.allowReplacement.")
         @Nullable String storageClassName) {
   public StorageSpec {
     mountPath =

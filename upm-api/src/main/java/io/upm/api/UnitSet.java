@@ -50,11 +50,13 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value =
         "!has(oldSelf.status) || !has(oldSelf.status.readyUnits) || oldSelf.status.readyUnits == 0"
+            + " || has(self.spec.storagePolicy)"
             + " || !has(oldSelf.spec.storages) || !has(self.spec.storages) ||"
             + " self.spec.storages.all(s, !oldSelf.spec.storages.exists(o, o.name == s.name &&"
             + " (has(o.storageClassName) ? o.storageClassName : '') != (has(s.storageClassName) ?"
             + " s.storageClassName : '')))",
-    message = "storageClassName of a storage can't be changed: Kubernetes can't move a volume")
+    message =
+        "storageClassName of a storage can't be changed: Kubernetes can't move a volume, unless spec.storagePolicy.allowReplacement lets UPM re-clone it")
 public final class UnitSet extends UpmResource<UnitSetSpec, UnitSetStatus> implements Namespaced {
   private static final long serialVersionUID = 1L;
 

@@ -191,6 +191,14 @@ public record UnitSetSpec(
             "Additional containers in each Pod. A unit is ready only while they are. A change is rolled out unit by unit.")
         List<Container> extraContainers,
     @JsonPropertyDescription(
+            "Whether volumes grow by themselves, and whether they may be replaced.")
+        @Nullable StoragePolicySpec storagePolicy,
+    @Min(60)
+        @Max(86400)
+        @JsonPropertyDescription(
+            "How long a Pod may take to shut down before it is killed. Defaults to 300. A change is rolled out unit by unit.")
+        @Nullable Long terminationGracePeriodSeconds,
+    @JsonPropertyDescription(
             "The certificate that UPM issues, unless certificateSecret or certificateProfile is set.")
         @Nullable TlsSpec tls,
     @JsonPropertyDescription(

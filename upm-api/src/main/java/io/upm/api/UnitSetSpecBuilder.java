@@ -47,6 +47,8 @@ public final class UnitSetSpecBuilder {
   private List<Toleration> tolerations = List.of();
   private Map<String, String> nodeSelector = Map.of();
   private List<Container> extraContainers = List.of();
+  private @Nullable StoragePolicySpec storagePolicy;
+  private @Nullable Long terminationGracePeriodSeconds;
   private @Nullable TlsSpec tls;
   private @Nullable NetworkPolicySpec networkPolicy;
   private @Nullable SetBackupSpec backup;
@@ -93,6 +95,8 @@ public final class UnitSetSpecBuilder {
     tolerations = spec.tolerations();
     nodeSelector = spec.nodeSelector();
     extraContainers = spec.extraContainers();
+    storagePolicy = spec.storagePolicy();
+    terminationGracePeriodSeconds = spec.terminationGracePeriodSeconds();
     tls = spec.tls();
     networkPolicy = spec.networkPolicy();
     backup = spec.backup();
@@ -281,6 +285,16 @@ public final class UnitSetSpecBuilder {
     return this;
   }
 
+  public UnitSetSpecBuilder storagePolicy(@Nullable StoragePolicySpec value) {
+    storagePolicy = value;
+    return this;
+  }
+
+  public UnitSetSpecBuilder terminationGracePeriodSeconds(@Nullable Long value) {
+    terminationGracePeriodSeconds = value;
+    return this;
+  }
+
   public UnitSetSpecBuilder extraContainers(List<Container> value) {
     extraContainers = value;
     return this;
@@ -350,6 +364,8 @@ public final class UnitSetSpecBuilder {
         tolerations,
         nodeSelector,
         extraContainers,
+        storagePolicy,
+        terminationGracePeriodSeconds,
         tls,
         networkPolicy,
         backup,

@@ -120,10 +120,23 @@ public record UnitStatus(
       @JsonPropertyDescription("Capacity of the volume.") @Nullable ClaimCapacity capacity,
       @JsonPropertyDescription(
               "Pending, Bound or Lost, or Terminating while the PVC is being deleted.")
-          @Nullable String phase) {
+          @Nullable String phase,
+      @JsonPropertyDescription(
+              "Size that the volume should grow to, while it has less free space than the storage policy asks for.")
+          @Nullable String neededSize) {
 
     /** The phase of a PVC that is being deleted. */
     public static final String TERMINATING = "Terminating";
+
+    /** Creates the status of a PVC that needn't grow. */
+    public ClaimStatus(
+        String name,
+        @Nullable String volumeName,
+        List<String> accessModes,
+        @Nullable ClaimCapacity capacity,
+        @Nullable String phase) {
+      this(name, volumeName, accessModes, capacity, phase, null);
+    }
 
     public ClaimStatus {
       accessModes = Lists.copy(accessModes);

@@ -20,7 +20,7 @@ public record VerifySpec(
         @Nullable ResourceSpec resources,
     @Min(60)
         @JsonPropertyDescription(
-            "Timeout of the test restore in seconds. Defaults to 21600, which is six hours.")
+            "Timeout of the test restore in seconds. By default it fails after six hours without progress.")
         @Nullable Integer timeoutSeconds) {
   private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(6);
 

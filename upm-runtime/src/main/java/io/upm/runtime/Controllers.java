@@ -11,6 +11,7 @@ import io.upm.api.Names;
 import io.upm.api.UpmResource;
 import io.upm.runtime.backup.BackupReconciler;
 import io.upm.runtime.backup.ScheduleReconciler;
+import io.upm.runtime.backup.StoreReconciler;
 import io.upm.runtime.call.GrpcCallReconciler;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.LeanCloner;
@@ -107,6 +108,9 @@ final class Controllers implements AutoCloseable {
       register(reconcilers.backups(), settings(scope));
       if (isCrdInstalled(client, Names.BACKUP_VERSION, SCHEDULES)) {
         register(reconcilers.schedules(), settings(scope));
+        if (isCrdInstalled(client, Names.BACKUP_VERSION, "backupstores/status")) {
+          reconcilers.stores().ifPresent(stores -> register(stores, settings(scope)));
+        }
       }
     }
     if (isCrdInstalled(client, Names.PROVISION_VERSION, DATABASES)) {
@@ -131,7 +135,7 @@ final class Controllers implements AutoCloseable {
     }
   }
 
-  /** One reconciler for each kind. The Plugin reconciler is optional. */
+  /** One reconciler for each kind. Those of BackupStores and Plugins are optional. */
   record Reconcilers(
       UnitSetReconciler unitSets,
       UnitReconciler units,
@@ -139,6 +143,7 @@ final class Controllers implements AutoCloseable {
       GrpcCallReconciler calls,
       BackupReconciler backups,
       ScheduleReconciler schedules,
+      Optional<StoreReconciler> stores,
       DatabaseReconciler databases,
       DatabaseUserReconciler users,
       Optional<PluginReconciler> plugins) {}

@@ -18,6 +18,7 @@ import io.upm.runtime.admission.WebhookServer;
 import io.upm.runtime.agent.GrpcAgents;
 import io.upm.runtime.backup.BackupReconciler;
 import io.upm.runtime.backup.ScheduleReconciler;
+import io.upm.runtime.backup.StoreReconciler;
 import io.upm.runtime.call.GrpcCallReconciler;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
@@ -133,6 +134,12 @@ public final class Main {
                         new BackupReconciler(
                             environment(client, "backup"), plugins, units.index(), objects),
                         schedules,
+                        Optional.of(
+                            new StoreReconciler(
+                                environment(client, "backupstore"),
+                                agents,
+                                units.index(),
+                                schedules)),
                         new DatabaseReconciler(
                             environment(client, "database"), plugins, units.index(), objects),
                         new DatabaseUserReconciler(

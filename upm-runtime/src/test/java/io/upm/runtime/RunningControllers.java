@@ -111,6 +111,7 @@ final class RunningControllers implements AutoCloseable {
                     units.index(),
                     new NoTopologies()),
                 new ScheduleReconciler(environment(client, "backupschedule", metrics), engine),
+                /* stores= */ Optional.empty(),
                 new DatabaseReconciler(
                     environment(client, "database", metrics),
                     engine,

@@ -94,6 +94,7 @@ final class RunningPlugins implements AutoCloseable {
                     new RunningControllers.NoTopologies()),
                 new ScheduleReconciler(
                     RunningControllers.environment(client, "backupschedule", metrics), plugins),
+                /* stores= */ Optional.empty(),
                 new DatabaseReconciler(
                     RunningControllers.environment(client, "database", metrics),
                     plugins,

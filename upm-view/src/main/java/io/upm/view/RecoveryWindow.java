@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +62,8 @@ public record RecoveryWindow(
     if (bases.isEmpty()) {
       return Optional.empty();
     }
-    return logs.isEmpty() ? ofArchive(units, bases) : Optional.of(ofLogBackups(logs, bases));
+    return ofArchive(units, bases)
+        .or(() -> logs.isEmpty() ? Optional.empty() : Optional.of(ofLogBackups(logs, bases)));
   }
 
   private static boolean isLogBackup(String set, Backup backup) {
@@ -80,14 +82,23 @@ public record RecoveryWindow(
         .map(condition -> Fields.text(condition.getMessage()))
         .sorted()
         .findFirst()
-        .map(end ->
-            end.equals("now")
-                ? new RecoveryWindow(bases.getFirst(), null, /* failing= */ false, List.of())
-                : endingAt(
-                    time(end).orElse(bases.getLast()),
-                    bases,
-                    /* failing= */ true,
-                    new ArrayList<>()));
+        .map(report -> ofReport(List.of(report.split(" ", -1)), bases));
+  }
+
+  /** A report has the end, and then the gaps. */
+  private static RecoveryWindow ofReport(List<String> words, List<Instant> bases) {
+    var gaps = new ArrayList<Gap>();
+    for (String word : words.subList(1, words.size())) {
+      List<Instant> ends =
+          Stream.of(word.split("/", -1)).flatMap(text -> time(text).stream()).toList();
+      if (ends.size() == 2 && ends.getLast().isAfter(bases.getFirst())) {
+        gaps.add(new Gap(ends.getFirst(), ends.getLast()));
+      }
+    }
+    return words.getFirst().equals("now")
+        ? new RecoveryWindow(bases.getFirst(), null, /* failing= */ false, List.copyOf(gaps))
+        : endingAt(
+            time(words.getFirst()).orElse(bases.getLast()), bases, /* failing= */ true, gaps);
   }
 
   private static RecoveryWindow ofLogBackups(List<BackupStatus> logs, List<Instant> bases) {

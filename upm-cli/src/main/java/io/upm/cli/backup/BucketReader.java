@@ -6,6 +6,7 @@ import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.TrustedCertificates;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
@@ -41,6 +42,7 @@ public final class BucketReader implements AutoCloseable {
   private static final int MAX_BODY_BYTES = 8 << 20;
   private static final int ATTEMPTS = 3;
   private static final int OK = 200;
+  private static final int ACCEPTED = 202;
   private static final int NO_CONTENT = 204;
   private static final int NOT_FOUND = 404;
   private static final int FIRST_SERVER_ERROR = 500;
@@ -48,6 +50,8 @@ public final class BucketReader implements AutoCloseable {
   private final BackupStoreSpec store;
   private final String endpoint;
   private final RequestSigner signer;
+  private final AzureSigner azureSigner;
+  private final String accessToken;
   private final HttpClient http;
   private volatile String region;
 
@@ -70,6 +74,13 @@ public final class BucketReader implements AutoCloseable {
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(CONNECT_TIMEOUT);
+    this.azureSigner =
+        new AzureSigner(credential(secret, "accessKey"), credential(secret, "secretKey"));
+    this.accessToken = credential(secret, "accessToken");
+    StoreProxy.find(
+            store, endpoint, uri(bucketUrl(this.endpoint, store.bucket(), region)), System.getenv())
+        .map(ProxySelector::of)
+        .ifPresent(client::proxy);
     String ca = secret.getOrDefault("ca.crt", "");
     this.http = (ca.isBlank() ? client : client.sslContext(trusting(ca))).build();
   }
@@ -92,14 +103,21 @@ public final class BucketReader implements AutoCloseable {
 
   /** Returns the names of the folders directly below a prefix. */
   public List<String> folders(String prefix) {
-    return list(prefix, "delimiter=%2F&list-type=2", "Prefix").stream()
-        .filter(one -> one.length() > prefix.length())
-        .map(one -> one.substring(prefix.length(), one.length() - 1))
-        .toList();
+    return (store.usesAzure()
+            ? listBlobs(prefix, "&delimiter=%2F")
+            : list(prefix, "delimiter=%2F&list-type=2", "Prefix"))
+        .stream()
+            .filter(one -> one.length() > prefix.length() && one.endsWith("/"))
+            .map(one -> one.substring(prefix.length(), one.length() - 1))
+            .toList();
   }
 
   /** Deletes all objects below a prefix that ends with a slash, and aborts their uploads. */
   public void deleteFolder(String prefix) {
+    if (store.usesAzure()) {
+      listBlobs(prefix, "").forEach(key -> delete(key, pathOf(key)));
+      return;
+    }
     for (String key : list(prefix, "list-type=2", "Key")) {
       delete(key, pathOf(key));
     }
@@ -120,7 +138,7 @@ public final class BucketReader implements AutoCloseable {
 
   private void delete(String key, String path) {
     HttpResponse<byte[]> response = send("DELETE", path);
-    if (!Set.of(OK, NO_CONTENT, NOT_FOUND).contains(response.statusCode())) {
+    if (!Set.of(OK, ACCEPTED, NO_CONTENT, NOT_FOUND).contains(response.statusCode())) {
       throw refusal(key, response);
     }
   }
@@ -141,6 +159,33 @@ public final class BucketReader implements AutoCloseable {
           texts(page, "NextContinuationToken").stream().filter(next -> !next.isEmpty()).findFirst();
     } while (token.isPresent());
     return values;
+  }
+
+  private List<String> listBlobs(String prefix, String options) {
+    var names = new ArrayList<String>();
+    String marker = "";
+    do {
+      Document page =
+          page(
+              prefix,
+              "comp=list&restype=container"
+                  + options
+                  + (prefix.isEmpty() ? "" : "&prefix=" + RequestSigner.escape(prefix))
+                  + (marker.isEmpty() ? "" : "&marker=" + RequestSigner.escape(marker)),
+              "EnumerationResults");
+      texts(page, "Name").stream().filter(name -> name.startsWith(prefix)).forEach(names::add);
+      marker = String.join("", texts(page, "NextMarker"));
+    } while (!marker.isEmpty());
+    return names;
+  }
+
+  private Map<String, String> authorization(String method, URI uri, String signedFor) {
+    if (!accessToken.isEmpty()) {
+      return Map.of("Authorization", "Bearer " + accessToken, "x-ms-version", AzureSigner.VERSION);
+    }
+    return store.usesAzure()
+        ? azureSigner.headers(method, uri, Instant.now())
+        : signer.headers(method, uri, signedFor, Instant.now());
   }
 
   private Document page(String prefix, String query, String rootElement) {
@@ -167,12 +212,13 @@ public final class BucketReader implements AutoCloseable {
   private HttpResponse<byte[]> send(String method, String path) {
     for (int attempt = 1; ; attempt++) {
       String signedFor = region;
-      URI uri = uri(bucketUrl(endpoint, store.bucket(), signedFor) + path);
+      String url = bucketUrl(endpoint, store.bucket(), signedFor) + path;
+      URI uri = uri(store.usesAzure() ? url.replace("/?", "?") : url);
       var request =
           HttpRequest.newBuilder(uri)
               .method(method, HttpRequest.BodyPublishers.noBody())
               .timeout(REQUEST_TIMEOUT);
-      signer.headers(method, uri, signedFor, Instant.now()).forEach(request::header);
+      authorization(method, uri, signedFor).forEach(request::header);
       try {
         HttpResponse<byte[]> response =
             http.send(
@@ -257,7 +303,7 @@ public final class BucketReader implements AutoCloseable {
     String verb = response.request().method().equals("GET") ? "read" : "delete";
     String advice =
         switch (code) {
-          case "NoSuchBucket" -> "Check spec.bucket of the BackupStore.";
+          case "NoSuchBucket", "ContainerNotFound" -> "Check spec.bucket of the BackupStore.";
           case "" -> "Check that the endpoint is that of an S3 object store.";
           default ->
               "Check the keys in the store's Secret, and that they may list and %s this folder."

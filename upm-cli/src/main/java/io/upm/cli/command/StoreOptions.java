@@ -13,8 +13,11 @@ import io.upm.cli.support.ExitCodes;
 import io.upm.view.InstalledKinds;
 import io.upm.view.ViewException;
 import io.upm.view.backup.StoredSet;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -121,6 +124,12 @@ public final class StoreOptions {
                   keys.put(
                       key, new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8)));
         });
+    BackupStoreSpec spec = store.getSpec();
+    if (keys.getOrDefault("accessKey", "").isBlank()
+        && (spec.usesAzure() || spec.metadataServer() != null)) {
+      keys.put("accessToken", readAccessToken(store));
+      return keys;
+    }
     if (keys.getOrDefault("accessKey", "").isBlank()) {
       Map.of(
               "accessKey",
@@ -139,6 +148,21 @@ public final class StoreOptions {
               .formatted(store.getMetadata().getName()));
     }
     return keys;
+  }
+
+  private static String readAccessToken(BackupStore store) {
+    try {
+      return Files.readString(Path.of(System.getenv().getOrDefault("UPM_STORE_TOKEN_FILE", "")));
+    } catch (IOException e) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "BackupStore %s has no key, and this tool can't use the Pods' identity. Set UPM_STORE_TOKEN_FILE to a file with the output of: %s"
+              .formatted(
+                  store.getMetadata().getName(),
+                  store.getSpec().usesAzure()
+                      ? "az account get-access-token --resource https://storage.azure.com/ --query accessToken -o tsv"
+                      : "gcloud auth print-access-token"));
+    }
   }
 
   /** Returns the UnitSet that a selector names, if it exists in this namespace. */

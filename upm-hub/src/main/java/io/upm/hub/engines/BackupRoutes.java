@@ -52,7 +52,7 @@ record BackupRoutes(RequestedSet.Finder sets) {
   static final DateTimeFormatter SECOND =
       DateTimeFormatter.ofPattern("yyMMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final List<String> POLICY_TEXTS =
-      List.of("store", "schedule", "timeZone", "keepFor", "action", "logSchedule");
+      List.of("store", "schedule", "timeZone", "keepFor", "action", "logSchedule", "fullEvery");
   private static final List<String> POLICY_FLAGS = List.of("archiveLogs", "verify");
 
   private record BackupItem(

@@ -16,6 +16,7 @@ import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.view.Snapshot;
+import io.upm.view.backup.SetDefinition;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -84,6 +85,9 @@ record MovedObjects(
         .filter(effective::has)
         .forEach(field -> spec.set(field, effective.get(field)));
     DefaultsStatus defaults = set().recordedDefaults().orElse(DefaultsStatus.NONE);
+    if (!defaults.volumeSizes().isEmpty()) {
+      SetDefinition.useGrownSizes(spec, set().effectiveSpec().storages());
+    }
     if (defaults.tls() != null
         && !spec.has("certificateSecret")
         && !spec.has("certificateProfile")) {
@@ -103,6 +107,7 @@ record MovedObjects(
   /** Returns a UnitSet with one unit that restores all that is archived so far. */
   ObjectNode testSet(String name, String backupLocation) {
     ObjectNode spec = unitSet(backupLocation, "latest").withObjectProperty("spec");
+    spec.remove("storagePolicy");
     spec.remove(NOT_IN_TEST)
         .put("units", 1)
         .putObject("persistentVolumeClaimRetentionPolicy")

@@ -32,6 +32,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -46,7 +47,7 @@ final class RestoreRequest {
   private final String name;
   private final String from;
   private final String backup;
-  private final String until;
+  private String until;
 
   RestoreRequest(UserCluster cluster, EngineCatalog engines, ApiCall call) {
     this.cluster = cluster;
@@ -115,7 +116,7 @@ final class RestoreRequest {
               before.live().orElseThrow(),
               new PrintWriter(Writer.nullWriter()),
               warnings::add)
-          .flushTo(store, before.storedSet());
+          .flushTo(store, before.storedSet(), this::fixLatest);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw ApiProblem.conflict("The hub is shutting down, so the restore was not started.");
@@ -124,6 +125,13 @@ final class RestoreRequest {
     PlannedChange change = plan(backups, backups.storedSet());
     warnings.forEach(change::warn);
     return change;
+  }
+
+  /** The archive keeps growing, and all units of the new set must restore the same. */
+  private void fixLatest(Instant archivedUntil) {
+    if (until.isEmpty() || until.equalsIgnoreCase(RestoreChoice.LATEST)) {
+      until = Collections.min(List.of(archivedUntil, Instant.now())).toString();
+    }
   }
 
   private PlannedChange plan(SetBackups backups, StoredSet stored) {
@@ -191,7 +199,7 @@ final class RestoreRequest {
     return fields.flag("copyDeclared").orElse(false);
   }
 
-  /** A deleted set's definition is on the call that took the backup. */
+  /** A deleted set's definition is on the call that took the backup, and later on the Backup. */
   private Optional<SetDefinition> findDefinition(SetBackups backups, StoredBackup base) {
     return backups
         .live()
@@ -202,8 +210,10 @@ final class RestoreRequest {
         .or(() ->
             cluster
                 .find(Backup.class, project, base.id())
-                .map(one -> one.getStatus().call())
-                .flatMap(call -> cluster.find(GrpcCall.class, project, call))
+                .map(one ->
+                    Optional.ofNullable(one.getStatus().call())
+                        .<HasMetadata>flatMap(call -> cluster.find(GrpcCall.class, project, call))
+                        .orElse(one))
                 .flatMap(call ->
                     SetDefinition.parse(
                         call.getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION))));

@@ -14,6 +14,7 @@ import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredBackup.Content;
 import io.upm.view.backup.StoredSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -104,6 +105,14 @@ record SetBackups(
    * tell that it had {@code spec.backup}.
    */
   private boolean hasLogArchive() {
+    if (objects.stream()
+        .flatMap(backup -> stored(backup).stream())
+        .filter(StoredBackup::startsSet)
+        .max(Comparator.comparing(StoredBackup::time))
+        .filter(newest -> newest.position().containsKey(BackupDescriptor.LOG_ARCHIVE))
+        .isPresent()) {
+      return true;
+    }
     return engine.stream()
             .flatMap(one -> one.modes().stream())
             .anyMatch(EngineSpec.Mode::archivesLogs)

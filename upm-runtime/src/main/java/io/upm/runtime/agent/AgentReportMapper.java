@@ -59,7 +59,13 @@ final class AgentReportMapper {
             .toList(),
         message.getLastOomKillMillis() == 0
             ? Optional.empty()
-            : Optional.of(Instant.ofEpochMilli(message.getLastOomKillMillis())));
+            : Optional.of(Instant.ofEpochMilli(message.getLastOomKillMillis())),
+        message.getVolumesList().stream()
+            .collect(
+                Collectors.toMap(
+                    one -> one.getName(),
+                    one -> new ContainerFindings.DiskSpace(one.getSizeBytes(), one.getFreeBytes()),
+                    (first, _) -> first)));
   }
 
   private static Optional<FailureCause> failureCause(InstanceReport message) {

@@ -1,5 +1,6 @@
 package io.upm.runtime.agent;
 
+import io.upm.agent.protocol.v1.ProbeStoreRequest;
 import io.upm.spi.PluginException;
 import java.util.Map;
 import java.util.Optional;
@@ -7,8 +8,8 @@ import java.util.function.Consumer;
 
 /**
  * The connections to all agents. Each attached agent is watched through its report stream, and its
- * desired state is pushed whenever it is out of date. Only {@link #kill} and {@link #control} block
- * the caller.
+ * desired state is pushed whenever it is out of date. Only {@link #kill}, {@link #probeStore} and
+ * {@link #control} block the caller.
  */
 public interface Agents extends AutoCloseable {
   /** Starts watching an agent and keeps it in the desired state. Idempotent. */
@@ -43,6 +44,14 @@ public interface Agents extends AutoCloseable {
    * describes.
    */
   default Map<String, String> control(UnitKey unit, Map<String, String> request) {
+    throw PluginException.retryable("the agent of %s is not connected".formatted(unit), null);
+  }
+
+  /**
+   * Has an agent test an object store, and returns the errors by step. It blocks for up to half a
+   * minute.
+   */
+  default Map<String, String> probeStore(UnitKey unit, ProbeStoreRequest request) {
     throw PluginException.retryable("the agent of %s is not connected".formatted(unit), null);
   }
 

@@ -2,6 +2,7 @@ package io.upm.runtime.agent;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -10,8 +11,17 @@ import java.util.Optional;
  * @param missing the programs and files that the plugin needs and the image lacks
  * @param lastOomKill when the kernel last killed one of its processes for lack of memory
  */
-public record ContainerFindings(List<Missing> missing, Optional<Instant> lastOomKill) {
+public record ContainerFindings(
+    List<Missing> missing, Optional<Instant> lastOomKill, Map<String, DiskSpace> volumes) {
   public static final ContainerFindings NONE = new ContainerFindings(List.of(), Optional.empty());
+
+  /** Creates the findings of an agent that doesn't report its volumes. */
+  public ContainerFindings(List<Missing> missing, Optional<Instant> lastOomKill) {
+    this(missing, lastOomKill, Map.of());
+  }
+
+  /** The state of a volume's file system, accurate to 2 % of its size. */
+  public record DiskSpace(long sizeBytes, long freeBytes) {}
 
   /**
    * A program or file that the image lacks.

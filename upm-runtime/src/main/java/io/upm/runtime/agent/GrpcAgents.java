@@ -4,9 +4,12 @@ import io.grpc.Channel;
 import io.grpc.StatusException;
 import io.upm.agent.protocol.v1.ControlMessage;
 import io.upm.agent.protocol.v1.InstanceServiceGrpc;
+import io.upm.agent.protocol.v1.ProbeStoreRequest;
+import io.upm.agent.protocol.v1.StoreServiceGrpc;
 import io.upm.runtime.lease.LeaderTerm;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.spi.PluginException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +95,18 @@ public final class GrpcAgents implements Agents {
       return InstanceServiceGrpc.newBlockingV2Stub(requireChannel(unit))
           .control(ControlMessage.newBuilder().putAllValues(request).build())
           .getValuesMap();
+    } catch (StatusException e) {
+      throw PluginException.retryable(AgentErrors.of(e), null);
+    }
+  }
+
+  @Override
+  public Map<String, String> probeStore(UnitKey unit, ProbeStoreRequest request) {
+    try {
+      return StoreServiceGrpc.newBlockingV2Stub(requireChannel(unit))
+          .withDeadlineAfter(Duration.ofSeconds(30))
+          .probe(request)
+          .getErrorsMap();
     } catch (StatusException e) {
       throw PluginException.retryable(AgentErrors.of(e), null);
     }

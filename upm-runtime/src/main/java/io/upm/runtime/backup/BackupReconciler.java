@@ -64,6 +64,7 @@ import org.slf4j.LoggerFactory;
 public final class BackupReconciler implements Reconciler<Backup> {
   static final String FIELD_MANAGER = "upm-backup";
 
+  private static final Duration CALL_RETENTION = Duration.ofHours(1);
   private static final Logger LOG = LoggerFactory.getLogger(BackupReconciler.class);
 
   private final KubernetesClient client;
@@ -151,6 +152,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
     if (DecideTestRestore.needsWork(backup)) {
       return reconcileTestRestore(backup);
     }
+    Optional<Duration> untilCleanup = cleanUpCall(backup, context);
     BackupView view = observe(backup, context);
     if (stopping) {
       return UpdateControl.noUpdate();
@@ -160,7 +162,48 @@ public final class BackupReconciler implements Reconciler<Backup> {
     return decision.step() == BackupDecision.Step.DELETE
         ? UpdateControl.noUpdate()
         : writeStatus(
-            backup, withVolumeAge(backup, BackupReport.status(view, decision)), decision.recheck());
+            backup,
+            withVolumeAge(backup, BackupReport.status(view, decision)),
+            decision.recheck().or(() -> untilCleanup));
+  }
+
+  /**
+   * Deletes a scheduled backup's call an hour after its result was recorded. Returns when to check
+   * again.
+   */
+  private Optional<Duration> cleanUpCall(Backup backup, Context<Backup> context) {
+    Optional<GrpcCall> call =
+        context
+            .getSecondaryResourcesAsStream(GrpcCall.class)
+            .filter(one -> one.getMetadata().getName().equals(BackupCalls.backupCallName(backup)))
+            .findFirst();
+    if (call.isEmpty() || !ScheduledBackups.isScheduled(backup)) {
+      return Optional.empty();
+    }
+    if (backup.getStatus() == null || !backup.getStatus().finished()) {
+      return Optional.of(CALL_RETENTION);
+    }
+    Duration remaining =
+        Duration.between(clock.instant(), Retention.completionTime(backup).plus(CALL_RETENTION));
+    if (remaining.isPositive()) {
+      return Optional.of(remaining);
+    }
+    // The hub restores a deleted set from its definition.
+    String definition = call.get().getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION);
+    if (definition != null) {
+      client
+          .resource(backup)
+          .patch(
+              PatchContext.of(PatchType.JSON_MERGE),
+              client
+                  .getKubernetesSerialization()
+                  .asJson(
+                      Map.of(
+                          "metadata",
+                          Map.of("annotations", Map.of(Names.ANNOTATION_DEFINITION, definition)))));
+    }
+    client.resource(call.get()).delete();
+    return Optional.empty();
   }
 
   /** Records the age of the set's volumes once, when the backup has just succeeded. */

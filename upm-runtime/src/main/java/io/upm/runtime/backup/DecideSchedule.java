@@ -63,7 +63,10 @@ final class DecideSchedule {
             : view.times().flatMap(times -> times.next(view.now()));
     List<Backup> expired =
         Retention.withoutDependents(
-            Retention.expired(view.backups(), spec, view.now()), view.bases());
+            Retention.isSuperseded(view.schedule())
+                ? Retention.expiredByAge(view.backups(), spec, view.now())
+                : Retention.expired(view.backups(), spec, view.now()),
+            view.bases());
     return new ScheduleDecision(
         due,
         expired,

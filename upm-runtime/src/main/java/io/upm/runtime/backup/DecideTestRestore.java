@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -261,7 +262,19 @@ final class DecideTestRestore {
   }
 
   private boolean isOverdue(TrialStatus trial) {
-    return remainingSeconds(trial, backup.getSpec(), view.now()) <= 0;
+    return remainingSeconds(trial, backup.getSpec(), view.now()) <= 0
+        && (hasOwnTimeout(backup.getSpec()) || !hasProgressed());
+  }
+
+  static boolean hasOwnTimeout(BackupSpec spec) {
+    return spec.verify() != null && spec.verify().timeoutSeconds() != null;
+  }
+
+  /** Whether a call has reported progress within the timeout. */
+  private boolean hasProgressed() {
+    return Stream.concat(view.created().restores().stream(), view.created().checkCall().stream())
+        .flatMap(call -> LastWrite.of(call).stream())
+        .anyMatch(view.now().minusSeconds(limit())::isBefore);
   }
 
   private long limit() {

@@ -1,10 +1,12 @@
 package io.upm.runtime.backup;
 
 import io.upm.api.Backup;
+import io.upm.api.BackupSchedule;
 import io.upm.api.BackupScheduleSpec;
 import io.upm.api.BackupScheduleSpec.RetentionSpec;
 import io.upm.api.BackupStatus;
 import io.upm.api.BackupStatus.Phase;
+import io.upm.api.Names;
 import io.upm.api.TrialStatus;
 import io.upm.spi.action.BackupDescriptor;
 import java.time.Duration;
@@ -36,6 +38,22 @@ final class Retention {
           .reversed();
 
   private Retention() {}
+
+  static boolean isSuperseded(BackupSchedule schedule) {
+    return schedule.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_SUPERSEDED);
+  }
+
+  /** Returns the backups that are older than {@code keepFor}, including the last one. */
+  static List<Backup> expiredByAge(List<Backup> backups, BackupScheduleSpec spec, Instant now) {
+    Instant since =
+        Optional.ofNullable(spec.retention())
+            .flatMap(RetentionSpec::keepDuration)
+            .map(now::minus)
+            .orElse(Instant.MIN);
+    return inPhase(backups, Phase.SUCCEEDED).stream()
+        .filter(backup -> completionTime(backup).isBefore(since))
+        .toList();
+  }
 
   /** Returns the backups that have expired. */
   static List<Backup> expired(List<Backup> backups, BackupScheduleSpec spec, Instant now) {

@@ -18,6 +18,8 @@ import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
 import io.upm.api.BackupScheduleSpec;
 import io.upm.api.BackupScheduleStatus;
+import io.upm.api.BackupStatus;
+import io.upm.api.BackupStore;
 import io.upm.api.Names;
 import io.upm.api.UnitLabels;
 import io.upm.runtime.engine.EngineRegistry;
@@ -35,6 +37,7 @@ import io.upm.view.RecoveryWindow;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -138,6 +141,19 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
             .toList();
   }
 
+  /** Returns the names of the sets with scheduled backups in a store. */
+  Set<String> setsUsing(BackupStore store) {
+    IndexerResourceCache<BackupSchedule> cache = schedules;
+    return cache == null
+        ? Set.of()
+        : cache
+            .list(store.getMetadata().getNamespace(), one -> one.getSpec() != null)
+            .map(one -> one.getSpec().backup())
+            .filter(backup -> store.getMetadata().getName().equals(backup.store()))
+            .flatMap(backup -> Stream.ofNullable(backup.unitSet()))
+            .collect(Collectors.toSet());
+  }
+
   /** Returns the recovery windows of the sets with {@code spec.backup}, from the caches. */
   public List<RuntimeMetrics.Recovery> recoveryWindows(UnitIndex units) {
     IndexerResourceCache<BackupSchedule> cache = schedules;
@@ -239,7 +255,23 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
     return schedule.getSpec() != null && schedule.getSpec().backup().type().equals(type);
   }
 
-  private static BackupAge age(BackupSchedule schedule, Instant now) {
+  /** A long backup isn't overdue while it reports progress, unless the previous one has failed. */
+  private Optional<Instant> lastProgress(BackupSchedule schedule) {
+    InformerEventSource<Backup, BackupSchedule> source = scheduled;
+    List<Backup> backups =
+        source == null
+            ? List.of()
+            : source.getSecondaryResources(schedule).stream()
+                .filter(one -> one.getSpec() != null && one.getStatus() != null)
+                .toList();
+    return backups.stream()
+        .filter(backup -> backup.getStatus().phase() == BackupStatus.Phase.RUNNING)
+        .flatMap(backup -> LastWrite.of(backup).stream())
+        .max(Comparator.naturalOrder())
+        .filter(_ -> Retention.lastEnded(backups).equals(Retention.lastSuccess(backups)));
+  }
+
+  private BackupAge age(BackupSchedule schedule, Instant now) {
     BackupScheduleStatus status = schedule.getStatus();
     Optional<Instant> success =
         Optional.ofNullable(status)
@@ -254,6 +286,8 @@ public final class ScheduleReconciler implements Reconciler<BackupSchedule> {
         success,
         spec.suspended()
             ? Optional.empty()
-            : ScheduleRules.times(spec, now).flatMap(times -> times.next(since)));
+            : ScheduleRules.times(spec, now)
+                .flatMap(times -> times.next(since))
+                .map(due -> lastProgress(schedule).filter(due::isBefore).orElse(due)));
   }
 }

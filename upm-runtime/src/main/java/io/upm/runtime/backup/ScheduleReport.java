@@ -63,6 +63,7 @@ final class ScheduleReport {
                 .map(one ->
                     new DesiredCondition(
                         one.getType(), one.getStatus(), one.getReason(), one.getMessage())))
+        .filter(_ -> !Retention.isSuperseded(view.schedule()))
         .ifPresent(wanted::add);
     return Conditions.merge(
         last == null ? null : last.conditions(), wanted, generation, view.now());

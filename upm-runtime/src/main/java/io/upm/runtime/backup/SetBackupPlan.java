@@ -1,5 +1,6 @@
 package io.upm.runtime.backup;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
@@ -16,6 +17,7 @@ import io.upm.api.SetBackupSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.api.VerifySpec;
+import io.upm.host.document.BackupStoreSettings;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.spi.action.BackupProfile;
@@ -40,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
   static final String VOLUME = "backup-store";
-  static final String MOUNT_PATH = "/BACKUP_STORE";
+  static final String MOUNT_PATH = BackupStoreSettings.MOUNT_PATH;
 
   private static final String DEFAULT_KEEP_FOR = "14d";
   private static final String DEFAULT_LOG_SCHEDULE = "*/5 * * * *";
@@ -71,10 +73,18 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
         : backup.action();
   }
 
+  /** Returns the profile of a set that has chosen continuous archiving over log backups. */
+  private Optional<BackupProfile> continuousProfile() {
+    return Optional.ofNullable(backup.logSchedule())
+        .filter(text -> text.strip().equalsIgnoreCase(SetBackupSpec.CONTINUOUS))
+        .flatMap(_ -> engine.backupProfileOfNewSets(mode()))
+        .filter(profile -> !profile.archiveSettings().isEmpty());
+  }
+
   /** Returns the action of the log backups, if the set has them. */
   Optional<String> logAction() {
     return profile()
-        .filter(_ -> backup.archivesLogs())
+        .filter(_ -> backup.archivesLogs() && continuousProfile().isEmpty())
         .map(BackupProfile::logAction)
         .filter(name -> !name.isEmpty());
   }
@@ -83,16 +93,23 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
    * Returns the variable for each of the store's parameters; none if the agents archive nothing.
    */
   Map<String, String> archiveVariables() {
-    return profile()
+    return continuousProfile()
+        .or(this::profile)
         .filter(_ -> backup.archivesLogs())
         .map(BackupProfile::archiveSettings)
         .orElse(Map.of());
   }
 
   String keepFor() {
-    return Objects.requireNonNullElse(backup.keepFor(), DEFAULT_KEEP_FOR)
-        .replace(" ", "")
-        .toLowerCase(Locale.ROOT);
+    return normalPeriod(Objects.requireNonNullElse(backup.keepFor(), DEFAULT_KEEP_FOR));
+  }
+
+  Optional<String> fullEvery() {
+    return Optional.ofNullable(backup.fullEvery()).map(SetBackupPlan::normalPeriod);
+  }
+
+  private static String normalPeriod(String text) {
+    return text.replace(" ", "").toLowerCase(Locale.ROOT);
   }
 
   /** Returns the spec with the variables and the Secret that the agents need to archive logs. */
@@ -116,6 +133,9 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
         env.add(new EnvVar(name, value, null));
       }
     });
+    store
+        .agentOptions()
+        .ifPresent(options -> env.add(new EnvVar(BackupStoreSettings.VARIABLE, options, null)));
     return spec.toBuilder().env(env).extraVolume(volumes).build();
   }
 
@@ -160,7 +180,11 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
             spec.type(),
             action,
             backup.store(),
-            null,
+            fullEvery()
+                .filter(_ -> action.equals(action()))
+                .map(period ->
+                    JsonNodeFactory.instance.objectNode().put(BackupProfile.FULL_EVERY, period))
+                .orElse(null),
             null,
             null,
             RETRIES,
@@ -186,7 +210,7 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
                 store.destination(),
                 Objects.requireNonNullElse(store.endpoint(), ""),
                 series,
-                action(),
+                action() + continuousProfile().map(_ -> " " + SetBackupSpec.CONTINUOUS).orElse(""),
                 backup.archivesLogs()))
         .substring(0, TARGET_DIGITS);
   }
@@ -213,7 +237,41 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
           .ifPresent(
               logs -> schedules.add(object(set, Names.logSchedule(name), logs, Optional.empty())));
     }
+    Optional.ofNullable(live.get(Names.logSchedule(name)))
+        .filter(_ -> backup.archivesLogs() && continuousProfile().isPresent())
+        .flatMap(logs -> supersede(set, logs, rolledOut))
+        .ifPresent(schedules::add);
     return schedules;
+  }
+
+  /**
+   * Log backups go on until the agents have taken over. Their schedule then stays until they have
+   * expired.
+   */
+  private Optional<BackupSchedule> supersede(UnitSet set, BackupSchedule logs, boolean rolledOut) {
+    String name = logs.getMetadata().getName();
+    if (!rolledOut && !Retention.isSuperseded(logs)) {
+      return Optional.of(object(set, name, logs.getSpec(), Optional.empty()));
+    }
+    BackupSchedule suspended =
+        object(
+            set,
+            name,
+            new BackupScheduleSpec(
+                logs.getSpec().schedule(),
+                null,
+                /* suspend= */ true,
+                null,
+                null,
+                new RetentionSpec(null, keepFor()),
+                /* failedHistoryLimit= */ 0,
+                logs.getSpec().backup()),
+            Optional.empty());
+    suspended.getMetadata().setAnnotations(Map.of(Names.ANNOTATION_SUPERSEDED, "true"));
+    return Optional.ofNullable(logs.getStatus())
+        .map(BackupScheduleStatus::kept)
+        .filter(kept -> kept > 0)
+        .map(_ -> suspended);
   }
 
   /** A schedule also reports the backups that it adopted from a deleted set, which don't count. */

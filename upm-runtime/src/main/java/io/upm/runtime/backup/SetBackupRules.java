@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 public final class SetBackupRules {
   static final String STORE = "spec.backup.store";
 
+  private static final String PERIOD = "[1-9][0-9]{0,4}[hdw]";
   private static final String ACCESS_KEY = "accessKey";
   private static final String SECRET_KEY = "secretKey";
   private static final String ENCRYPTION_KEY = "encryptionKey";
@@ -60,6 +61,20 @@ public final class SetBackupRules {
           new Problem(
               "spec.backup.action", plan.action(), "use one of " + String.join(", ", actions)));
     }
+    if (plan.fullEvery().isPresent()) {
+      boolean isOffered =
+          plan.engine().actionParameters(plan.action()).contains(BackupProfile.FULL_EVERY);
+      if (!isOffered || !plan.fullEvery().get().matches(PERIOD)) {
+        return List.of(
+            new Problem(
+                "spec.backup.fullEvery",
+                String.valueOf(plan.backup().fullEvery()),
+                isOffered
+                    ? "use hours, days or weeks, such as 7d"
+                    : "remove it, because %s of %s has no choice between full and incremental backups"
+                        .formatted(plan.action(), type)));
+      }
+    }
     return BackupRules.checkFor(plan.engine(), plan.fullBackups("").backup()).stream()
         .map(problem ->
             problem.field().equals("spec.verify")
@@ -73,7 +88,7 @@ public final class SetBackupRules {
 
   private static List<Problem> checkTimes(SetBackupPlan plan) {
     var problems = new ArrayList<Problem>();
-    if (!plan.keepFor().matches("[1-9][0-9]{0,4}[hdw]")) {
+    if (!plan.keepFor().matches(PERIOD)) {
       problems.add(
           new Problem(
               "spec.backup.keepFor",

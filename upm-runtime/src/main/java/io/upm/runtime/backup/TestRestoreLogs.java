@@ -13,6 +13,7 @@ import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.Applier;
+import io.upm.spi.action.BackupDescriptor;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
 import java.util.Optional;
@@ -39,7 +40,11 @@ record TestRestoreLogs(KubernetesClient client, Applier applier) {
             .filter(_ ->
                 engine.restorers().values().stream()
                     .anyMatch(parameters -> parameters.contains("until")));
-    if (plan.filter(one -> !one.archiveVariables().isEmpty()).isPresent()) {
+    if (plan.filter(
+            one ->
+                !one.archiveVariables().isEmpty()
+                    || backup.getStatus().values().containsKey(BackupDescriptor.LOG_ARCHIVE))
+        .isPresent()) {
       GrpcCall flush = LogFlush.flushCall(set);
       flush.getMetadata().setName(TestRestoreObjects.setName(backup) + "-flush");
       return findOrCreate(flush)

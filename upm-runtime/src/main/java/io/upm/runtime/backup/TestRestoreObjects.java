@@ -139,8 +139,10 @@ final class TestRestoreObjects {
             parameters,
             null,
             null,
-            Math.toIntExact(
-                Math.max(1, DecideTestRestore.remainingSeconds(trial, backup.getSpec(), now))),
+            DecideTestRestore.hasOwnTimeout(backup.getSpec())
+                ? Math.toIntExact(
+                    Math.max(1, DecideTestRestore.remainingSeconds(trial, backup.getSpec(), now)))
+                : null,
             MAX_ATTEMPTS,
             null));
     return call;

@@ -19,6 +19,7 @@ import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
 import io.upm.api.Unit;
+import io.upm.host.document.BackupStoreSettings;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.Agents;
 import io.upm.runtime.agent.OperationRequest;
@@ -326,7 +327,8 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
   private void startWatch(CallView view, boolean begun) {
     GrpcCall call = view.call();
     Optional<Engine> engine = units.find(CallQueue.unitOf(call)).flatMap(units::engine);
-    GrpcCallSpec spec = begun ? call.getSpec() : withStoreResolved(call, engine);
+    Optional<BackupStoreSpec> store = begun ? Optional.empty() : store(call);
+    GrpcCallSpec spec = begun ? call.getSpec() : withStoreResolved(call, store, engine);
     JsonNode parameters =
         engine
             .map(one ->
@@ -350,31 +352,34 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
             view.operation(),
             call.getSpec().action(),
             parameters.toString(),
-            begun ? secrets : withDefinition(secrets, call),
+            begun ? secrets : withHostValues(secrets, call, store),
             call.getSpec().stopsEngine(),
             begun),
         () -> trigger.requestReconcile(call));
   }
 
   /** Agents of every version pass secrets on, and no key of a Secret has a colon. */
-  private static Map<String, ByteString> withDefinition(
-      Map<String, ByteString> secrets, GrpcCall call) {
+  private static Map<String, ByteString> withHostValues(
+      Map<String, ByteString> secrets, GrpcCall call, Optional<BackupStoreSpec> store) {
     var all = new HashMap<>(secrets);
     Optional.ofNullable(call.getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION))
         .ifPresent(text -> all.put(BackupDescriptor.DEFINITION, ByteString.copyFromUtf8(text)));
+    store
+        .flatMap(BackupStoreSpec::agentOptions)
+        .ifPresent(text -> all.put(BackupStoreSettings.SECRET_KEY, ByteString.copyFromUtf8(text)));
     return all;
   }
 
-  private GrpcCallSpec withStoreResolved(GrpcCall call, Optional<Engine> engine) {
+  private GrpcCallSpec withStoreResolved(
+      GrpcCall call, Optional<BackupStoreSpec> found, Optional<Engine> engine) {
     GrpcCallSpec spec = call.getSpec();
     if (spec.store() == null) {
       return spec;
     }
     // Without its store, an action would look for the bucket in Amazon S3.
     BackupStoreSpec store =
-        store(call)
-            .orElseThrow(() ->
-                new IllegalStateException("BackupStore %s was deleted".formatted(spec.store())));
+        found.orElseThrow(
+            () -> new IllegalStateException("BackupStore %s was deleted".formatted(spec.store())));
     return StoreCalls.resolve(spec, store, engine.orElseThrow().actionParameters(spec.action()));
   }
 

@@ -35,9 +35,21 @@ public final class StoreCalls {
         call.stopEngine());
   }
 
-  /** Refuses an action that would write unencrypted data to a store that asks for encryption. */
+  /**
+   * Refuses an action that would write unencrypted data to a store that asks for encryption, or
+   * would ignore its other settings.
+   */
   public static Optional<Problem> checkEncryption(
       String field, String name, BackupStoreSpec store, Set<String> accepted) {
+    if (store.agentOptions().isPresent()
+        && accepted.contains(BackupStoreSpec.DESTINATION)
+        && !accepted.contains(BackupStoreSpec.ENCRYPTION)) {
+      return Optional.of(
+          new Problem(
+              field,
+              name,
+              "use an S3 store without kmsKey, storageClass, proxy and metadataServer, because this engine's servers write to the bucket themselves"));
+    }
     return store.encrypts()
             && accepted.contains(BackupStoreSpec.DESTINATION)
             && !accepted.contains(BackupStoreSpec.ENCRYPTION)

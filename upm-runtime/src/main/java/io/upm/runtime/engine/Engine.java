@@ -246,4 +246,14 @@ public interface Engine {
   default String legacyImage(EngineVersion version) {
     return image(version);
   }
+
+  /** See {@link io.upm.spi.EnginePlugin#backupProfileOfNewSets}. */
+  default Optional<BackupProfile> backupProfileOfNewSets(String mode) {
+    return Optional.empty();
+  }
+
+  /** See {@link io.upm.spi.EnginePlugin#refillsEmptyUnits}. */
+  default boolean refillsEmptyUnits(String mode) {
+    return false;
+  }
 }

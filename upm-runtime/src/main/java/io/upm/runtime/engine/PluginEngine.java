@@ -187,6 +187,18 @@ public final class PluginEngine implements Engine {
   }
 
   @Override
+  public Optional<BackupProfile> backupProfileOfNewSets(String mode) {
+    return callPlugin(
+        "backupProfileOfNewSets",
+        plugin -> Objects.requireNonNull(plugin.backupProfileOfNewSets(mode)));
+  }
+
+  @Override
+  public boolean refillsEmptyUnits(String mode) {
+    return callPlugin("refillsEmptyUnits", plugin -> plugin.refillsEmptyUnits(mode));
+  }
+
+  @Override
   public Set<String> actionParameters(String action) {
     return callPlugin(
         "actions",

@@ -15,6 +15,7 @@ import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.runtime.backup.BackupDefaults;
 import io.upm.runtime.engine.DefaultVersions;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.ImageOverrides;
@@ -113,7 +114,9 @@ public final class PlanReader {
             units,
             topology(snapshot, name),
             () -> references.defaultsOfRetainedVolume(desired, engine));
-    UnitSet effective = SetDefaulting.apply(desired, defaults);
+    defaults = references.withStoreIdentity(desired, defaults, units);
+    UnitSet effective =
+        BackupDefaults.applyTo(SetDefaulting.apply(desired, defaults), engine, units);
     ObservedSet.References referenced = references.read(effective, defaults, engine);
     var view =
         new ObservedSet(

@@ -83,7 +83,7 @@ final class ClaimObjects {
                 resizeStatus(claim)));
   }
 
-  private static @Nullable Quantity capacity(PersistentVolumeClaim claim) {
+  static @Nullable Quantity capacity(PersistentVolumeClaim claim) {
     return claim.getStatus() == null || claim.getStatus().getCapacity() == null
         ? null
         : claim.getStatus().getCapacity().get(STORAGE);
@@ -123,7 +123,8 @@ final class ClaimObjects {
         .withSpec(
             live == null
                 ? template.spec()
-                : withoutShrinking(template.spec(), live.getSpec(), notExpandable))
+                : withoutShrinking(
+                    withClassOf(live, template.spec()), live.getSpec(), notExpandable))
         .build();
   }
 
@@ -147,6 +148,14 @@ final class ClaimObjects {
               .stream()
               .toList();
     };
+  }
+
+  /** The class of an existing PVC is immutable. */
+  private static PersistentVolumeClaimSpec withClassOf(
+      PersistentVolumeClaim live, PersistentVolumeClaimSpec template) {
+    return UnboundClaims.hasOtherStorageClass(template, live)
+        ? template.edit().withStorageClassName(live.getSpec().getStorageClassName()).build()
+        : template;
   }
 
   /** Keeps the live size if someone expanded the PVC by hand, or if it can't be expanded. */

@@ -77,7 +77,7 @@ final class UnboundClaims {
   /**
    * A class that UPM never set is the cluster's default, which is still what the template wants.
    */
-  private static boolean hasOtherStorageClass(
+  static boolean hasOtherStorageClass(
       PersistentVolumeClaimSpec desired, PersistentVolumeClaim live) {
     String name = desired.getStorageClassName();
     return name == null

@@ -219,9 +219,9 @@ final class UnitReport {
         .toList();
   }
 
-  private static UnitStatus.ClaimStatus claim(String name, @Nullable PersistentVolumeClaim live) {
+  private UnitStatus.ClaimStatus claim(String name, @Nullable PersistentVolumeClaim live) {
     if (live == null || live.getStatus() == null) {
-      return new UnitStatus.ClaimStatus(name, null, List.of(), null, "Pending");
+      return new UnitStatus.ClaimStatus(name, null, List.of(), null, "Pending", null);
     }
     var capacity = live.getStatus().getCapacity();
     return new UnitStatus.ClaimStatus(
@@ -233,7 +233,8 @@ final class UnitReport {
             : new UnitStatus.ClaimCapacity(capacity.get("storage")),
         live.getMetadata().getDeletionTimestamp() == null
             ? live.getStatus().getPhase()
-            : UnitStatus.ClaimStatus.TERMINATING);
+            : UnitStatus.ClaimStatus.TERMINATING,
+        VolumePolicy.neededSize(view, name).orElse(null));
   }
 
   private UnitStatus.AgentStatus agent(AgentView.Report report) {

@@ -3,6 +3,7 @@ package io.upm.runtime.unit;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.Owners;
+import io.upm.api.Reasons;
 import io.upm.api.Unit;
 import io.upm.runtime.agent.AgentView.FullVolume;
 import java.util.List;
@@ -25,8 +26,14 @@ final class VolumeSizeCondition {
    * @param full the volumes that the agent reports as nearly full
    */
   static DesiredCondition of(UnitView view, List<FullVolume> full) {
+    Optional<DesiredCondition> ofPolicy = VolumePolicy.condition(view);
+    // A replacement also gives a volume the size that it can't be expanded to.
     Optional<DesiredCondition> undersized =
-        notExpandable(view.placement().notExpandableClaims()).or(() -> expanding(view));
+        ofPolicy
+            .filter(found -> found.reason().equals(Reasons.NEEDS_REPLACEMENT))
+            .or(() -> notExpandable(view.placement().notExpandableClaims()))
+            .or(() -> expanding(view))
+            .or(() -> ofPolicy);
     if (full.isEmpty()) {
       return undersized.orElseGet(() ->
           DesiredCondition.is(

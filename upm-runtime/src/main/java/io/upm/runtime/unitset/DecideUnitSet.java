@@ -8,6 +8,7 @@ import io.upm.api.SetTopologySpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
 import io.upm.api.UpdateStrategySpec;
+import io.upm.runtime.backup.BackupDefaults;
 import io.upm.runtime.engine.ImageName;
 import io.upm.runtime.unitset.SetDecision.TopologyStep;
 import io.upm.runtime.validation.AccountUsers;
@@ -113,8 +114,10 @@ public final class DecideUnitSet {
   private SetDecision onValidSpec(SetPlan plan) {
     ScaleIn scaleIn = ScaleIn.decide(view, plan);
     int count = scaleIn.count();
-    RollingOrder.Rollout rollout = planRollout(plan, count);
+    VolumeReplacement replacement = VolumeReplacement.decide(view, plan, planRollout(plan, count));
+    RollingOrder.Rollout rollout = replacement.rollout();
     List<Unit> units = desiredUnits(plan, scaleIn, rollout);
+    BackupDefaults.mark(units, plan.spec(), plan.engine(), view.units());
     List<String> names =
         IntStream.range(0, count).mapToObj(at -> Names.unit(plan.name(), at)).toList();
     var outside = new ExternalAddresses(view.services(), view.units(), plan.needsRelays());
@@ -130,7 +133,8 @@ public final class DecideUnitSet {
         DisruptionBudgetDecision.decide(plan, view),
         AddOnDecision.decide(plan, names, view.addOns()),
         topologyStep(plan, names, outside, scaleIn.steppingDown().or(rollout::steppingDown)),
-        rollout);
+        rollout,
+        replacement.now());
   }
 
   /**

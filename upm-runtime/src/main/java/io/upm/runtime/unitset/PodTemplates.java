@@ -56,6 +56,7 @@ final class PodTemplates {
             .withSubdomain(Names.headlessService(plan.name()))
             .withAffinity(Placement.affinity(plan, unit))
             .withTopologySpreadConstraints(Placement.spreadConstraints(plan))
+            .withTerminationGracePeriodSeconds(plan.spec().terminationGracePeriodSeconds())
             .withPriorityClassName(nullIfEmpty(plan.spec().priorityClassName()))
             .withServiceAccountName(nullIfEmpty(plan.spec().serviceAccountName()))
             .withImagePullSecrets(pullSecrets(plan.spec()))

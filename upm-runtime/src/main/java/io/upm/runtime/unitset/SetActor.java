@@ -70,6 +70,10 @@ final class SetActor {
       client.resource(service).delete();
     }
     decision.removed().ifPresent(this::remove);
+    decision
+        .replacedVolumes()
+        .flatMap(unit -> new VolumeReplacer(client).replace(unit, view))
+        .ifPresent(failures::add);
     return failures;
   }
 

@@ -24,6 +24,7 @@ import java.util.Set;
  * @param addOns what to do about its objects for add-ons
  * @param topology what to do about the topology object
  * @param rollout the next step of the rolling update
+ * @param replacedVolumes the Unit that gets new volumes now
  */
 public record SetDecision(
     List<Problem> problems,
@@ -36,7 +37,8 @@ public record SetDecision(
     DisruptionBudgetDecision budgets,
     AddOnDecision addOns,
     TopologyStep topology,
-    RollingOrder.Rollout rollout) {
+    RollingOrder.Rollout rollout,
+    Optional<Unit> replacedVolumes) {
 
   static final RollingOrder.Rollout NO_ROLLOUT = new RollingOrder.Rollout(Set.of(), List.of(), "");
 
@@ -94,6 +96,7 @@ public record SetDecision(
         DisruptionBudgetDecision.NOTHING,
         AddOnDecision.NOTHING,
         new TopologyStep.NoChange(),
-        NO_ROLLOUT);
+        NO_ROLLOUT,
+        Optional.empty());
   }
 }

@@ -137,7 +137,8 @@ public final class SetDefaulting {
             ? Boolean.TRUE
             : null;
     if (!isShortManifest()) {
-      return new DefaultsStatus(null, null, null, null, null, null, null, null, tls, null);
+      return new DefaultsStatus(
+          null, null, null, null, null, null, null, null, tls, null, null, Map.of());
     }
     // The data on a retained volume belongs to the version that the deleted set ran.
     Optional<DefaultsStatus> retained = ofRetainedVolume.get();
@@ -163,7 +164,9 @@ public final class SetDefaulting {
             ? Names.passwordSecret(name())
             : null,
         tls,
-        /* certificateSecret= */ null);
+        /* certificateSecret= */ null,
+        /* serviceAccountName= */ null,
+        retained.map(DefaultsStatus::volumeSizes).orElse(Map.of()));
   }
 
   private Optional<String> defaultVersionOfEdition() {
@@ -187,7 +190,9 @@ public final class SetDefaulting {
         spec.storageSize() == null ? null : engine.descriptor().dataVolume().name(),
         recorded.secret(),
         recorded.tls(),
-        issuesCertificate(recorded) ? Names.serverCertificateSecret(name()) : null);
+        issuesCertificate(recorded) ? Names.serverCertificateSecret(name()) : null,
+        recorded.serviceAccountName(),
+        GrownSizes.of(spec, recorded.volumeSizes(), units));
   }
 
   /** Follows a completed upgrade, so that removing spec.version again is no downgrade. */

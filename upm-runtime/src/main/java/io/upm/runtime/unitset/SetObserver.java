@@ -8,6 +8,7 @@ import io.upm.api.Owners;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.runtime.addon.AddOns;
+import io.upm.runtime.backup.BackupDefaults;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.engine.SetRef;
@@ -72,7 +73,8 @@ final class SetObserver {
             units,
             topology,
             () -> references.defaultsOfRetainedVolume(stored, engine));
-    UnitSet set = SetDefaulting.apply(stored, defaults);
+    defaults = references.withStoreIdentity(stored, defaults, units);
+    UnitSet set = BackupDefaults.applyTo(SetDefaulting.apply(stored, defaults), engine, units);
     ObservedSet.References referenced = references.read(set, defaults, engine);
     return new ObservedSet(
         referenced.backup().applyTo(set, engine),

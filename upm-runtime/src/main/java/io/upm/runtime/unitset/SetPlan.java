@@ -252,6 +252,7 @@ public record SetPlan(
     put(inputs, "tolerations", spec.tolerations());
     put(inputs, "nodeSelector", spec.nodeSelector());
     put(inputs, "extraContainers", spec.extraContainers());
+    put(inputs, "terminationGracePeriodSeconds", spec.terminationGracePeriodSeconds());
     put(inputs, "ports", sharedPorts);
     put(inputs, "node", pinnedNode(unit));
     put(inputs, "restart", restartRequestedAt());

@@ -4,12 +4,16 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.Backup;
 import io.upm.api.BackupStore;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.Conditions;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
+import io.upm.api.RestoreFromSpec;
 import io.upm.api.SecretSpec.CipherSpec;
+import io.upm.api.SetBackupSpec;
+import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
 import io.upm.runtime.backup.ResolvedBackup;
@@ -115,6 +119,35 @@ public final class SetReferences {
             engine,
             name -> store(set, name),
             name -> keys(namespace, name, maxAge).map(SecretKeys.Keys::names)));
+  }
+
+  /**
+   * Adds the service account of the store that a set backs up to, or is created from. It stays when
+   * that store is gone, so that no Pod is replaced.
+   */
+  public DefaultsStatus withStoreIdentity(UnitSet set, DefaultsStatus defaults, List<Unit> units) {
+    return Optional.ofNullable(set.getSpec().backup())
+        .map(SetBackupSpec::store)
+        .or(() -> units.isEmpty() ? storeOfRestore(set) : Optional.empty())
+        .flatMap(name -> store(set, name))
+        .map(store -> defaults.withServiceAccountName(store.serviceAccountName()))
+        .orElse(defaults);
+  }
+
+  private Optional<String> storeOfRestore(UnitSet set) {
+    Optional<RestoreFromSpec> restore = Optional.ofNullable(set.getSpec().restoreFrom());
+    return restore
+        .map(RestoreFromSpec::store)
+        .or(() ->
+            restore
+                .map(RestoreFromSpec::backup)
+                .map(name ->
+                    client
+                        .resources(Backup.class)
+                        .inNamespace(set.getMetadata().getNamespace())
+                        .withName(name)
+                        .get())
+                .map(backup -> backup.getSpec().store()));
   }
 
   private Optional<BackupStoreSpec> store(UnitSet set, String name) {

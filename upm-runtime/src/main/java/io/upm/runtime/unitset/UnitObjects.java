@@ -27,6 +27,7 @@ import io.upm.runtime.kube.PropagatedLabels;
 import io.upm.runtime.unit.pod.InheritedMetadata;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -182,6 +183,9 @@ public final class UnitObjects {
           Names.ANNOTATION_DEFAULTS,
           JsonAnnotations.write(plan.defaults(), plan.set().unknownStatus().in("defaults")));
     }
+    Optional.ofNullable(plan.spec().storagePolicy())
+        .ifPresent(policy ->
+            annotations.put(Names.ANNOTATION_STORAGE_POLICY, JsonAnnotations.write(policy)));
     List<String> backupActions = ResolvedBackup.actions(plan.spec(), plan.engine());
     if (!backupActions.isEmpty()) {
       annotations.put(Names.ANNOTATION_BACKUP_ACTIONS, String.join(",", backupActions));
@@ -214,7 +218,7 @@ public final class UnitObjects {
         : outdated.getSpec().parameters();
   }
 
-  private static List<VolumeClaimTemplate> claims(SetPlan plan) {
+  static List<VolumeClaimTemplate> claims(SetPlan plan) {
     return plan.spec().storages().stream().map(UnitObjects::claim).toList();
   }
 

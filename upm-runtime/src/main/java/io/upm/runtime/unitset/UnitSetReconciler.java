@@ -371,7 +371,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
           ? Optional.of(SECRET_RETRY)
           : Optional.empty();
     }
-    if (!failures.isEmpty()) {
+    if (!failures.isEmpty() || VolumeReplacement.isPending(view)) {
       return Optional.of(RETRY);
     }
     return SetConditions.nextRecheck(view)

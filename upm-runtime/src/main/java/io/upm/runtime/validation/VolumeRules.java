@@ -3,6 +3,8 @@ package io.upm.runtime.validation;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.upm.api.EmptyDirSpec;
 import io.upm.api.ExtraVolumeSpec;
+import io.upm.api.SetTopologySpec;
+import io.upm.api.StoragePolicySpec;
 import io.upm.api.StorageSpec;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.validation.SetSubject.ExistingVolume;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates volumes and their mount paths. */
 final class VolumeRules {
+  private static final int MIN_UNITS_FOR_REPLACEMENT = 3;
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
   private static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9._@+-]+)+");
   private static final String PATH_ALLOWED =
@@ -56,8 +59,11 @@ final class VolumeRules {
   static List<Problem> check(SetSubject subject) {
     var rules = new VolumeRules();
     var spec = subject.spec();
+    boolean replaces =
+        spec.storagePolicy() != null && rules.checkPolicy(spec.storagePolicy(), subject);
     for (StorageSpec storage : spec.storages()) {
-      rules.checkStorage(storage, subject.surroundings().volumes().get(storage.name()));
+      rules.checkStorage(
+          storage, replaces ? null : subject.surroundings().volumes().get(storage.name()));
     }
     for (EmptyDirSpec directory : spec.emptyDir()) {
       rules.checkEmptyDir(directory);
@@ -78,6 +84,30 @@ final class VolumeRules {
     rules.checkRequiredVolumes(subject);
     rules.checkOverlaps();
     return rules.problems;
+  }
+
+  /** Returns whether existing volumes may be replaced. */
+  private boolean checkPolicy(StoragePolicySpec policy, SetSubject subject) {
+    if (policy.growUpTo() != null) {
+      checkSize("spec.storagePolicy.growUpTo", policy.growUpTo());
+    }
+    SetTopologySpec topology = subject.spec().topology();
+    boolean refills =
+        topology != null
+            && subject
+                .engine()
+                .map(engine -> engine.refillsEmptyUnits(topology.mode()))
+                .orElse(true);
+    if (policy.replaces() && (!refills || subject.spec().units() < MIN_UNITS_FOR_REPLACEMENT)) {
+      problems.add(
+          new Problem(
+              "spec.storagePolicy.allowReplacement",
+              "true",
+              refills
+                  ? "scale the set to at least three units first, so that two keep the data"
+                  : "remove it, because only a primary with replicas can refill a new volume; restore a backup into a new set instead"));
+    }
+    return policy.replaces();
   }
 
   private void checkStorage(StorageSpec storage, @Nullable ExistingVolume existing) {

@@ -125,7 +125,7 @@ class DecideTestRestoreTest {
     assertThat(call.getSpec().targetUnit()).isEqualTo(RestoreTestWorld.SET + "-0");
     assertThat(call.getSpec().action()).isEqualTo("inspect");
     assertThat(call.getSpec().parameterTree().toString()).isEqualTo("{\"page\":\"9\"}");
-    assertThat(call.getSpec().deadlineSeconds()).isEqualTo(21_600);
+    assertThat(call.getSpec().deadlineSeconds()).isNull();
   }
 
   @Test

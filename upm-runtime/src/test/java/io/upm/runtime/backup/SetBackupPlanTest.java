@@ -7,6 +7,7 @@ import io.upm.api.BackupScheduleStatus;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.Names;
 import io.upm.api.TestManifests;
+import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.runtime.testing.AcmeEngine;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -184,6 +186,44 @@ class SetBackupPlanTest {
     assertThat(Names.backupSchedule(name + "b"))
         .hasSize(50)
         .isNotEqualTo(Names.backupSchedule(name + "c"));
+  }
+
+  @Test
+  void onlyASetThatWasCreatedWithTheNewProfileKeepsGettingIt() {
+    engine.backupProfileOfNewSets(new BackupProfile("copy", "polish", Map.of("destination", "TO")));
+    UnitSet set = set("backup: {store: s3}");
+    List<Unit> units = List.of(new Unit());
+    BackupDefaults.mark(units, set.getSpec(), engine, units);
+    assertThat(BackupDefaults.applyTo(set, Optional.of(engine), units)).isSameAs(set);
+
+    BackupDefaults.mark(units, set.getSpec(), engine, List.of());
+    assertThat(
+            BackupDefaults.applyTo(set, Optional.of(engine), units)
+                .getSpec()
+                .backup()
+                .logSchedule())
+        .isEqualTo("continuous");
+  }
+
+  @Test
+  void logBackupsRunUntilContinuousArchivingIsRolledOutAndStayUntilTheyExpire() {
+    engine.backupProfileOfNewSets(new BackupProfile("copy", "polish", Map.of("destination", "TO")));
+    UnitSet set = set("backup: {store: s3, logSchedule: ' Continuous'}");
+    IntFunction<List<BackupSchedule>> keeping =
+        count ->
+            List.of(
+                read(
+                    "{apiVersion: upm.syntropycloud.io/v1alpha1, kind: BackupSchedule, metadata: {name: orders-logs}, spec: {schedule: '@hourly', backup: {unitSet: orders, type: acme, action: polish}}, status: {kept: %d}}"
+                        .formatted(count),
+                    BackupSchedule.class));
+
+    assertThat(schedules(set, STORE, keeping.apply(9), false))
+        .extracting(one -> one.getSpec().suspended())
+        .containsExactly(false, false);
+    assertThat(schedules(set, STORE, keeping.apply(9), true).getLast())
+        .matches(Retention::isSuperseded)
+        .matches(one -> one.getSpec().suspended());
+    assertThat(schedules(set, STORE, keeping.apply(0), true)).hasSize(1);
   }
 
   private List<BackupSchedule> schedules(

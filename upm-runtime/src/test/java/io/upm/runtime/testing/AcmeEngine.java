@@ -54,6 +54,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   private volatile boolean keepsData = true;
   private volatile boolean usersEverywhere;
   private volatile Optional<BackupProfile> backupProfile = Optional.empty();
+  private volatile Optional<BackupProfile> profileOfNewSets = Optional.empty();
   private volatile boolean votes;
   private volatile boolean grouped;
   private volatile boolean hasTwin;
@@ -339,6 +340,16 @@ public final class AcmeEngine implements Engine, EngineRegistry {
     return List.of(
         new ActionSummary("copy", "Copies a shelf.", List.of("shelf", "[page]"), "running", false),
         new ActionSummary("tear", "", List.of("page"), "any", true));
+  }
+
+  public AcmeEngine backupProfileOfNewSets(BackupProfile value) {
+    profileOfNewSets = Optional.of(value);
+    return this;
+  }
+
+  @Override
+  public Optional<BackupProfile> backupProfileOfNewSets(String mode) {
+    return profileOfNewSets;
   }
 
   /** Offers backups for {@code spec.backup}. */

@@ -15,10 +15,12 @@ import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
+import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.action.BackupProfile;
 import io.upm.view.operation.Poller;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -41,6 +43,12 @@ public record LogFlush(
    * @return whether the bucket may have changed
    */
   public boolean flushTo(String store, StoredSet stored) throws InterruptedException {
+    return flushTo(store, stored, _ -> {});
+  }
+
+  /** Also reports the time up to which the agent has archived, if it names one. */
+  public boolean flushTo(String store, StoredSet stored, Consumer<Instant> onArchived)
+      throws InterruptedException {
 
     Optional<String> obstacle = obstacle(set, store);
     if (obstacle.isPresent()) {
@@ -50,7 +58,7 @@ public record LogFlush(
     String primary = primaryOf(set);
     try {
       if (stored.logArchive()) {
-        await(startFlush());
+        await(startFlush(onArchived));
         return false;
       }
       BackupSchedule schedule =
@@ -59,10 +67,19 @@ public record LogFlush(
               .inNamespace(namespace())
               .withName(Names.logSchedule(name()))
               .get();
-      if (schedule != null) {
+      if (schedule != null
+          && !schedule.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_SUPERSEDED)) {
         await(startLogBackup(schedule, primary));
+        return true;
       }
-      return schedule != null;
+      boolean isContinuous =
+          stored.logsUntil().isPresent()
+              || stored.backups().stream()
+                  .anyMatch(backup -> backup.position().containsKey(BackupDescriptor.LOG_ARCHIVE));
+      if (isContinuous) {
+        await(startFlush(onArchived));
+      }
+      return isContinuous;
     } catch (KubernetesClientException e) {
       warn(e.getStatus() == null ? String.valueOf(e.getMessage()) : e.getStatus().getMessage());
       return false;
@@ -111,11 +128,15 @@ public record LogFlush(
   }
 
   /** Returns the check of the call. Its value is the failure; empty after a success. */
-  private Supplier<Poller.Result<Optional<String>>> startFlush() {
+  private Supplier<Poller.Result<Optional<String>>> startFlush(Consumer<Instant> onArchived) {
     GrpcCall created = client.resource(flushCall(set)).create();
     return () -> {
       GrpcCallStatus status =
           Optional.ofNullable(client.resource(created).get()).map(GrpcCall::getStatus).orElse(null);
+      Optional.ofNullable(status)
+          .map(one -> one.values().get("recoverableUntil"))
+          .map(Instant::parse)
+          .ifPresent(onArchived);
       return status == null || !status.ended()
           ? running()
           : ended(

@@ -32,11 +32,14 @@ public final class RestoreManifest {
           "storageClassName",
           "storages",
           "priorityClassName",
+          "terminationGracePeriodSeconds",
+          "storagePolicy",
           "env",
           "extraVolume");
 
   /** These variables would give a copy the original's replication mode, cluster or log archive. */
-  private static final String VARIABLES_OF_ORIGINAL = "ARCH_MODE|\\w+_CLUSTER|WAL_\\w+";
+  private static final String VARIABLES_OF_ORIGINAL =
+      "ARCH_MODE|\\w+_CLUSTER|(WAL|BINLOG_ARCHIVE)_\\w+";
 
   /** The volumes that can be mounted a second time without affecting the data of others. */
   private static final List<String> SHAREABLE_VOLUMES =
@@ -63,6 +66,9 @@ public final class RestoreManifest {
         inherited,
         "extraVolume",
         extra -> SHAREABLE_VOLUMES.stream().anyMatch(extra.path("volume")::has));
+    if (inherited.get("storagePolicy") instanceof ObjectNode policy) {
+      policy.remove("allowReplacement");
+    }
     return inherited;
   }
 

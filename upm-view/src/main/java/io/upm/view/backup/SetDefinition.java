@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
 import io.upm.api.Names;
+import io.upm.api.StorageSpec;
 import io.upm.api.UnitSet;
 import io.upm.view.operation.DeclaredName;
 import java.net.HttpURLConnection;
@@ -69,6 +70,9 @@ public record SetDefinition(JsonNode tree) {
   public static SetDefinition of(UnitSet set, List<? extends HasMetadata> declared) {
     JsonNode written = set.unknownSpec().addTo(JSON.valueToTree(set.getSpec()));
     ObjectNode spec = RestoreManifest.inheritedFrom(written);
+    set.recordedDefaults()
+        .filter(defaults -> !defaults.volumeSizes().isEmpty())
+        .ifPresent(_ -> useGrownSizes(spec, set.effectiveSpec().storages()));
     SHAPE.stream().filter(written::has).forEach(field -> spec.set(field, written.get(field)));
     ObjectNode tree =
         JSON.createObjectNode().put("name", set.getMetadata().getName()).set("spec", spec);
@@ -86,6 +90,21 @@ public record SetDefinition(JsonNode tree) {
       }
     }
     return new SetDefinition(tree);
+  }
+
+  /**
+   * The data may no longer fit into the declared sizes. The first storage is the one that
+   * storageSize stands for.
+   */
+  public static void useGrownSizes(ObjectNode spec, List<StorageSpec> effective) {
+    if (spec.has("storageSize")) {
+      spec.put("storageSize", effective.getFirst().size());
+    }
+    if (spec.has("storages")) {
+      spec.set(
+          "storages",
+          JSON.valueToTree(effective.subList(spec.has("storageSize") ? 1 : 0, effective.size())));
+    }
   }
 
   /** Returns empty if the backup has none, or a damaged one. */

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads everything from the API server that {@code upm status} needs. */
 public final class ClusterReader {
+  private static final int MAX_EXCLUDED_SCHEDULES = 200;
+
   private final KubernetesClient client;
 
   public ClusterReader(KubernetesClient client) {
@@ -103,13 +105,16 @@ public final class ClusterReader {
 
   private RelatedObjects relatedObjects(String namespace, String name, List<Unit> units) {
     Set<String> installed = new InstalledKinds(client).all().keySet();
+    Map<Boolean, List<BackupSchedule>> schedules =
+        listIfInstalled(installed, BackupSchedule.class, namespace).stream()
+            .collect(
+                Collectors.partitioningBy(
+                    schedule -> targetsSet(schedule.getSpec().backup(), name, units)));
     return new RelatedObjects(
-        listIfInstalled(installed, Backup.class, namespace).stream()
+        listBackups(installed, namespace, schedules.getOrDefault(false, List.of())).stream()
             .filter(backup -> targetsSet(backup.getSpec(), name, units))
             .toList(),
-        listIfInstalled(installed, BackupSchedule.class, namespace).stream()
-            .filter(schedule -> targetsSet(schedule.getSpec().backup(), name, units))
-            .toList(),
+        schedules.getOrDefault(true, List.of()),
         listIfInstalled(installed, Database.class, namespace).stream()
             .filter(database -> database.getSpec().unitSet().equals(name))
             .toList(),
@@ -130,6 +135,27 @@ public final class ClusterReader {
     return installed.contains(HasMetadata.getKind(kind))
         ? client.resources(kind).inNamespace(namespace).list().getItems()
         : List.of();
+  }
+
+  /**
+   * The API server leaves out the history of other sets. The selector's length is limited, because
+   * it is part of a URL.
+   */
+  private List<Backup> listBackups(
+      Set<String> installed, String namespace, List<BackupSchedule> ofOtherSets) {
+    return ofOtherSets.isEmpty()
+        ? listIfInstalled(installed, Backup.class, namespace)
+        : client
+            .resources(Backup.class)
+            .inNamespace(namespace)
+            .withLabelNotIn(
+                Names.LABEL_BACKUP_SCHEDULE,
+                ofOtherSets.stream()
+                    .limit(MAX_EXCLUDED_SCHEDULES)
+                    .map(schedule -> schedule.getMetadata().getName())
+                    .toArray(String[]::new))
+            .list()
+            .getItems();
   }
 
   private static boolean targetsSet(BackupSpec spec, String set, List<Unit> units) {

@@ -16,6 +16,8 @@ public final class InheritedMetadata {
           "kubectl.kubernetes.io/last-applied",
           "unit-operator/applied-hash",
           Names.ANNOTATION_BACKUP_ACTIONS,
+          Names.ANNOTATION_BACKUP_DEFAULTS,
+          Names.ANNOTATION_STORAGE_POLICY,
           Names.ANNOTATION_DEFAULTS,
           Names.ANNOTATION_INPUTS,
           Names.ANNOTATION_PARAMETERS,

@@ -1,0 +1,68 @@
+package io.upm.runtime.backup;
+
+import io.upm.api.Names;
+import io.upm.api.SetBackupSpec;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
+import io.upm.runtime.engine.Engine;
+import io.upm.spi.action.BackupProfile;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Gives a set the plugin's backup profile for new sets, if it was created with it. Its Units
+ * remember that in an annotation, because release 0.2.0 can't read a new field in the status. Has
+ * no side effects.
+ */
+public final class BackupDefaults {
+  private BackupDefaults() {}
+
+  /** Returns the set with that profile's choices in the fields that {@code spec.backup} omits. */
+  public static UnitSet applyTo(UnitSet set, Optional<Engine> engine, List<Unit> units) {
+    UnitSetSpec spec = set.getSpec();
+    SetBackupSpec backup = spec.backup();
+    if (backup == null) {
+      return set;
+    }
+    return engine
+        .flatMap(one -> profile(spec, one, units))
+        .map(profile ->
+            new SetBackupSpec(
+                backup.store(),
+                backup.schedule(),
+                backup.timeZone(),
+                backup.keepFor(),
+                Objects.requireNonNullElse(backup.action(), profile.action()),
+                backup.archiveLogs(),
+                backup.logSchedule() == null && !profile.archiveSettings().isEmpty()
+                    ? SetBackupSpec.CONTINUOUS
+                    : backup.logSchedule(),
+                backup.verify(),
+                backup.fullEvery()))
+        .map(filled -> set.copyWith(spec.toBuilder().backup(filled).build()))
+        .orElse(set);
+  }
+
+  /** Annotates the desired Units of such a set. */
+  public static void mark(
+      List<Unit> desired, UnitSetSpec spec, Engine engine, List<Unit> existing) {
+    if (profile(spec, engine, existing).isPresent()) {
+      desired.forEach(
+          unit -> unit.getMetadata().getAnnotations().put(Names.ANNOTATION_BACKUP_DEFAULTS, "2"));
+    }
+  }
+
+  private static Optional<BackupProfile> profile(
+      UnitSetSpec spec, Engine engine, List<Unit> units) {
+    return units.isEmpty()
+            || units.stream()
+                .anyMatch(unit ->
+                    unit.getMetadata()
+                        .getAnnotations()
+                        .containsKey(Names.ANNOTATION_BACKUP_DEFAULTS))
+        ? engine.backupProfileOfNewSets(spec.topology() == null ? "" : spec.topology().mode())
+        : Optional.empty();
+  }
+}

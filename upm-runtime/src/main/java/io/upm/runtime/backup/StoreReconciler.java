@@ -1,0 +1,191 @@
+package io.upm.runtime.backup;
+
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.upm.agent.protocol.v1.ProbeStoreRequest;
+import io.upm.api.BackupStore;
+import io.upm.api.BackupStoreSpec;
+import io.upm.api.BackupStoreStatus;
+import io.upm.api.Conditions;
+import io.upm.api.Conditions.DesiredCondition;
+import io.upm.api.Unit;
+import io.upm.api.UnitLabels;
+import io.upm.runtime.agent.AgentView;
+import io.upm.runtime.agent.Agents;
+import io.upm.runtime.agent.UnitKey;
+import io.upm.runtime.kube.ReconcilerEnvironment;
+import io.upm.runtime.kube.StatusWriter;
+import io.upm.runtime.unit.UnitIndex;
+import io.upm.spi.PluginException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Reports whether a BackupStore can be written, read and cleaned up. An agent tests that, because
+ * only a database's Pod has the identity and the network that backups use. The test runs in the
+ * background, so an unreachable object store delays no other reconciliation.
+ */
+@ControllerConfiguration(name = "backupstore", fieldManager = "upm-backupstore")
+public final class StoreReconciler implements Reconciler<BackupStore> {
+  private static final Map<String, String> STEPS =
+      new TreeMap<>(Map.of("Writable", "write", "Readable", "read", "Deletable", "delete"));
+  private static final Duration CHECK_INTERVAL = Duration.ofMinutes(5);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(20);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  private final ReconcilerEnvironment environment;
+  private final Agents agents;
+  private final UnitIndex units;
+  private final ScheduleReconciler schedules;
+  private final StatusWriter<BackupStoreStatus, BackupStore> statuses;
+
+  /** The running tests, by the store's UID and generation. */
+  private final Map<String, CompletableFuture<List<DesiredCondition>>> probes =
+      new ConcurrentHashMap<>();
+
+  public StoreReconciler(
+      ReconcilerEnvironment environment,
+      Agents agents,
+      UnitIndex units,
+      ScheduleReconciler schedules) {
+    this.environment = environment;
+    this.agents = agents;
+    this.units = units;
+    this.schedules = schedules;
+    this.statuses =
+        new StatusWriter<>(
+            environment.events(),
+            environment.clock(),
+            BackupStore::new,
+            BackupStoreStatus::conditions,
+            STEPS.keySet(),
+            _ -> true);
+  }
+
+  @Override
+  public UpdateControl<BackupStore> reconcile(BackupStore store, Context<BackupStore> context) {
+    Long generation = store.getMetadata().getGeneration();
+    String key = store.getMetadata().getUid() + "/" + generation;
+    var probe =
+        probes.computeIfAbsent(
+            key,
+            _ -> CompletableFuture.supplyAsync(() -> probe(store), Thread::startVirtualThread));
+    if (!probe.isDone()) {
+      return UpdateControl.<BackupStore>noUpdate().rescheduleAfter(POLL_INTERVAL);
+    }
+    probes.remove(key, probe);
+    List<DesiredCondition> found = probe.join();
+    if (found.isEmpty()) {
+      return UpdateControl.<BackupStore>noUpdate().rescheduleAfter(RETRY_INTERVAL);
+    }
+    var status =
+        new BackupStoreStatus(
+            Conditions.merge(
+                store.getStatus() == null ? null : store.getStatus().conditions(),
+                found,
+                generation,
+                environment.clock().instant()));
+    return statuses.write(
+        store,
+        status,
+        Optional.of(
+            found.stream().allMatch(one -> one.status().equals(Conditions.TRUE))
+                ? CHECK_INTERVAL
+                : RETRY_INTERVAL));
+  }
+
+  /**
+   * Returns nothing while a running unit's agent isn't connected, as after a restart of the
+   * runtime.
+   */
+  private List<DesiredCondition> probe(BackupStore store) {
+    String namespace = store.getMetadata().getNamespace();
+    Set<String> sets = schedules.setsUsing(store);
+    List<Unit> users =
+        units
+            .in(namespace)
+            .filter(unit ->
+                UnitLabels.set(unit).filter(sets::contains).isPresent()
+                    && !unit.getSpec().hibernates())
+            .sorted(Comparator.comparing(unit -> unit.getMetadata().getName()))
+            .toList();
+    if (users.isEmpty()) {
+      return unknown("NotInUse", "The store is checked once a running set has it in spec.backup.");
+    }
+    for (Unit unit : users) {
+      var key = new UnitKey(namespace, unit.getMetadata().getName());
+      if (agents.view(key).filter(AgentView::connected).isPresent()) {
+        return probe(store, key, UnitLabels.set(unit).orElseThrow());
+      }
+    }
+    return List.of();
+  }
+
+  private List<DesiredCondition> probe(BackupStore store, UnitKey unit, String set) {
+    try {
+      Map<String, String> errors = agents.probeStore(unit, request(store, set));
+      return STEPS.entrySet().stream()
+          .map(step -> {
+            String error = errors.getOrDefault(step.getValue(), "");
+            return error.isEmpty()
+                ? DesiredCondition.is(
+                    step.getKey(), "Checked", "A unit can %s objects.".formatted(step.getValue()))
+                : DesiredCondition.not(
+                    step.getKey(),
+                    "Failed",
+                    "Unit %s can't %s objects: %s"
+                        .formatted(
+                            unit.name(),
+                            step.getValue(),
+                            error.substring(0, Math.min(error.length(), 500))));
+          })
+          .toList();
+    } catch (PluginException e) {
+      return unknown(
+          "NotChecked", "Unit %s can't check the store: %s".formatted(unit.name(), e.getMessage()));
+    }
+  }
+
+  /** The object is in the set's own folder, because its keys may allow no other. */
+  private ProbeStoreRequest request(BackupStore store, String set) {
+    BackupStoreSpec spec = store.getSpec();
+    String namespace = store.getMetadata().getNamespace();
+    var request =
+        ProbeStoreRequest.newBuilder()
+            .setEndpoint(spec.actionParameters().getOrDefault("endpoint", ""))
+            .setRegion(spec.actionParameters().getOrDefault("region", "us-east-1"))
+            .setBucket(spec.bucket())
+            .setKey(
+                "%s%s/%s/access-check-%s"
+                    .formatted(spec.keyPrefix(), namespace, set, store.getMetadata().getName()))
+            .setOptions(spec.agentOptions().orElse(""));
+    spec.secretName()
+        .ifPresent(name ->
+            Optional.ofNullable(
+                    environment.client().secrets().inNamespace(namespace).withName(name).get())
+                .orElseThrow(() -> PluginException.user("create its Secret " + name))
+                .getData()
+                .forEach((key, value) ->
+                    request.putSecrets(
+                        key,
+                        new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8))));
+    return request.build();
+  }
+
+  private static List<DesiredCondition> unknown(String reason, String message) {
+    return STEPS.keySet().stream()
+        .map(type -> new DesiredCondition(type, Conditions.UNKNOWN, reason, message))
+        .toList();
+  }
+}

@@ -1,0 +1,96 @@
+package io.upm.runtime.unitset;
+
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.Reasons;
+import io.upm.api.Unit;
+import io.upm.api.UnitSetSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides which unit gets new volumes next, after a change of the storage class or a smaller size.
+ * Has no side effects.
+ *
+ * <p>Only a replica loses its volumes, and only while all units are ready and the topology has
+ * taken each one back. The primary is last, after a switchover.
+ *
+ * @param now the unit whose PVCs and Pod are deleted now
+ * @param rollout the progress, in the form of a rolling update
+ */
+record VolumeReplacement(Optional<Unit> now, RollingOrder.Rollout rollout) {
+  /** A unit on an empty volume may be ready before its topology notices that. */
+  private static final Duration MIN_READY = Duration.ofSeconds(30);
+
+  /**
+   * @param update the set's rolling update, which goes first
+   */
+  static VolumeReplacement decide(ObservedSet view, SetPlan plan, RollingOrder.Rollout update) {
+    List<Unit> waiting =
+        view.units().reversed().stream().filter(VolumeReplacement::needsReplacement).toList();
+    if (!isPending(view) || !update.updateNow().isEmpty() || !update.remaining().isEmpty()) {
+      return new VolumeReplacement(Optional.empty(), update);
+    }
+    List<String> names = waiting.stream().map(VolumeReplacement::nameOf).toList();
+    Optional<String> obstacle = findObstacle(view, plan);
+    if (obstacle.isPresent()) {
+      return new VolumeReplacement(
+          Optional.empty(),
+          new RollingOrder.Rollout(Set.of(), names, "new volumes, until " + obstacle.get()));
+    }
+    Optional<Unit> replica =
+        waiting.stream().filter(unit -> !nameOf(unit).equals(view.primary())).findFirst();
+    return new VolumeReplacement(
+        replica,
+        replica.isPresent()
+            ? new RollingOrder.Rollout(Set.of(), names, "new volumes")
+            : new RollingOrder.Rollout(
+                Set.of(),
+                names,
+                "a switchover, and then new volumes",
+                Optional.of(view.primary()).filter(_ -> !view.successor().isEmpty())));
+  }
+
+  static boolean isPending(ObservedSet view) {
+    UnitSetSpec spec = view.set().getSpec();
+    return spec.storagePolicy() != null
+        && spec.storagePolicy().replaces()
+        && !spec.hibernate()
+        && view.units().stream().anyMatch(VolumeReplacement::needsReplacement);
+  }
+
+  private static Optional<String> findObstacle(ObservedSet view, SetPlan plan) {
+    if (view.units().size() != plan.spec().units()) {
+      return Optional.of("the set is scaled");
+    }
+    for (Unit unit : view.units()) {
+      if (!UnitState.isReady(unit)
+          || !UnitState.isSettled(unit)
+          || UnitState.isWithinMinReady(unit, MIN_READY, view.now())
+          || !unit.getSpec().volumeClaimTemplates().equals(UnitObjects.claims(plan))) {
+        return Optional.of(
+            "%s has been ready for %d s".formatted(nameOf(unit), MIN_READY.toSeconds()));
+      }
+    }
+    return view.topology()
+            .state()
+            .filter(
+                state -> state.ready() && state.pending().isEmpty() && !state.source().isEmpty())
+            .isPresent()
+        ? Optional.empty()
+        : Optional.of("all replicas have caught up");
+  }
+
+  private static boolean needsReplacement(Unit unit) {
+    return unit.getStatus() != null
+        && Conditions.find(unit.getStatus().conditions(), ConditionTypes.VOLUMES_SIZED)
+            .filter(condition -> Reasons.NEEDS_REPLACEMENT.equals(condition.getReason()))
+            .isPresent();
+  }
+
+  private static String nameOf(Unit unit) {
+    return unit.getMetadata().getName();
+  }
+}
