@@ -18,7 +18,7 @@ declare_tests() {
   # The default tier gets by with a packaged object store, and needn't wait for one to be compiled.
   if ((!DEFAULT_TIER)); then for_agent+=" servers"; fi
   if ! has_only_quick nodes || ! has_only_quick alone; then on_nodes+=" servers"; fi
-  if is_due nodes/MysqlSmokeIT; then on_nodes+=" minio"; fi
+  if is_due nodes/MysqlSmokeIT || is_due nodes/MysqlArchiveIT || is_due alone/MysqlSmallVolumeIT; then on_nodes+=" minio"; fi
   step minio "packaged object store for tests" "" engines
   step servers "registry and object store for tests" "programs go"
   step containers "containers for integration tests" packages engines
@@ -167,7 +167,7 @@ go_tests() {
   for folder; do
     events=$LOGS/go-${folder##*/}.json code=0
     echo "> $folder"
-    (cd "$REPO/$folder" && use_go_cache && UPM_S3_SERVER=$S3_DIR/versitygw go test "-short=$short" -count=1 -vet=all -json ./...) >"$events" || code=$?
+    (cd "$REPO/$folder" && use_go_cache && UPM_S3_SERVER=$S3_DIR/versitygw UPM_AZURITE=$AZURITE_DIR/azurite go test "-short=$short" -count=1 -vet=all -json ./...) >"$events" || code=$?
     sed -n 's/.*"Output":"\(.*\)\\n"}$/\1/p' "$events"
     read_go_events "$SUITE" "$events" "$code"
   done
@@ -245,7 +245,7 @@ test_maven() {
   export_image_version UPM_POSTGRESQL_DEBIAN postgresql-debian
   if ((!FOREIGN)); then export UPM_SECOND_KUBECONFIG; UPM_SECOND_KUBECONFIG=$(second_node kubeconfig 2>/dev/null) || true; fi
   UPM_KUBECONFIG=$kubeconfig UPM_CONTROL_PLANE=${planes:-} UPM_REGISTRY=$REGISTRY_DIR/registry UPM_S3_SERVER=$S3_DIR/versitygw \
-    UPM_MINIO_SERVER=$MINIO_DIR/bin/minio maven "-Dupm.test.flags=$(huge_pages_flag)" "-Dmaven.repo.local=$REPOSITORY" -Dmaven.test.failure.ignore=true -Dupm.acceptance=true \
+    UPM_AZURITE=$AZURITE_DIR/azurite UPM_MINIO_SERVER=$MINIO_DIR/bin/minio maven "-Dupm.test.flags=$(huge_pages_flag)" "-Dmaven.repo.local=$REPOSITORY" -Dmaven.test.failure.ignore=true -Dupm.acceptance=true \
     "-Dupm.control.planes=$CONTROL_PLANES" "${long[@]}" "$@"
 }
 
@@ -261,6 +261,7 @@ do_servers() {
   lower_priority
   "$REPO/hack/cluster/cluster" build registry
   "$REPO/hack/cluster/cluster" build s3
+  install_azurite
 }
 
 do_containers() {

@@ -1,11 +1,13 @@
 # shellcheck shell=bash
-# The programs that tests need: a linter for workflows, a browser, an OIDC provider, an API fuzzer, a MySQL server, an object store and UPM 0.2.0.
+# The programs that tests need: a linter for workflows, a browser, an OIDC provider, an API fuzzer, a MySQL server, object stores and UPM 0.2.0.
 
 SCHEMATHESIS_VERSION=4.32.5
 SCHEMATHESIS_DIR=$UPM_CACHE/bin/schemathesis-$SCHEMATHESIS_VERSION
 HUB_MYSQL_VERSION=8.0.33
 HUB_MYSQL_DIR=$UPM_CACHE/bin/mysql-server-$HUB_MYSQL_VERSION
 ACTIONLINT_VERSION=1.7.12
+AZURITE_VERSION=3.37.0
+AZURITE_DIR=$UPM_CACHE/bin/azurite-$AZURITE_VERSION
 MINIO_VERSION=2025.01.20.14.49.07
 MINIO_DIR=$UPM_CACHE/bin/minio-$MINIO_VERSION
 PREVIOUS_RELEASE_DIR=$UPM_CACHE/bin/upm-0.2.0
@@ -50,6 +52,14 @@ use_actionlint() {
 }
 
 do_minio() { conda_package "$MINIO_DIR" "minio-server=$MINIO_VERSION"; }
+
+install_azurite() {
+  local path
+  if [[ -e $AZURITE_DIR/azurite ]]; then return; fi
+  path=$("$REPO/hack/console" path)
+  PATH=$path:$PATH npm install --silent --ignore-scripts --prefix "$AZURITE_DIR" "azurite@$AZURITE_VERSION"
+  printf '#!/usr/bin/env bash\nexec %q %q "$@"\n' "$path/node" "$AZURITE_DIR/node_modules/.bin/azurite-blob" | install /dev/stdin "$AZURITE_DIR/azurite"
+}
 
 do_previous_release() {
   lower_priority

@@ -2,7 +2,6 @@ package io.upm.acceptance.node.mysql;
 
 import io.upm.acceptance.node.support.AwkwardDataScenario;
 import io.upm.acceptance.node.support.Cluster;
-import io.upm.api.Names;
 import org.junit.jupiter.api.Tag;
 
 @Tag("side-by-side")
@@ -18,13 +17,16 @@ class MysqlAwkwardRestoreIT extends AwkwardDataScenario {
     cluster.apply(
         """
         apiVersion: upm.syntropycloud.io/v1alpha1
-        kind: Backup
-        metadata: {name: %1$s, labels: {upm.io/backup-schedule: %2$s}}
-        spec: {unit: %3$s-0, type: mysql, action: binlog-backup, store: s3}
+        kind: GrpcCall
+        metadata: {name: %s}
+        spec: {targetUnit: %s, type: mysql, action: flush-log-archive}
         """
-            .formatted(name, Names.logSchedule(set), set));
+            .formatted(
+                name, Cluster.at(cluster.find("UnitSet", set).orElseThrow(), "status", "primary")));
     cluster.await(
-        "the log backup ends",
-        () -> cluster.is("Backup", name, "Complete") || cluster.is("Backup", name, "Failed"));
+        "the flush ends",
+        () ->
+            Cluster.at(cluster.find("GrpcCall", name).orElseThrow(), "status", "completionTime")
+                != null);
   }
 }

@@ -1,9 +1,19 @@
 package io.upm.acceptance.node.support;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.cli.backup.AzureSigner;
 import io.upm.testkit.scenario.BackupBucket;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Assumptions;
@@ -83,6 +93,47 @@ public final class HostStore implements AutoCloseable {
                       "off"));
           return builder;
         });
+  }
+
+  /** Starts Azurite, the emulator of Azure Blob Storage, and creates the container. */
+  public static HostStore startAzure(String host, Path directory)
+      throws IOException, InterruptedException {
+    int port = HostProgram.freePort(host);
+    String key =
+        Base64.getEncoder()
+            .encodeToString(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
+    var builder =
+        new ProcessBuilder(
+            program("UPM_AZURITE"),
+            "--silent",
+            "--disableTelemetry",
+            "--skipApiVersionCheck",
+            "--blobHost",
+            host,
+            "--blobPort",
+            String.valueOf(port),
+            "--location",
+            directory.toString());
+    builder.environment().put("AZURITE_ACCOUNTS", ACCESS_KEY + ":" + key);
+    var store =
+        new HostStore(
+            host + ":" + port + "/" + ACCESS_KEY,
+            key,
+            directory,
+            HostProgram.start(builder, host, port, directory.resolve("log")));
+    URI container = URI.create(store.endpoint() + "/" + BUCKET + "?restype=container");
+    var request =
+        HttpRequest.newBuilder(container)
+            .version(HttpClient.Version.HTTP_1_1)
+            .PUT(HttpRequest.BodyPublishers.noBody());
+    new AzureSigner(ACCESS_KEY, key)
+        .headers("PUT", container, Instant.now())
+        .forEach(request::header);
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      assertThat(http.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode())
+          .isEqualTo(201);
+    }
+    return store;
   }
 
   private interface ServerCommand {

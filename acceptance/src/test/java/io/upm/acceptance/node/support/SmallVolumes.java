@@ -49,7 +49,7 @@ public final class SmallVolumes implements AutoCloseable {
       set -e
       mountpoint -q "$1"
       read -r free size < <(stat --file-system --format '%a %S' "$1")
-      fallocate --length $((free * size)) "$1/filler"
+      fallocate --length $((free * size - ${2:-0})) "$1/filler"
       """;
 
   private static final String FREE =
@@ -90,6 +90,11 @@ public final class SmallVolumes implements AutoCloseable {
 
   /** Fills a unit's data volume completely. */
   public void fill(String unit) {
+    fillExcept(unit, 0);
+  }
+
+  /** Fills a unit's data volume, but leaves some bytes free. */
+  public void fillExcept(String unit, long freeBytes) {
     String name =
         cluster
             .client
@@ -99,7 +104,7 @@ public final class SmallVolumes implements AutoCloseable {
             .require()
             .getSpec()
             .getVolumeName();
-    onNode(nodes.names().getFirst(), FILL, name);
+    onNode(nodes.names().getFirst(), FILL, name, String.valueOf(freeBytes));
   }
 
   /** Frees the space that {@link #fill} has used, on all volumes. */
@@ -132,9 +137,10 @@ public final class SmallVolumes implements AutoCloseable {
         .build();
   }
 
-  private void onNode(String node, String script, String volume) {
+  private void onNode(String node, String script, String volume, String... arguments) {
     var command = new ArrayList<>(nodes.inMountsOf(node));
     command.addAll(List.of("bash", "-c", script, "bash", FOLDER + volume));
+    command.addAll(List.of(arguments));
     Programs.run(Path.of("."), LIMIT, command).orFail(command);
   }
 }
