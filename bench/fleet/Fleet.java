@@ -69,9 +69,19 @@ final class Fleet {
       var runtime = new Usage(Long.parseLong(arguments[2]));
       var fleet = new Fleet(client, audit, runtime, Integer.parseInt(arguments[3]));
       fleet.prepare();
+      var history = new BackupHistory(client, Integer.getInteger("backupDays", 0));
+      if (history.days() > 0) {
+        System.err.println("creating the history of backups");
+        IntStream.range(SETS_IN_NAMESPACE, fleet.sets)
+            .parallel()
+            .forEach(set -> history.seed(namespace(set), name(set)));
+      }
       client.resources(UnitSet.class).inAnyNamespace().inform(fleet.new Watcher());
       fleet.create();
       fleet.idle(Duration.ofSeconds(Long.parseLong(arguments[4])));
+      if (history.days() > 0) {
+        history.compareStatus(arguments[0]);
+      }
       fleet.upgrade();
     }
   }
