@@ -197,12 +197,8 @@ class SetBackupPlanTest {
     assertThat(BackupDefaults.applyTo(set, Optional.of(engine), units)).isSameAs(set);
 
     BackupDefaults.mark(units, set.getSpec(), engine, List.of());
-    assertThat(
-            BackupDefaults.applyTo(set, Optional.of(engine), units)
-                .getSpec()
-                .backup()
-                .logSchedule())
-        .isEqualTo("continuous");
+    assertThat(BackupDefaults.applyTo(set, Optional.of(engine), units).getSpec().backup())
+        .hasFieldOrPropertyWithValue("logSchedule", "continuous");
   }
 
   @Test

@@ -96,7 +96,11 @@ public final class PointInTimePlan {
       for (int done = 0; done < links.size(); done++) {
         context.progress(new ActionContext.Progress(done, links.size(), "finding the binary logs"));
         ArchivedBackup link = manifests.next();
-        if (!tip.gtids().contains(link.baseGtids()) || !link.gtids().contains(tip.gtids())) {
+        // A source that was being replaced may have added a link that its successor doesn't
+        // continue.
+        if (!head.gtids().contains(link.gtids())
+            || !tip.gtids().contains(link.baseGtids())
+            || !link.gtids().contains(tip.gtids())) {
           continue;
         }
         addFilesOf(link);
