@@ -62,8 +62,18 @@ public record RecoveryWindow(
     if (bases.isEmpty()) {
       return Optional.empty();
     }
+    // Old log backups say nothing about the time since continuous archiving began.
+    boolean isContinuous =
+        finished.reversed().stream()
+            .filter(one -> !isLogBackup(set, one) && one.getStatus().location() != null)
+            .limit(1)
+            .anyMatch(one -> one.getStatus().values().containsKey(BackupDescriptor.LOG_ARCHIVE));
     return ofArchive(units, bases)
-        .or(() -> logs.isEmpty() ? Optional.empty() : Optional.of(ofLogBackups(logs, bases)));
+        .map(window -> window.withGapsOf(logs, bases))
+        .or(() ->
+            logs.isEmpty() || isContinuous
+                ? Optional.empty()
+                : Optional.of(ofLogBackups(logs, bases)));
   }
 
   private static boolean isLogBackup(String set, Backup backup) {
@@ -83,6 +93,19 @@ public record RecoveryWindow(
         .sorted()
         .findFirst()
         .map(report -> ofReport(List.of(report.split(" ", -1)), bases));
+  }
+
+  /** Adds the gaps from the time before a change to continuous archiving. */
+  private RecoveryWindow withGapsOf(List<BackupStatus> logs, List<Instant> bases) {
+    List<BackupStatus> succeeded =
+        logs.stream().filter(log -> log.phase() != BackupStatus.Phase.FAILED).toList();
+    return succeeded.isEmpty()
+        ? this
+        : new RecoveryWindow(
+            from,
+            until,
+            failing,
+            Stream.concat(ofLogBackups(succeeded, bases).gaps().stream(), gaps.stream()).toList());
   }
 
   /** A report has the end, and then the gaps. */

@@ -37,6 +37,21 @@ class RecoveryWindowTest {
     assertThat(RecoveryWindow.of("db", List.of(), List.of(FULL))).isEmpty();
   }
 
+  @Test
+  void logBackupsFromBeforeContinuousArchivingAddOnlyTheirGaps() {
+    Backup[] backups = {
+      FULL,
+      logs(2, ""),
+      logs(5, ", logGap: 'true', recoverableFrom: '%s'".formatted(hour(4))),
+      backup("db-backup", 6, "Succeeded", "logArchive: 'true'")
+    };
+    assertThat(RecoveryWindow.of("db", List.of(), List.of(backups))).isEmpty();
+    assertThat(describe(primary("now %s/%s".formatted(hour(7), hour(8))), backups))
+        .endsWith(
+            "to now, except between %s and %s, except between %s and %s."
+                .formatted(hour(2), hour(4), hour(7), hour(8)));
+  }
+
   private static String describe(List<Unit> units, Backup... backups) {
     return RecoveryWindow.of("db", units, List.of(backups)).orElseThrow().describe();
   }

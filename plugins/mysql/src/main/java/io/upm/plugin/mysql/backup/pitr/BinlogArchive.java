@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.backup.pitr;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.spi.PluginException;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
@@ -10,6 +11,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,9 +39,14 @@ record BinlogArchive(Place set, ObjectStore store) {
   static final String SEQUENCE = "sequence";
 
   /**
-   * The position key for the periods between the last generations, each as {@code " FROM/UNTIL"}.
+   * The position key for the last periods that can't be restored, each as {@code " FROM/UNTIL"}.
    */
   static final String GAPS = "gaps";
+
+  /** The position key for the start of a gap that no full backup has closed yet. */
+  static final String INCOMPLETE_SINCE = "incompleteSince";
+
+  private static final int MAX_RECORDED_GAPS = 20;
 
   /** It has the form of a backup's name, and sorts before all of them. */
   private static final String HEAD = "00000000T000000Z-logs";
@@ -146,6 +153,35 @@ record BinlogArchive(Place set, ObjectStore store) {
     }
     return previous >= Long.parseLong(head.position(SEQUENCE))
         && head.gtids().contains(full.gtids());
+  }
+
+  /**
+   * Returns a head's {@link #GAPS} with one more, which starts earlier if the archive was already
+   * incomplete.
+   */
+  static String withGap(ArchivedBackup head, Instant until) {
+    String from =
+        head.manifest().position().getOrDefault(INCOMPLETE_SINCE, head.until().toString());
+    return "%s %s/%s"
+        .formatted(head.position(GAPS), from, until)
+        .replaceFirst("^.*((?: \\S+){%d})$".formatted(MAX_RECORDED_GAPS), "$1");
+  }
+
+  /**
+   * Checks that the newest full backup leads to the current state, and returns the head's position
+   * with the result. A failure opens a gap, which ends at the next good backup.
+   *
+   * @param executed the source's transactions. A backup has others if a failover has lost them
+   */
+  Map<String, String> audit(ArchivedBackup full, ArchivedBackup head, GtidSet executed) {
+    var position = new HashMap<>(head.manifest().position());
+    if (!executed.contains(full.maxGtids()) || !isComplete(full, head)) {
+      position.putIfAbsent(INCOMPLETE_SINCE, full.until().toString());
+    } else if (position.remove(INCOMPLETE_SINCE) instanceof String since
+        && full.until().isAfter(Instant.parse(since))) {
+      position.put(GAPS, withGap(head, full.until()));
+    }
+    return position;
   }
 
   /** Deletes the days that no full backup needs. */

@@ -60,6 +60,10 @@ public final class BinlogArchiver implements BackgroundWork {
   private volatile Optional<Instant> caughtUp = Optional.empty();
 
   private volatile String auditFinding = "";
+
+  /** Whether an upload and an audit have ended since this agent found its unit to be the source. */
+  private volatile boolean isVerified;
+
   private boolean isUploadUnfinished;
   private Instant nextAudit = Instant.MIN;
   private Instant nextPurge = Instant.MIN;
@@ -92,6 +96,7 @@ public final class BinlogArchiver implements BackgroundWork {
     try (var logs = new ServerLogs(settings.instance(), agent.accounts())) {
       Instant now = agent.clock().instant();
       if (!logs.isWritable()) {
+        isVerified = false;
         caughtUp = Optional.empty();
         head = Optional.empty();
         nextAudit = Instant.MIN;
@@ -135,7 +140,12 @@ public final class BinlogArchiver implements BackgroundWork {
       upload(settings, logs);
     }
     if (head.isPresent() && now.isAfter(nextAudit)) {
-      auditFinding = audit(settings, head.get());
+      auditFinding =
+          isRestorable(settings, head.get(), logs)
+              ? ""
+              : "The archived binary logs don't lead from the newest backup to the current state. "
+                  + backupAdvice(settings.instance());
+      isVerified = true;
       nextAudit = now.plus(auditFinding.isEmpty() ? AUDIT_INTERVAL : ROTATION_INTERVAL);
     }
   }
@@ -143,23 +153,28 @@ public final class BinlogArchiver implements BackgroundWork {
   private void upload(LogArchiveSettings settings, ServerLogs logs) throws SQLException {
     Instant began = agent.clock().instant();
     isUploadUnfinished = true;
-    head =
-        new BinlogUploader(
-                settings, agent, openArchive(settings), found -> head = Optional.of(found))
-            .run(logs);
+    head = uploader(settings).run(logs);
     isUploadUnfinished = false;
     caughtUp = Optional.of(began);
   }
 
-  private String audit(LogArchiveSettings settings, ArchivedBackup current) {
+  private boolean isRestorable(LogArchiveSettings settings, ArchivedBackup current, ServerLogs logs)
+      throws SQLException {
     BinlogArchive archive = openArchive(settings);
-    return BackupArchive.open(archive.set(), archive.store())
-            .newestFull()
-            .filter(full -> archive.isComplete(full, current))
-            .isPresent()
-        ? ""
-        : "The archived binary logs don't lead from the newest backup to the current state. "
-            + backupAdvice(settings.instance());
+    Optional<ArchivedBackup> full = BackupArchive.open(archive.set(), archive.store()).newestFull();
+    if (full.isEmpty()) {
+      return false;
+    }
+    Map<String, String> position = archive.audit(full.get(), current, logs.executed());
+    if (!position.equals(current.manifest().position()) && logs.isWritable()) {
+      uploader(settings).publishHead(position, agent.clock().instant());
+    }
+    return !position.containsKey(BinlogArchive.INCOMPLETE_SINCE);
+  }
+
+  private BinlogUploader uploader(LogArchiveSettings settings) {
+    return new BinlogUploader(
+        settings, agent, openArchive(settings), found -> head = Optional.of(found));
   }
 
   private BinlogArchive openArchive(LogArchiveSettings settings) {
@@ -210,7 +225,7 @@ public final class BinlogArchiver implements BackgroundWork {
               ? "Archiving of binary logs is more than a minute behind. Check the BackupStore's status and the network."
               : "Binary logs can't be archived: " + failure);
     }
-    if (head.isEmpty()) {
+    if (head.isEmpty() || !isVerified) {
       return health;
     }
     return auditFinding.isEmpty()

@@ -31,7 +31,6 @@ import java.util.stream.IntStream;
  * source can continue where another one stopped. One instance serves one round.
  */
 final class BinlogUploader {
-  private static final int MAX_RECORDED_GAPS = 10;
 
   private final Instance instance;
   private final InstantSource clock;
@@ -90,7 +89,7 @@ final class BinlogUploader {
       return found;
     }
     ArchivedBackup full = found.get();
-    if (!logs.continues(full.gtids())) {
+    if (!logs.continues(full.gtids()) || !logs.executed().contains(full.maxGtids())) {
       throw PluginException.user(
           "this server's logs continue neither the archive nor the newest backup. "
               + BinlogArchiver.backupAdvice(instance));
@@ -101,13 +100,7 @@ final class BinlogUploader {
         full.until().isAfter(previousEnd)
             ? full.until()
             : later(clock.instant(), previousEnd.plusSeconds(1)).truncatedTo(ChronoUnit.SECONDS);
-    String gaps =
-        previous
-            .map(head ->
-                "%s %s/%s"
-                    .formatted(head.position(BinlogArchive.GAPS), previousEnd, start)
-                    .replaceFirst("^.*((?: \\S+){%d})$".formatted(MAX_RECORDED_GAPS), "$1"))
-            .orElse("");
+    String gaps = previous.map(head -> BinlogArchive.withGap(head, start)).orElse("");
     Map<String, String> position =
         Map.of(
             BinlogBackup.BASE,
@@ -185,7 +178,7 @@ final class BinlogUploader {
     return one.isAfter(other) ? one : other;
   }
 
-  private ArchivedBackup publishHead(Map<String, String> position, Instant began) {
+  ArchivedBackup publishHead(Map<String, String> position, Instant began) {
     ArchivedBackup head =
         archive.publishHead(manifest(BinlogArchive.METHOD, position, began, List.of()));
     onHead.accept(head);

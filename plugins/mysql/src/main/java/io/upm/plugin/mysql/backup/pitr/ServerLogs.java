@@ -45,7 +45,6 @@ final class ServerLogs implements AutoCloseable {
 
   /** Whether the server has these transactions, and its files have all of its other ones. */
   boolean continues(GtidSet archived) throws SQLException {
-    session.within(LocalMysql.TIMEOUT);
     return executed().contains(archived) && archived.contains(purged());
   }
 
@@ -77,6 +76,8 @@ final class ServerLogs implements AutoCloseable {
 
   /** Returns the server's executed GTID set. */
   GtidSet executed() throws SQLException {
+    // The upload since the last query may have taken long.
+    session.within(LocalMysql.TIMEOUT);
     return session.executed();
   }
 

@@ -76,6 +76,20 @@ class BinlogArchiveTest {
     assertThat(objects).isEmpty();
   }
 
+  @Test
+  void aBackupWithLostTransactionsOpensAGapUntilTheNextOne() {
+    link(1);
+    ArchivedBackup head = archive.head().orElseThrow();
+    Map<String, String> failed = archive.audit(full(2), head, head.gtids());
+    assertThat(failed).containsKey(BinlogArchive.INCOMPLETE_SINCE);
+
+    ArchivedBackup marked =
+        archive.publishHead(manifest(BinlogArchive.METHOD, START.toString(), failed));
+    assertThat(archive.audit(full(3), marked, full(3).gtids()))
+        .doesNotContainKey(BinlogArchive.INCOMPLETE_SINCE)
+        .containsEntry(BinlogArchive.GAPS, " 2026-11-03T12:00:00Z/2026-11-04T12:00:00Z");
+  }
+
   private ArchivedBackup full(int day) {
     return archive.read(
         put(SET.below("2026110" + day), LogicalBackup.DATA, manifest(LogicalBackup.NAME, day)));
@@ -99,6 +113,23 @@ class BinlogArchiveTest {
   private static BackupManifest manifest(String method, int day) {
     String time = START.plus(Duration.ofDays(day)).toString();
     String upTo = "3e11fa47-71ca-11e1-9e33-c80aa9429562:1-";
+    return manifest(
+        method,
+        time,
+        Map.of(
+            ArchivedBackup.UNTIL,
+            time,
+            BinlogArchive.GENERATION,
+            GENERATION,
+            BinlogArchive.SEQUENCE,
+            String.valueOf(day),
+            ArchivedBackup.GTID_BASE,
+            upTo + (day + 1),
+            LogicalBackup.GTID_SET,
+            upTo + (day + 2)));
+  }
+
+  private static BackupManifest manifest(String method, String time, Map<String, String> position) {
     return new BackupManifest(
         BackupManifest.FORMAT,
         "mysql",
@@ -109,15 +140,7 @@ class BinlogArchiveTest {
         "orders-0",
         time,
         time,
-        Map.of(
-            BinlogArchive.GENERATION,
-            GENERATION,
-            BinlogArchive.SEQUENCE,
-            String.valueOf(day),
-            ArchivedBackup.GTID_BASE,
-            upTo + (day + 1),
-            LogicalBackup.GTID_SET,
-            upTo + (day + 2)),
+        position,
         Encoding.Compression.NONE,
         "",
         List.of());
