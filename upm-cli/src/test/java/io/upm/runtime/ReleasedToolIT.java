@@ -3,10 +3,18 @@ package io.upm.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.upm.api.BackupStore;
+import io.upm.api.BackupStoreSpec;
+import io.upm.api.BackupStoreStatus;
+import io.upm.api.Conditions;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.cli.ToolRun;
 import io.upm.runtime.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +49,32 @@ class ReleasedToolIT {
       assertThat(upm("--version")).contains("0.2.0");
       assertThat(upm("scale shop --units 2 --timeout 90s" + where)).contains("shop is ready");
       assertThat(upm("status shop" + where)).contains("2 of 2 units ready");
+    }
+  }
+
+  @Test
+  void readsAStoreThatHasAStatus() throws Exception {
+    try (var scene = new ControllerScene()) {
+      var store = new BackupStore();
+      store.setMetadata(
+          new ObjectMetaBuilder()
+              .withName("s3")
+              .withNamespace(scene.cluster().namespace())
+              .build());
+      store.setSpec(new BackupStoreSpec("backups", null, null, null, null, null, null));
+      BackupStore created = scene.cluster().client().resource(store).create();
+      created.setStatus(
+          new BackupStoreStatus(
+              Conditions.merge(
+                  null,
+                  List.of(DesiredCondition.is("Writable", "Checked", "It works.")),
+                  1L,
+                  Instant.now())));
+      scene.cluster().client().resource(created).updateStatus();
+      scene.cluster().apply("shop", "spec={type: acme, units: 1, storageSize: 1Gi}");
+
+      assertThat(upm("backup shop --action copy --wait=false -n " + scene.cluster().namespace()))
+          .contains("created Backup");
     }
   }
 

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows the restore of a new UnitSet's first unit, and then waits until the set is ready. */
 record RestoreWait(KubernetesClient client, UnitSet set, PrintWriter progress) {
+  private static final long MIN_BYTES_PER_SECOND = 10_000;
 
   /**
    * Returns the restore's result message.
@@ -112,9 +113,24 @@ record RestoreWait(KubernetesClient client, UnitSet set, PrintWriter progress) {
     long done = progress == null ? 0 : Objects.requireNonNullElse(progress.done(), 0L);
     long total = progress == null ? 0 : Objects.requireNonNullElse(progress.total(), 0L);
     if (total > 0) {
-      return "%s (%d%%)".formatted(step, Math.min(100, 100 * done / total));
+      return "%s (%d%%%s)"
+          .formatted(
+              step, Math.min(100, 100 * done / total), speed(Objects.requireNonNull(progress)));
     }
     return done > 0 ? "%s (%s)".formatted(step, BackupText.size(done)) : step;
+  }
+
+  /** Progress has no unit. A small rate counts files or tables, and is left out. */
+  private static String speed(ProgressStatus progress) {
+    return Optional.ofNullable(progress.perSecond())
+            .filter(rate -> rate > MIN_BYTES_PER_SECOND)
+            .map(rate -> ", " + BackupText.size(rate) + "/s")
+            .orElse("")
+        + Optional.ofNullable(progress.secondsLeft())
+            .filter(seconds -> seconds > 0)
+            .map(seconds ->
+                ", about %s left".formatted(DurationText.format(Duration.ofSeconds(seconds))))
+            .orElse("");
   }
 
   private CliException timedOut(Duration timeout) {

@@ -75,7 +75,7 @@ record ActionExecution(
     P parameters = parameters(plugin.plugin(), action.descriptor().parameters());
     start.ready(action.descriptor());
     ImageContents.ofThisContainer().requireFor(order.action(), plugin, instance);
-    var context = new Context(this, operation, new ProgressRate());
+    var context = new Context(this, operation);
     if (order.stopsEngineFor(action.descriptor())) {
       context.progress(new ActionContext.Progress(0, 0, "checking preconditions"));
       action.precheck(parameters, context);
@@ -102,8 +102,7 @@ record ActionExecution(
   }
 
   /** The context that the action receives. */
-  private record Context(ActionExecution work, Operation operation, ProgressRate rate)
-      implements ActionContext {
+  private record Context(ActionExecution work, Operation operation) implements ActionContext {
     @Override
     public Instance instance() {
       return work.instance();
@@ -137,9 +136,12 @@ record ActionExecution(
 
     @Override
     public void progress(Progress progress) {
-      String message = rate.describe(progress, System.nanoTime());
+
       operation.change(builder ->
-          builder.setDone(progress.done()).setTotal(progress.total()).setMessage(message));
+          builder
+              .setDone(progress.done())
+              .setTotal(progress.total())
+              .setMessage(progress.message()));
     }
 
     @Override
