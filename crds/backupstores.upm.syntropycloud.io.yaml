@@ -110,6 +110,7 @@ spec:
                 description: "Service account that may access the bucket. Sets that back up to this store or are restored from it run with it, unless they name their own."
                 maxLength: 253
                 minLength: 1
+                pattern: "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
                 type: string
               storageClass:
                 description: "Storage class of new backups and logs, such as STANDARD_IA. For Azure, the access tier, such as Cool."
@@ -146,7 +147,7 @@ spec:
               rule: '!has(self.provider) || self.provider.trim().lowerAscii() != ''azure'' || has(self.endpoint)'
             - fieldPath: .proxy
               message: "use a URL without a password, such as http://proxy.example.com:3128"
-              rule: "!has(self.proxy) || self.proxy.trim().matches('^(?i)https?://[a-z0-9.-]+(:[0-9]{1,5})?/?$')"
+              rule: "!has(self.proxy) || self.proxy.trim().matches('^(?i)https?://[a-z0-9.-]+(:([1-5]?[0-9]{1,4}|6[0-4][0-9]{3}))?/?$')"
             - fieldPath: .storageClass
               message: "use a class whose objects can be read at once, such as STANDARD_IA, GLACIER_IR or Cool"
               rule: '!has(self.storageClass) || !self.storageClass.trim().matches(''^(?i)(glacier|(deep.)?archive)$'')'

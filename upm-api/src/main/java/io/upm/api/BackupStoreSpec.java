@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -58,7 +59,7 @@ import org.jspecify.annotations.Nullable;
     fieldPath = ".endpoint")
 @ValidationRule(
     value =
-        "!has(self.proxy) || self.proxy.trim().matches('^(?i)https?://[a-z0-9.-]+(:[0-9]{1,5})?/?$')",
+        "!has(self.proxy) || self.proxy.trim().matches('^(?i)https?://[a-z0-9.-]+(:([1-5]?[0-9]{1,4}|6[0-4][0-9]{3}))?/?$')",
     message = "use a URL without a password, such as http://proxy.example.com:3128",
     fieldPath = ".proxy")
 @ValidationRule(
@@ -108,7 +109,8 @@ public record BackupStoreSpec(
     @Size(min = 1, max = 512)
         @JsonPropertyDescription("URL of the HTTP proxy through which Pods reach the object store.")
         @Nullable String proxy,
-    @Size(min = 1, max = 253)
+    @Pattern("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$")
+        @Size(min = 1, max = 253)
         @JsonPropertyDescription(
             "Service account that may access the bucket. Sets that back up to this store or are restored from it run with it, unless they name their own.")
         @Nullable String serviceAccountName,

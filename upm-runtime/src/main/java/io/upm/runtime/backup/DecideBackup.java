@@ -34,6 +34,8 @@ final class DecideBackup {
   /** A refused deletion may succeed later, for example after the credentials are corrected. */
   static final Duration REMOVE_RETRY_DELAY = Duration.ofMinutes(5);
 
+  private static final Duration LOST_UNIT_TIMEOUT = Duration.ofMinutes(30);
+
   private final BackupView view;
   private final BackupSpec spec;
 
@@ -104,11 +106,31 @@ final class DecideBackup {
     }
     String message = Objects.requireNonNullElse(status.message(), "");
     return switch (status.phase()) {
-      case PENDING -> BackupDecision.of(cancelIfDiscarded(call), Phase.PENDING, message);
+      case PENDING -> whileQueued(call, message);
       case RUNNING -> BackupDecision.of(cancelIfDiscarded(call), Phase.RUNNING, message);
       case SUCCEEDED -> BackupDecision.of(Step.NONE, Phase.SUCCEEDED, message);
       case FAILED, CANCELLED -> failed(message);
     };
+  }
+
+  /**
+   * A scheduled backup that waits for a lost unit would block all later ones, so it is cancelled.
+   */
+  private BackupDecision whileQueued(GrpcCall call, String message) {
+    if (!ScheduledBackups.isScheduled(view.backup()) || call.getSpec().cancelled()) {
+      return BackupDecision.of(cancelIfDiscarded(call), Phase.PENDING, message);
+    }
+    boolean isStranded =
+        view.now().isAfter(created().plus(LOST_UNIT_TIMEOUT))
+            && view.units().stream()
+                .noneMatch(unit ->
+                    unit.name().equals(call.getSpec().targetUnit())
+                        && unit.ready()
+                        && unit.current())
+            && BackupUnitSelector.toBackUp(view.backup(), view.units()).isPresent();
+    return BackupDecision.of(
+            isStranded ? Step.CANCEL : cancelIfDiscarded(call), Phase.PENDING, message)
+        .recheckAfter(Duration.ofMinutes(1));
   }
 
   private Step cancelIfDiscarded(GrpcCall call) {

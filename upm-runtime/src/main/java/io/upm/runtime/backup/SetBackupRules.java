@@ -71,8 +71,8 @@ public final class SetBackupRules {
                 String.valueOf(plan.backup().fullEvery()),
                 isOffered
                     ? "use hours, days or weeks, such as 7d"
-                    : "remove it, because %s of %s has no choice between full and incremental backups"
-                        .formatted(plan.action(), type)));
+                    : "remove it, because this backup action of %s has no choice between full and incremental backups"
+                        .formatted(type)));
       }
     }
     return BackupRules.checkFor(plan.engine(), plan.fullBackups("").backup()).stream()

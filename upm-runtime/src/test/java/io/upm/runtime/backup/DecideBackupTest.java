@@ -241,6 +241,21 @@ class DecideBackupTest {
         .isEqualTo("{\"shelf\":\"top\",\"source\":\"s3://b/x/\"}");
   }
 
+  @Test
+  void aScheduledBackupStopsWaitingForALostUnit() {
+    Backup backup = backup("");
+    backup.getMetadata().setLabels(Map.of(Names.LABEL_BACKUP_SCHEDULE, "nightly"));
+    Optional<GrpcCall> queued = Optional.of(call(backup, GrpcCallStatus.Phase.PENDING, Map.of()));
+
+    assertThat(DecideBackup.decide(view(backup, queued, NOW, SOURCE)).step()).isEqualTo(Step.NONE);
+    assertThat(
+            DecideBackup.decide(view(backup, queued, NOW.plusSeconds(3600), SOURCE, REPLICA))
+                .step())
+        .isEqualTo(Step.NONE);
+    assertThat(DecideBackup.decide(view(backup, queued, NOW.plusSeconds(3600), SOURCE)).step())
+        .isEqualTo(Step.CANCEL);
+  }
+
   private static BackupStatus succeed(Backup backup) {
     var view =
         view(backup, Optional.of(call(backup, GrpcCallStatus.Phase.SUCCEEDED, VALUES)), REPLICA);
