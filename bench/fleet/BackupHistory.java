@@ -90,8 +90,9 @@ record BackupHistory(KubernetesClient client, int days) {
         new ProcessBuilder(
                 System.getProperty("java.home") + "/bin/java",
                 "-XX:TieredStopAtLevel=1",
-                "-jar",
+                "-cp",
                 System.getProperty("tool"),
+                "io.upm.cli.UpmCli",
                 "status",
                 set,
                 "-n",

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The test cluster can't expand volumes, so growth is followed only up to the PVCs' requests. */
+/**
+ * The test cluster can't expand a file system, so growth is followed only up to the PVCs' requests.
+ */
 @Tag("mysql")
 class MysqlSmallVolumeIT {
   @Test

@@ -50,6 +50,9 @@ class PostgresArchiveIT extends ArchiveScenario {
   @Test
   @Order(2)
   void laterScheduledBackupsAreIncremental() {
+    // A standby can take one only after a checkpoint that follows the full backup.
+    cluster.edit(
+        "UnitSet", SET, spec -> spec.put("parameters", Map.of("checkpoint_timeout", "30s")));
     cluster.edit(
         "UnitSet",
         SET,

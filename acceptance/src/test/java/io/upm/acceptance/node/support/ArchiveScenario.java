@@ -60,7 +60,7 @@ public abstract class ArchiveScenario {
     cluster.await(
         "the first backup",
         () -> cluster.is("BackupSchedule", "orders-backup", "LastBackupSucceeded"));
-    writer = NumberedWriter.start(ledgerOf(SET), 5000);
+    writer = NumberedWriter.start(ledgerOf(SET), 5000).slowly();
   }
 
   @AfterAll

@@ -33,6 +33,7 @@ public final class NumberedWriter implements AutoCloseable {
   private final int patienceMillis;
   private volatile long last = System.nanoTime();
   private volatile long newest;
+  private volatile long periodMillis = PERIOD_MILLIS;
   private final Thread thread;
 
   private NumberedWriter(Ledger ledger, int patienceMillis) {
@@ -90,6 +91,12 @@ public final class NumberedWriter implements AutoCloseable {
       left.removeAll(page.from(first));
       return left;
     }
+  }
+
+  /** Writes at a tenth of the rate, for a long test in which new replicas must catch up. */
+  public NumberedWriter slowly() {
+    periodMillis = 10 * PERIOD_MILLIS;
+    return this;
   }
 
   /** Reserves the next row number. Other clients of the same table use this too. */
@@ -165,11 +172,11 @@ public final class NumberedWriter implements AutoCloseable {
             case TAKEN -> unsafe.add(next);
             case REFUSED -> throw new IOException("the server takes no writes");
           }
-          pause(PERIOD_MILLIS);
+          pause(periodMillis);
         }
       } catch (IOException e) {
         errors.add(e.toString());
-        pause(PERIOD_MILLIS);
+        pause(periodMillis);
       }
     }
   }
