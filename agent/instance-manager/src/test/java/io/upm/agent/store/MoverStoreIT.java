@@ -215,10 +215,24 @@ class MoverStoreIT {
     worker.interrupt();
 
     assertThat(ended.join()).hasMessage("interrupted during the data transfer");
-    assertThat(ProcessHandle.current().children())
-        .noneMatch(child -> child.info().command().orElse("").endsWith("/mover"));
+    assertThat(ProcessHandle.current().descendants())
+        .noneMatch(child -> child.info().command().orElse("").endsWith("/cat"));
     assertThat(store.list("endless")).isEmpty();
     assertThat(store.unfinished("endless")).isEmpty();
+  }
+
+  @Test
+  void aKilledMoverIsReplaced() {
+    assertThat(store.list("none")).isEmpty();
+    ProcessHandle.current()
+        .children()
+        .filter(child -> child.info().command().orElse("").endsWith("/mover"))
+        .forEach(child -> {
+          child.destroyForcibly();
+          child.onExit().join();
+        });
+
+    await().ignoreException(PluginException.class).until(() -> store.list("none").isEmpty());
   }
 
   private ProcessSpec shell(String script) {
