@@ -51,7 +51,8 @@ public final class CheckData implements AgentAction<CheckData.Parameters> {
 
   @Override
   public Optional<CheckDescriptor> check() {
-    return Optional.of(new CheckDescriptor(Set.of("logical-backup", "physical-backup")));
+    return Optional.of(
+        new CheckDescriptor(Set.of("full-backup", "logical-backup", "physical-backup")));
   }
 
   @Override
