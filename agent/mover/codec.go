@@ -1,12 +1,8 @@
 package main
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
-	"hash"
 	"io"
-	"sync/atomic"
 
 	"github.com/klauspost/compress/gzip"
 	"github.com/klauspost/compress/zstd"
@@ -30,31 +26,8 @@ type encoding struct {
 	Context string `json:"context"`
 }
 
-// meter counts the bytes that pass through it, and hashes them if it has a digest.
-type meter struct {
-	bytes  atomic.Int64
-	digest hash.Hash
-}
-
-func newMeter() *meter { return &meter{digest: sha256.New()} }
-
-func (m *meter) Write(data []byte) (int, error) {
-	m.bytes.Add(int64(len(data)))
-	if m.digest == nil {
-		return len(data), nil
-	}
-	return m.digest.Write(data)
-}
-
-func (m *meter) sum() string {
-	if m.digest == nil {
-		return ""
-	}
-	return hex.EncodeToString(m.digest.Sum(nil))
-}
-
 // encode returns a writer that encodes into the given one. Closing it completes the encoding.
-func (e *encoding) encode(to io.Writer, framesAhead int) (io.WriteCloser, error) {
+func (e *encoding) encode(to io.Writer, batchesAhead int) (io.WriteCloser, error) {
 	under := &layers{Writer: to}
 	if len(e.Key) > 0 {
 		cipher, err := e.cipher()
@@ -69,7 +42,7 @@ func (e *encoding) encode(to io.Writer, framesAhead int) (io.WriteCloser, error)
 	}
 	switch e.Compression {
 	case "zstd":
-		compressing, err := newFrameWriter(under.Writer, framesAhead)
+		compressing, err := newFrameWriter(under.Writer, batchesAhead)
 		if err != nil {
 			return nil, err
 		}

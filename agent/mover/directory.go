@@ -11,6 +11,8 @@ import (
 	"path"
 	"path/filepath"
 	"strings"
+
+	"golang.org/x/sys/unix"
 )
 
 // The size of the buffer for copying a file.
@@ -135,7 +137,7 @@ func (u *unpacking) all() error {
 }
 
 func (u *unpacking) one(header *tar.Header) error {
-	name := strings.TrimSuffix(header.Name, "/")
+	name := strings.TrimPrefix(strings.TrimSuffix(header.Name, "/"), "./")
 	if !filepath.IsLocal(name) || name != path.Clean(name) || name == "." {
 		return u.damaged(fmt.Sprintf("%q is not a path inside the directory", header.Name))
 	}
@@ -159,12 +161,28 @@ func (u *unpacking) file(name string, mode fs.FileMode) error {
 	if err != nil {
 		return err
 	}
-	if _, err := copyWhile(u.ctx, file, u.stream, u.buffer); err != nil {
+	if _, err := copyWhile(u.ctx, &eagerFile{file: file}, u.stream, u.buffer); err != nil {
 		file.Close()
 		return err
 	}
 	// Set the mode explicitly, regardless of the umask.
 	return errors.Join(file.Chmod(mode), file.Close())
+}
+
+// eagerFile has the kernel write the data to disk while more arrive, so that the caller's final fsync is short.
+type eagerFile struct {
+	file             *os.File
+	written, started int64
+}
+
+func (f *eagerFile) Write(data []byte) (int, error) {
+	n, err := f.file.Write(data)
+	if f.written += int64(n); f.written-f.started >= partBytes {
+		// This is only a hint. The fsync reports errors.
+		_ = unix.SyncFileRange(int(f.file.Fd()), f.started, f.written-f.started, unix.SYNC_FILE_RANGE_WRITE)
+		f.started = f.written
+	}
+	return n, err
 }
 
 // damaged returns the error for a stream that pack can't have written.

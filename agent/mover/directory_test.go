@@ -127,6 +127,7 @@ func TestNothingIsWrittenBesideADirectory(t *testing.T) {
 	for _, header := range []*tar.Header{
 		{Name: "/tmp/absolute"},
 		{Name: "../beside"},
+		{Name: "./../beside"},
 		{Name: "below/../../beside"},
 		{Name: "below/./file"},
 		{Name: "."},

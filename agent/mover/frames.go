@@ -9,7 +9,10 @@ import (
 )
 
 const (
-	frameBytes = 1 << 20
+	// A goroutine compresses this much at a time.
+	batchBytes = 512 << 10
+	// The encoder keeps no history for a frame of one block, which saves a quarter of its time.
+	frameBytes = 64 << 10
 	// More processors than these would wait for the digest, which can't be computed in parallel.
 	maxCompressors = 8
 )
@@ -24,40 +27,40 @@ var sharedEncoder = sync.OnceValues(func() (*zstd.Encoder, error) {
 		zstd.WithWindowSize(frameBytes), zstd.WithEncoderCRC(true), zstd.WithZeroFrames(true))
 })
 
-type frame struct {
+type batch struct {
 	input, output []byte
 	done          sync.WaitGroup
 }
 
-var frames = sync.Pool{New: func() any {
-	return &frame{input: make([]byte, 0, frameBytes), output: make([]byte, 0, frameBytes+1024)}
+var batches = sync.Pool{New: func() any {
+	return &batch{input: make([]byte, 0, batchBytes)}
 }}
 
 // frameWriter compresses independent zstd frames in parallel. Decoders read them as one stream (RFC 8878, 3.1).
 type frameWriter struct {
 	encoder *zstd.Encoder
 	to      io.Writer
-	// ahead is how many frames are compressed while the next one fills.
+	// ahead is how many batches are compressed while the next one fills.
 	ahead   int
-	filling *frame
-	pending []*frame
+	filling *batch
+	pending []*batch
 }
 
 func newFrameWriter(to io.Writer, ahead int) (*frameWriter, error) {
 	encoder, err := sharedEncoder()
-	return &frameWriter{encoder: encoder, to: to, ahead: ahead, filling: frames.Get().(*frame)}, err
+	return &frameWriter{encoder: encoder, to: to, ahead: ahead, filling: batches.Get().(*batch)}, err
 }
 
 func (w *frameWriter) Write(data []byte) (int, error) {
 	for rest := data; len(rest) > 0; {
-		if len(w.filling.input) == frameBytes {
+		if len(w.filling.input) == batchBytes {
 			err := w.compress(w.ahead)
-			w.filling = frames.Get().(*frame)
+			w.filling = batches.Get().(*batch)
 			if err != nil {
 				return 0, err
 			}
 		}
-		n := min(len(rest), frameBytes-len(w.filling.input))
+		n := min(len(rest), batchBytes-len(w.filling.input))
 		w.filling.input, rest = append(w.filling.input, rest[:n]...), rest[n:]
 	}
 	return len(data), nil
@@ -65,10 +68,16 @@ func (w *frameWriter) Write(data []byte) (int, error) {
 
 func (w *frameWriter) Close() error { return w.compress(0) }
 
-// compress starts on the filled frame, and writes the oldest frames until only so many remain.
+// compress starts on the filled batch, and writes the oldest batches until only so many remain.
 func (w *frameWriter) compress(remaining int) error {
 	filled := w.filling
-	filled.done.Go(func() { filled.output = w.encoder.EncodeAll(filled.input, filled.output[:0]) })
+	filled.done.Go(func() {
+		filled.output = filled.output[:0]
+		// Empty data need a frame too.
+		for at := 0; at == 0 || at < len(filled.input); at += frameBytes {
+			filled.output = w.encoder.EncodeAll(filled.input[at:min(at+frameBytes, len(filled.input))], filled.output)
+		}
+	})
 	for w.pending = append(w.pending, filled); len(w.pending) > remaining; w.pending = w.pending[1:] {
 		oldest := w.pending[0]
 		oldest.done.Wait()
@@ -76,7 +85,7 @@ func (w *frameWriter) compress(remaining int) error {
 			return err
 		}
 		oldest.input = oldest.input[:0]
-		frames.Put(oldest)
+		batches.Put(oldest)
 	}
 	return nil
 }

@@ -9,25 +9,32 @@ import (
 
 // get pipes an object into the program, extracts it into the directory, or only verifies its checksum.
 func get(ctx context.Context, bucket *bucket, t *task, reports *reports) (result, error) {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
 	body, err := bucket.join(ctx, t.Key, t.Expected)
 	if err != nil {
 		return result{}, err
 	}
 	defer body.Close()
 	where := bucket.where(t.Key)
-	stored, raw := newMeter(), newMeter()
-	if t.Verb == "get" {
-		// Equal stored bytes decode to equal data, which the compression's checksums confirm. So only "check" spends
-		// time on the second digest.
-		raw = &meter{}
+	stored, raw := newMeter(), t.newDataMeter()
+	downloaded := io.TeeReader(&sourced{body}, stored)
+	// Single files are downloaded several at a time, which keeps the processors busy anyway.
+	pipelined := t.File == ""
+	if pipelined {
+		ahead := readAhead(ctx, downloaded)
+		// The body must not be closed during a read.
+		defer func() { stop(); <-ahead.stopped }()
+		downloaded = ahead
 	}
-	decoded, err := t.Encoding.decode(io.TeeReader(&sourced{body}, stored))
+	decoded, err := t.Encoding.decode(downloaded)
 	if err != nil {
 		return result{}, unreadable(where, err)
 	}
-	following, stop := context.WithCancel(ctx)
-	defer stop()
-	go reports.follow(following, &raw.bytes)
+	if pipelined {
+		decoded = readAhead(ctx, decoded)
+	}
+	go reports.follow(ctx, &raw.bytes)
 	data := &proven{from: io.TeeReader(decoded, raw), where: where, check: func() error {
 		return t.Expected.compare(&sums{stored.bytes.Load(), stored.sum(), raw.bytes.Load(), raw.sum()}, where)
 	}}
@@ -100,12 +107,11 @@ func unreadable(where string, err error) error {
 }
 
 func (s *sums) compare(found *sums, where string) error {
-	if s == nil || s.StoredBytes == found.StoredBytes && s.StoredSHA256 == found.StoredSHA256 && s.Bytes == found.Bytes &&
-		(found.SHA256 == "" || s.SHA256 == found.SHA256) {
+	if s == nil || *s == *found {
 		return nil
 	}
 	if s.StoredBytes != found.StoredBytes {
 		return &damagedError{fmt.Sprintf("%s has %d bytes; %d were stored", where, found.StoredBytes, s.StoredBytes)}
 	}
-	return &damagedError{where + " is damaged: its SHA-256 differs from the one recorded when it was stored"}
+	return &damagedError{where + " is damaged: its checksum differs from the one recorded when it was stored"}
 }

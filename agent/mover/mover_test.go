@@ -62,6 +62,32 @@ func TestWhatIsPutIsGotInEveryEncoding(t *testing.T) {
 	}
 }
 
+func TestADownloadVerifiesTheOriginalDataWithTheAlgorithmOfItsUpload(t *testing.T) {
+	server := startServer(t)
+	// These are the algorithms' published checksums of no data.
+	for fast, ofNothing := range map[bool]string{
+		false: "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855",
+		true:  "xxh128:99aa06d3014798d86001c324468d497f",
+	} {
+		wanted := task{Verb: "put", Store: server.store(), Key: "data", Encoding: encoding{"zstd", nil, ""}, Program: command("true")}
+		wanted.Store.FastChecksums = fast
+		stored, err := run(t, wanted)
+		if err != nil || stored.Sums.SHA256 != ofNothing {
+			t.Fatalf("The sums of no data are %v, with the error %v.", stored.Sums, err)
+		}
+		wanted.Program = random(3*batchBytes + 17)
+		stored, err = run(t, wanted)
+		must(t, err)
+
+		wanted.Verb, wanted.Expected, wanted.Program, wanted.Store.FastChecksums = "get", stored.Sums, command("wc"), !fast
+		_, err = run(t, wanted)
+		must(t, err)
+		wanted.Expected.SHA256 = ofNothing
+		_, err = run(t, wanted)
+		wantDamaged(t, err)
+	}
+}
+
 func TestNothingAtAllIsAnObjectToo(t *testing.T) {
 	server := startServer(t)
 	stored, err := run(t, task{

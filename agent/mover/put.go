@@ -36,13 +36,13 @@ func put(ctx context.Context, bucket *bucket, t *task, reports *reports) (result
 }
 
 func (t *task) send(ctx context.Context, parts *parts, reports *reports) (result, error) {
-	stored, raw := newMeter(), newMeter()
-	framesAhead := compressors
+	stored, raw := newMeter(), t.newDataMeter()
+	batchesAhead := compressors
 	if t.File != "" {
 		// Several files are uploaded at a time, so each gets less memory.
-		framesAhead = 1
+		batchesAhead = 1
 	}
-	encoded, err := t.Encoding.encode(io.MultiWriter(stored, parts), framesAhead)
+	encoded, err := t.Encoding.encode(io.MultiWriter(stored, parts), batchesAhead)
 	if err != nil {
 		return result{}, err
 	}

@@ -46,7 +46,7 @@ type result struct {
 	Said string `json:"said,omitempty"`
 }
 
-// sums has the sizes and SHA-256 digests of the stored data and of the original data.
+// sums has the sizes and digests of the stored data and of the original data. See also fastPrefix.
 type sums struct {
 	StoredBytes  int64  `json:"storedBytes"`
 	StoredSHA256 string `json:"storedSha256"`

@@ -160,10 +160,11 @@ final class LocalUnit implements AgentContext, ActionContext {
     }
     exec("sync");
     System.out.print(name + ": ");
+    double cpuBefore = busySeconds();
     long start = System.nanoTime();
     work.run();
     double seconds = (System.nanoTime() - start) / 1e9;
-    System.out.printf("%.1f s", seconds);
+    System.out.printf("%.1f s, CPUs busy for %.1f s", seconds, busySeconds() - cpuBefore);
     for (ProcessHandle mover : movers()) {
       System.out.printf(
           ", mover %d MiB",
@@ -174,6 +175,12 @@ final class LocalUnit implements AgentContext, ActionContext {
     }
     System.out.println();
     return seconds;
+  }
+
+  /** Returns the machine's user, nice and system time, which includes the object store's. */
+  private static double busySeconds() throws IOException {
+    String[] ticks = Files.readAllLines(Path.of("/proc/stat")).getFirst().split(" +");
+    return (Long.parseLong(ticks[1]) + Long.parseLong(ticks[2]) + Long.parseLong(ticks[3])) / 100.0;
   }
 
   private static List<ProcessHandle> movers() {

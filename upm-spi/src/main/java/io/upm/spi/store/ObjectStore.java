@@ -83,6 +83,15 @@ public interface ObjectStore {
     return Optional.empty();
   }
 
+  /**
+   * Returns a store whose uploads may record the XXH128 of the original data instead of its
+   * SHA-256, which can halve their CPU time. The stored bytes still get a SHA-256. Agents before
+   * SPI 0.1.3 lack this method, and can't read such objects.
+   */
+  default ObjectStore withFastChecksums() {
+    return this;
+  }
+
   /** Reads the whole object, and verifies that it is intact. */
   void check(StoredObject object, Encoding encoding, LongConsumer progress);
 

@@ -9,7 +9,8 @@ import java.util.Objects;
  * @param storedBytes its size as it is stored
  * @param storedSha256 the hexadecimal digest of the stored bytes
  * @param bytes the size of the original data
- * @param sha256 the hexadecimal digest of the original data
+ * @param sha256 the hexadecimal digest of the original data; after {@link
+ *     ObjectStore#withFastChecksums}, it may be {@code xxh128:} and that checksum
  */
 public record StoredObject(
     String key, long storedBytes, String storedSha256, long bytes, String sha256) {

@@ -46,8 +46,14 @@ public final class S3Store implements ObjectStore {
   private final EngineBox box;
   private final StoreLocation location;
   private final Path mover;
+  private final boolean fastChecksums;
 
   public S3Store(EngineBox box, StoreLocation location) {
+    this(box, location, /* fastChecksums= */ false);
+  }
+
+  private S3Store(EngineBox box, StoreLocation location, boolean fastChecksums) {
+    this.fastChecksums = fastChecksums;
     this.box = box;
     this.location = location;
     this.mover = box.root().resolve("mover");
@@ -69,6 +75,11 @@ public final class S3Store implements ObjectStore {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  @Override
+  public ObjectStore withFastChecksums() {
+    return new S3Store(box, location, /* fastChecksums= */ true);
   }
 
   @Override
@@ -161,6 +172,7 @@ public final class S3Store implements ObjectStore {
         .put("endpoint", location.endpoint())
         .put("region", location.region())
         .put("bucket", location.bucket())
+        .put("fastChecksums", fastChecksums)
         // Few attempts, because a test that breaks the connection waits until they are used up.
         .put("attempts", 2)
         .put("accessKey", location.accessKey())

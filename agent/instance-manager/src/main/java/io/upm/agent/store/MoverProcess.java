@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class MoverProcess {
   private static final Logger LOG = LoggerFactory.getLogger(MoverProcess.class);
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+  static final JsonMapper JSON = JsonMapper.builder().build();
 
   /** Time for the mover to abort an incomplete upload. */
   private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(30);

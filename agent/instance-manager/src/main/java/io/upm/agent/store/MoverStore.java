@@ -1,6 +1,5 @@
 package io.upm.agent.store;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.host.document.BackupStoreSettings;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.ProcessSpec;
@@ -42,7 +41,18 @@ public final class MoverStore implements ObjectStore {
             location.sessionToken().reveal(),
             isMounted(location) ? BackupStoreSettings.MOUNT_PATH : "",
             parse(options),
+            /* fastChecksums= */ false,
             /* attempts= */ 0);
+  }
+
+  private MoverStore(Mover mover, MoverTask.Store store) {
+    this.mover = mover;
+    this.store = store;
+  }
+
+  @Override
+  public ObjectStore withFastChecksums() {
+    return new MoverStore(mover, store.withFastChecksums());
   }
 
   /**
@@ -62,7 +72,7 @@ public final class MoverStore implements ObjectStore {
     try {
       return options.isEmpty()
           ? Map.of()
-          : new JsonMapper().readerForMapOf(String.class).readValue(options);
+          : MoverProcess.JSON.readerForMapOf(String.class).readValue(options);
     } catch (IOException e) {
       throw PluginException.user(
           "Remove %s from spec.env, because UPM sets it.".formatted(BackupStoreSettings.VARIABLE),

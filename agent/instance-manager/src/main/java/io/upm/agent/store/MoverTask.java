@@ -31,6 +31,7 @@ record MoverTask(
       String sessionToken,
       String secretDirectory,
       Map<String, String> options,
+      boolean fastChecksums,
       int attempts) {
     @Override
     public String toString() {
@@ -38,6 +39,14 @@ record MoverTask(
     }
 
     Store withoutRetries() {
+      return with(fastChecksums, /* attempts= */ 1);
+    }
+
+    Store withFastChecksums() {
+      return with(/* fastChecksums= */ true, attempts);
+    }
+
+    private Store with(boolean fastChecksums, int attempts) {
       return new Store(
           endpoint,
           region,
@@ -48,7 +57,8 @@ record MoverTask(
           sessionToken,
           secretDirectory,
           options,
-          1);
+          fastChecksums,
+          attempts);
     }
   }
 

@@ -59,6 +59,12 @@ public record FoundBackup(
    */
   public static FoundBackup of(
       Place place, BackupManifest manifest, ObjectStore store, ActionContext context) {
+    if (manifest.objects().stream().anyMatch(StoredFiles::hasFastChecksum)
+        && !StoredFiles.agentHasFastChecksums()) {
+      throw PluginException.user(
+          "The agent in Pod %s is older than 0.3.0, and can't read backup %s. Restore it into a new set."
+              .formatted(context.instance().identity().unit(), place));
+    }
     String id = manifest.keyId();
     Optional<EncryptionKey> key =
         id.isEmpty() ? Optional.empty() : Place.decryptionKey(id, context);

@@ -40,7 +40,7 @@ public final class NewBackup implements AutoCloseable {
   private final ActionContext context;
   private final WantedEncoding encoding;
   private final Instant startedAt;
-  private final ObjectStore store;
+  private ObjectStore store;
   private final Place place;
   private final List<StoredObject> objects = new ArrayList<>();
   private boolean unfinished;
@@ -86,6 +86,11 @@ public final class NewBackup implements AutoCloseable {
   /** Returns the backup's location. The set's other backups are in the same parent folder. */
   public Place place() {
     return place;
+  }
+
+  /** Uploads further objects {@link ObjectStore#withFastChecksums}. */
+  public void useFastChecksums() {
+    store = store.withFastChecksums();
   }
 
   /** Returns the object store, for reading other backups. */

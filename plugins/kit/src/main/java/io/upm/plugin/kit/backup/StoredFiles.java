@@ -9,13 +9,32 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 
 /**
  * Transfers single files, also with agents before SPI 0.1.3. Those need {@code cat} and {@code dd}
  * in the image.
  */
 public final class StoredFiles {
+  private static final String FAST_CHECKSUM = "xxh128:";
+
   private StoredFiles() {}
+
+  /** Whether the agent has {@link ObjectStore#withFastChecksums}. */
+  public static boolean agentHasFastChecksums() {
+    return Stream.of(ObjectStore.class.getMethods())
+        .anyMatch(method -> method.getName().equals("withFastChecksums"));
+  }
+
+  /** Whether the object was uploaded {@link ObjectStore#withFastChecksums}. */
+  public static boolean hasFastChecksum(StoredObject object) {
+    return object.sha256().startsWith(FAST_CHECKSUM);
+  }
+
+  /** Returns the hexadecimal checksum of the original data, whichever its algorithm is. */
+  public static String checksum(StoredObject object) {
+    return object.sha256().replace(FAST_CHECKSUM, "");
+  }
 
   /** See {@link ObjectStore#putFile}. */
   public static StoredObject put(

@@ -50,6 +50,7 @@ public final class ArchiveGeneration {
   public static void startNew(Path data) throws IOException {
     Directories.write(
         data.resolve(RESTORE_ID_FILE), UUID.randomUUID().toString().substring(0, 8) + "\n");
+    FastChecksums.choose(data);
   }
 
   /**

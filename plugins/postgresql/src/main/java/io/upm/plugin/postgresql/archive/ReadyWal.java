@@ -83,7 +83,10 @@ public record ReadyWal(Path data) {
     Files.createDirectories(copy.data.resolve("global"));
     for (String name :
         List.of(
-            ArchiveGeneration.CONTROL_FILE, ArchiveGeneration.RESTORE_ID_FILE, STANDBY_SIGNAL)) {
+            ArchiveGeneration.CONTROL_FILE,
+            ArchiveGeneration.RESTORE_ID_FILE,
+            FastChecksums.MARKER_FILE,
+            STANDBY_SIGNAL)) {
       if (Files.exists(data.resolve(name))) {
         Files.copy(data.resolve(name), copy.data.resolve(name));
       }

@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.StoredFiles;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.store.BackupManifest;
@@ -182,7 +183,7 @@ public final class WalArchive {
     if (!name.endsWith(TimelineHistory.SUFFIX) && recordedKeys.add(manifest.keyId())) {
       store.publish(place.below(KEYS).below(manifest.keyId()).prefix(), manifest);
     }
-    String content = manifest.objects().getFirst().sha256().substring(0, 16);
+    String content = StoredFiles.checksum(manifest.objects().getFirst()).substring(0, 16);
     store.publish(group(name).below(name + "-" + content).prefix(), manifest);
   }
 

@@ -46,7 +46,8 @@ final class WalUploader {
     this.ready = ready;
     this.clock = agent.clock();
     this.generation = ArchiveGeneration.of(ready.data());
-    this.store = settings.store(agent);
+    ObjectStore plain = settings.store(agent);
+    this.store = FastChecksums.areChosen(ready.data()) ? plain.withFastChecksums() : plain;
     this.encoding = settings.encoding(agent);
     this.archive = new WalArchive(settings.backupLocation(store), generation, store);
   }

@@ -16,6 +16,7 @@ import io.upm.plugin.postgresql.archive.ArchiveGeneration;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.BaseBackups;
 import io.upm.plugin.postgresql.archive.BasePoint;
+import io.upm.plugin.postgresql.archive.FastChecksums;
 import io.upm.plugin.postgresql.archive.WalArchive;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
@@ -165,6 +166,9 @@ public final class BaseBackup extends BackupAction<BaseBackup.Parameters> {
     try (NewBackup backup = begin(parameters.common(), context);
         PostgresSession session =
             PostgresSession.openLocal(instance, context.accounts(), Duration.ofMinutes(1))) {
+      if (FastChecksums.areChosen(PostgresLayout.of(instance).data())) {
+        backup.useFastChecksums();
+      }
       long segmentBytes = prepare(session);
       long bytes = Directories.size(PostgresLayout.of(instance).data().resolve("base"));
       Optional<Instant> oldestBase =

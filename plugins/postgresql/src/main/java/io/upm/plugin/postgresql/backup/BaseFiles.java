@@ -5,6 +5,7 @@ import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
+import io.upm.plugin.kit.backup.StoredFiles;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.archive.BaseBackups;
 import io.upm.plugin.postgresql.archive.BasePoint;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * A stored base backup.
@@ -113,15 +115,19 @@ record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
   private static Path unpack(FoundBackup part, Path folder, ActionContext context)
       throws IOException {
     OwnerOnly.directory(folder);
+    LongConsumer progress =
+        bytes -> context.progress(new Progress(bytes, part.bytes(), "downloading"));
+    if (StoredFiles.agentHasFastChecksums()) {
+      part.unpack(BaseBackup.DATA, folder, progress);
+      return folder;
+    }
+    // Older agents refuse the member names of pg_basebackup that start with "./".
     var tar =
         new ProcessSpec(
             List.of("tar", "-C", folder.toString(), "--no-same-owner", "-xf", "-"),
             TAR_OPTIONS,
             folder);
-    part.get(
-        BaseBackup.DATA,
-        Feed.of(tar),
-        bytes -> context.progress(new Progress(bytes, part.bytes(), "downloading")));
+    part.get(BaseBackup.DATA, Feed.of(tar), progress);
     return folder;
   }
 }

@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.engine;
 
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.FastChecksums;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.SystemRoles;
 import io.upm.plugin.postgresql.config.MissingLocale;
@@ -57,6 +58,7 @@ public final class Initdb {
             "postgres"),
         roles,
         TIMEOUT);
+    FastChecksums.choose(directory);
   }
 
   /** initdb has one exit code for all errors, so only its output shows this one. */

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.FastChecksums;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.config.SettingsFile;
@@ -184,6 +185,7 @@ final class MajorUpgrade {
       command.add("--no-data-checksums");
     }
     tools.run(command);
+    FastChecksums.choose(newData);
   }
 
   /**

@@ -64,6 +64,17 @@ class WalUploaderTest implements AgentContext {
   }
 
   @Test
+  void onlyANewGenerationGetsFastChecksums() throws IOException {
+    assertThat(archiveFile(NAME)).isTrue();
+    assertThat(asked).doesNotContain("withFastChecksums");
+
+    ArchiveGeneration.startNew(ready.data());
+    shipment = new WalUploader(ArchiveSettings.of(instance), ready, this);
+
+    assertThat(asked).contains("withFastChecksums");
+  }
+
+  @Test
   void waitsUntilARewindIsOver() throws IOException {
     Files.createFile(rewinding);
     assertThat(archiveFile(NAME)).isFalse();
@@ -121,6 +132,7 @@ class WalUploaderTest implements AgentContext {
     ReadyWal copy = ReadyWal.pendingInReplacedData(instance).getFirst();
     assertThat(copy.names()).containsExactly(NAME);
     assertThat(copy.file(NAME)).hasContent("half");
+    assertThat(FastChecksums.areChosen(copy.data())).isTrue();
     assertThat(ArchiveGeneration.of(copy.data())).isEqualTo(ArchiveGeneration.of(ready.data()));
   }
 
@@ -163,10 +175,12 @@ class WalUploaderTest implements AgentContext {
         Proxy.newProxyInstance(
             getClass().getClassLoader(),
             new Class<?>[] {ObjectStore.class},
-            (_, method, _) -> {
+            (store, method, _) -> {
               asked.add(method.getName());
               whileStoring.run();
-              return new StoredObject(NAME, 4, "", 4, "a".repeat(64));
+              return method.getReturnType() == ObjectStore.class
+                  ? store
+                  : new StoredObject(NAME, 4, "", 4, "a".repeat(64));
             });
   }
 
