@@ -43,7 +43,7 @@ func (f localFile) extractFrom(ctx context.Context, producer *program, to io.Wri
 			} else if err != nil {
 				return err
 			}
-			if err := f.extractFromArchive(ctx, tar.NewReader(stream)); err != nil {
+			if err := f.extractFromArchive(ctx, tar.NewReader(&skippingReader{Reader: stream})); err != nil {
 				return err
 			}
 		}
@@ -63,4 +63,20 @@ func (f localFile) extractFromArchive(ctx context.Context, archive *tar.Reader) 
 			return err
 		}
 	}
+}
+
+// skippingReader lets a tar reader skip a member without copying it. That reader only seeks forward from the current
+// position, and only uses the difference of two positions.
+type skippingReader struct {
+	*bufio.Reader
+	skipped int64
+}
+
+func (r *skippingReader) Seek(offset int64, _ int) (int64, error) {
+	n, err := r.Discard(int(offset))
+	r.skipped += int64(n)
+	if err == io.EOF {
+		err = io.ErrUnexpectedEOF
+	}
+	return r.skipped, err
 }

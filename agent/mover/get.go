@@ -17,7 +17,7 @@ func get(ctx context.Context, bucket *bucket, t *task, reports *reports) (result
 	}
 	defer body.Close()
 	where := bucket.where(t.Key)
-	stored, raw := newMeter(), t.newDataMeter()
+	stored, raw := t.newMeter(), t.newMeter()
 	downloaded := io.TeeReader(&sourced{body}, stored)
 	// Single files are downloaded several at a time, which keeps the processors busy anyway.
 	pipelined := t.File == ""

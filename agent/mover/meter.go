@@ -20,10 +20,8 @@ type meter struct {
 	prefix string
 }
 
-func newMeter() *meter { return &meter{digest: sha256.New()} }
-
-// newDataMeter returns the meter for the original data. A download uses the algorithm of its upload.
-func (t *task) newDataMeter() *meter {
+// newMeter returns a meter with the task's algorithm. A download uses that of its upload.
+func (t *task) newMeter() *meter {
 	fast := t.Store.FastChecksums
 	if t.Expected != nil {
 		fast = strings.HasPrefix(t.Expected.SHA256, fastPrefix)
@@ -31,7 +29,7 @@ func (t *task) newDataMeter() *meter {
 	if fast {
 		return &meter{digest: xxh3.New128(), prefix: fastPrefix}
 	}
-	return newMeter()
+	return &meter{digest: sha256.New()}
 }
 
 func (m *meter) Write(data []byte) (int, error) {

@@ -36,7 +36,7 @@ func put(ctx context.Context, bucket *bucket, t *task, reports *reports) (result
 }
 
 func (t *task) send(ctx context.Context, parts *parts, reports *reports) (result, error) {
-	stored, raw := newMeter(), t.newDataMeter()
+	stored, raw := t.newMeter(), t.newMeter()
 	batchesAhead := compressors
 	if t.File != "" {
 		// Several files are uploaded at a time, so each gets less memory.

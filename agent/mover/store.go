@@ -49,7 +49,7 @@ type store struct {
 	// read from there again, because a transfer may outlast them.
 	SecretDirectory string  `json:"secretDirectory"`
 	Options         options `json:"options"`
-	// FastChecksums makes uploads record the XXH128 of the original data instead of its SHA-256.
+	// FastChecksums makes uploads record XXH128 checksums instead of SHA-256.
 	FastChecksums bool `json:"fastChecksums"`
 	// Attempts overrides the default number of attempts for each request.
 	Attempts int `json:"attempts"`

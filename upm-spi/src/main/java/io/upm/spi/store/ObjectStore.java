@@ -84,9 +84,7 @@ public interface ObjectStore {
   }
 
   /**
-   * Returns a store whose uploads may record the XXH128 of the original data instead of its
-   * SHA-256, which can halve their CPU time. The stored bytes still get a SHA-256. Agents before
-   * SPI 0.1.3 lack this method, and can't read such objects.
+   * Returns a store whose uploads may record XXH128 checksums instead of SHA-256, which can halve their CPU time. They start with {@code xxh128:}. Agents before SPI 0.1.3 lack this method, and can't read such objects.
    */
   default ObjectStore withFastChecksums() {
     return this;

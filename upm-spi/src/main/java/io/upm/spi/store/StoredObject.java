@@ -3,14 +3,13 @@ package io.upm.spi.store;
 import java.util.Objects;
 
 /**
- * An object in a store, with the sizes and digests that verify it.
+ * An object in a store, with the sizes and digests that verify it. The digests are SHA-256, unless it was uploaded {@link ObjectStore#withFastChecksums}.
  *
  * @param key its key in the bucket
  * @param storedBytes its size as it is stored
  * @param storedSha256 the hexadecimal digest of the stored bytes
  * @param bytes the size of the original data
- * @param sha256 the hexadecimal digest of the original data; after {@link
- *     ObjectStore#withFastChecksums}, it may be {@code xxh128:} and that checksum
+ * @param sha256 the hexadecimal digest of the original data
  */
 public record StoredObject(
     String key, long storedBytes, String storedSha256, long bytes, String sha256) {
