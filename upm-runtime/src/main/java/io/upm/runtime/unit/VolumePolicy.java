@@ -25,6 +25,7 @@ public final class VolumePolicy {
   private static final int DEFAULT_STEP_PERCENT = 25;
   private static final int MAX_USED_PERCENT_AFTER_SHRINKING = 80;
   private static final long GIB = 1L << 30;
+  private static final String USAGE_UNKNOWN = "UsageUnknown";
 
   private VolumePolicy() {}
 
@@ -82,15 +83,9 @@ public final class VolumePolicy {
     Optional<StoragePolicySpec> policy = policy(view.unit());
     if (policy.filter(StoragePolicySpec::replaces).isPresent()
         && needsReplacement(template, live)) {
-      long used =
-          diskSpace(view, template).map(space -> space.sizeBytes() - space.freeBytes()).orElse(0L);
-      return shrinks(template, live)
-              && used > desired.longValue() / 100 * MAX_USED_PERCENT_AFTER_SHRINKING
-          ? not(
-              "TooSmall",
-              "PVC %s is not replaced, because its %d MiB would fill more than %d %% of the new volume. Increase the size in the UnitSet."
-                  .formatted(name, used >> 20, MAX_USED_PERCENT_AFTER_SHRINKING))
-          : not(Reasons.NEEDS_REPLACEMENT, "PVC %s waits for its replacement".formatted(name));
+      return findObstacleToShrinking(view, template, live)
+          .or(() ->
+              not(Reasons.NEEDS_REPLACEMENT, "PVC %s waits for its replacement".formatted(name)));
     }
     if (hasOtherClass(template, live) && live.getSpec().getVolumeName() != null) {
       return not(
@@ -108,6 +103,40 @@ public final class VolumePolicy {
                 "LimitReached",
                 "PVC %s is running out of space, and has reached the limit of %s. Increase spec.storagePolicy.growUpTo in the UnitSet."
                     .formatted(name, limit)));
+  }
+
+  private static Optional<DesiredCondition> findObstacleToShrinking(
+      UnitView view, VolumeClaimTemplate template, PersistentVolumeClaim live) {
+    if (!shrinks(template, live)) {
+      return Optional.empty();
+    }
+    String name = live.getMetadata().getName();
+    if (reportedSpace(view, template).isEmpty() || ClaimObjects.capacity(live) == null) {
+      return not(
+          USAGE_UNKNOWN,
+          "PVC %s is not replaced yet, because the agent has not reported its disk usage, and the data may not fit into a smaller volume. Check that the unit is running, and its condition AgentCurrent."
+              .formatted(name));
+    }
+    Optional<DiskSpace> space = diskSpace(view, template);
+    if (space.isEmpty()) {
+      // This class doesn't limit a volume to its size. Another one, or the default, may.
+      boolean keepsClass =
+          template.spec().getStorageClassName() != null && !hasOtherClass(template, live);
+      return keepsClass
+          ? Optional.empty()
+          : not(
+              USAGE_UNKNOWN,
+              "PVC %s is not replaced, because it shares its file system, so its disk usage is unknown. Set storageClassName in the UnitSet with the previous size first, and decrease the size afterwards."
+                  .formatted(name));
+    }
+    long used = space.get().sizeBytes() - space.get().freeBytes();
+    long desired = ClaimObjects.requestedBytes(template.spec()).longValue();
+    return used > desired / 100 * MAX_USED_PERCENT_AFTER_SHRINKING
+        ? not(
+            "TooSmall",
+            "PVC %s is not replaced, because its %d MiB would fill more than %d %% of the new volume. Increase the size in the UnitSet."
+                .formatted(name, used >> 20, MAX_USED_PERCENT_AFTER_SHRINKING))
+        : Optional.empty();
   }
 
   /** Whether only a new PVC can match the template. */
@@ -137,9 +166,12 @@ public final class VolumePolicy {
             .map(ClaimObjects::capacity)
             .map(size -> size.getNumericalAmount().longValue())
             .orElse(0L);
+    return reportedSpace(view, template).filter(space -> space.sizeBytes() / 2 <= capacity);
+  }
+
+  private static Optional<DiskSpace> reportedSpace(UnitView view, VolumeClaimTemplate template) {
     return view.currentReport()
-        .map(report -> report.container().volumes().get(template.metadata().name()))
-        .filter(space -> space.sizeBytes() / 2 <= capacity);
+        .map(report -> report.container().volumes().get(template.metadata().name()));
   }
 
   private static Optional<StoragePolicySpec> policy(Unit unit) {

@@ -110,6 +110,9 @@ public abstract class ArchiveScenario {
                     cluster.namespace,
                     "storagePolicy",
                     Map.of("allowReplacement", true))));
+    // The test cluster's volumes are host paths.
+    awaitStatus("its disk usage is unknown");
+    cluster.edit("UnitSet", SET, spec -> spec.put("storageSize", "4Gi"));
     awaitStatus("StorageClass %s doesn't exist".formatted(cluster.namespace));
     cluster
         .client
@@ -121,6 +124,12 @@ public abstract class ArchiveScenario {
                 .withProvisioner("kubernetes.io/host-path")
                 .build())
         .create();
+    awaitNewVolumes("4Gi");
+    cluster.edit("UnitSet", SET, spec -> spec.put("storageSize", "2Gi"));
+    awaitNewVolumes("2Gi");
+  }
+
+  private void awaitNewVolumes(String size) {
     for (int count : List.of(1, 2, 3)) {
       cluster.await(
           count + " new volumes",
@@ -138,7 +147,7 @@ public abstract class ArchiveScenario {
                               && spec.getResources()
                                   .getRequests()
                                   .get("storage")
-                                  .equals(new Quantity("2Gi")))
+                                  .equals(new Quantity(size)))
                       .count()
                   >= count);
     }
