@@ -3,6 +3,7 @@ package io.upm.plugin.mysql;
 import static io.upm.spi.instance.ImageRequirement.program;
 
 import io.upm.plugin.mysql.backup.CloneUnit;
+import io.upm.plugin.mysql.backup.FullBackup;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
@@ -25,11 +26,12 @@ public final class MysqlPrograms {
                 RestoreDatabase.NAME,
                 CloneUnit.NAME,
                 LogicalBackup.NAME,
+                FullBackup.NAME,
                 IMPORT),
         program("mysqladmin").forActions(MysqlRestore.NAME, CloneUnit.NAME),
-        program("mysqldump").forActions(LogicalBackup.NAME, IMPORT),
-        program("bash").forActions(LogicalBackup.NAME, IMPORT),
+        program("mysqldump").forActions(LogicalBackup.NAME, FullBackup.NAME, IMPORT),
+        program("bash").forActions(LogicalBackup.NAME, FullBackup.NAME, IMPORT),
         program("sed").forActions(MysqlRestore.NAME, RestoreDatabase.NAME, IMPORT),
-        program("cat").forActions(BinlogBackup.NAME, LogicalBackup.NAME, IMPORT));
+        program("cat").forActions(BinlogBackup.NAME, LogicalBackup.NAME, FullBackup.NAME, IMPORT));
   }
 }
