@@ -185,7 +185,7 @@ public final class MysqlPlugin implements EnginePlugin {
             new RestoreDatabase(),
             new EnableEvents(news),
             new DiscardReplaced(DataReplacement.DIVERGED, BinlogTruncation.ASIDE_PREFIX),
-            new MysqlDiscardBackup(),
+            new MysqlDiscardBackup(context.clock()),
             new ApplyDatabase(),
             new DropDatabase(),
             new ApplyUser(),

@@ -1,8 +1,10 @@
 package io.upm.plugin.mysql.backup.pitr;
 
+import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.spi.PluginException;
+import io.upm.spi.instance.Instance;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
 import java.time.Duration;
@@ -59,6 +61,9 @@ record BinlogArchive(Place set, ObjectStore store) {
    * A full backup may come from a lagging replica, so links from before its start may continue it.
    */
   private static final Duration MAX_REPLICA_LAG = Duration.ofHours(1);
+
+  /** Even an idle source writes the head every few minutes. */
+  private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
 
   /** An entry of the index. */
   private record Day(String generation, String date) {
@@ -184,14 +189,24 @@ record BinlogArchive(Place set, ObjectStore store) {
     return position;
   }
 
-  /** Deletes the days that no full backup needs. */
-  void prune() {
+  /**
+   * Deletes the days that no full backup needs. Without any full backup that is the whole archive,
+   * unless it is still in use: a running backup needs the logs since its snapshot, and the servers
+   * may have purged them.
+   *
+   * @param unit the unit that runs this, which may belong to another set
+   */
+  void prune(Instance unit, Instant now) {
     List<Day> days = days();
     if (days.isEmpty()) {
       return;
     }
     Optional<ArchivedBackup> oldest = BackupArchive.open(set, store).oldestFull();
     if (oldest.isEmpty()) {
+      // A running backup may have been published since the first listing.
+      if (isInUse(unit, now) || BackupArchive.open(set, store).oldestFull().isPresent()) {
+        return;
+      }
       store.remove(set.below(HEAD).prefix());
     }
     for (Day day : days) {
@@ -200,6 +215,15 @@ record BinlogArchive(Place set, ObjectStore store) {
         store.remove(index().below(day.folder()).prefix());
       }
     }
+  }
+
+  private boolean isInUse(Instance unit, Instant now) {
+    LogArchiveSettings settings = BinlogArchiver.settingsOf(unit);
+    return (settings.isEnabled() && settings.backupLocation().equals(set))
+        || head()
+            .filter(
+                last -> Instant.parse(last.manifest().ended()).plus(ABANDONED_AFTER).isAfter(now))
+            .isPresent();
   }
 
   ArchivedBackup read(Place place) {

@@ -7,10 +7,16 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import java.time.InstantSource;
 
 /** Deletes a backup, and then the continuously archived logs that no remaining one needs. */
 public final class MysqlDiscardBackup implements AgentAction<SourceParameters> {
   private final DiscardBackup discard = BackupArchive.discardAction();
+  private final InstantSource clock;
+
+  public MysqlDiscardBackup(InstantSource clock) {
+    this.clock = clock;
+  }
 
   @Override
   public ActionDescriptor<SourceParameters> descriptor() {
@@ -26,7 +32,7 @@ public final class MysqlDiscardBackup implements AgentAction<SourceParameters> {
   public ActionResult run(SourceParameters parameters, ActionContext context) {
     ActionResult result = discard.run(parameters, context);
     new BinlogArchive(Place.of("source", parameters.source()).parent(), parameters.store(context))
-        .prune();
+        .prune(context.instance(), clock.instant());
     return result;
   }
 }
