@@ -13,7 +13,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.ToLongFunction;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -107,12 +107,13 @@ public final class Directories {
 
   /** Returns the total size of the files under a root, which may be missing or change meanwhile. */
   public static long size(Path root) {
-    return sum(root, BasicFileAttributes::size);
+    var total = new AtomicLong();
+    forEachFile(root, file -> total.addAndGet(file.size()));
+    return total.get();
   }
 
-  /** Returns the sum of a value of each file under a root. Files that can't be read are skipped. */
-  public static long sum(Path root, ToLongFunction<BasicFileAttributes> value) {
-    var total = new AtomicLong();
+  /** Visits each file under a root. Files that can't be read are skipped. */
+  public static void forEachFile(Path root, Consumer<BasicFileAttributes> visitor) {
     FileWork.run(
         root + " can't be read",
         () ->
@@ -121,7 +122,7 @@ public final class Directories {
                 new SimpleFileVisitor<>() {
                   @Override
                   public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                    total.addAndGet(value.applyAsLong(attributes));
+                    visitor.accept(attributes);
                     return FileVisitResult.CONTINUE;
                   }
 
@@ -136,6 +137,5 @@ public final class Directories {
                     return FileVisitResult.CONTINUE;
                   }
                 }));
-    return total.get();
   }
 }

@@ -1,9 +1,9 @@
 package io.upm.plugin.kit.archive;
 
+import io.upm.plugin.kit.Futures;
 import io.upm.spi.PluginException;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -20,6 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogArchiver implements AutoCloseable {
   public static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+
+  /**
+   * The value of {@link io.upm.spi.instance.Health#RESTORABLE_UNTIL} if archiving fails before the
+   * archive was checked for gaps.
+   */
+  public static final String UNKNOWN_WINDOW = "unknown";
 
   private final Round round;
   private final AtomicLong failures = new AtomicLong();
@@ -99,17 +105,14 @@ public final class LogArchiver implements AutoCloseable {
   public <T> T runBetweenRounds(Function<LogArchiveSettings, T> task, Duration timeout) {
     Future<T> result = submit(task);
     try {
-      return result.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof PluginException cause
-          ? cause
-          : PluginException.internal("archiving failed: " + e.getCause(), e);
+      return Futures.await("archiving", result, timeout);
+    } catch (RuntimeException e) {
+      throw e instanceof PluginException known
+          ? known
+          : PluginException.internal("archiving failed: " + e, e);
     } catch (TimeoutException e) {
       throw PluginException.retryable(
           "the logs were not archived within %d s".formatted(timeout.toSeconds()), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw PluginException.retryable("interrupted while the logs were archived", e);
     }
   }
 

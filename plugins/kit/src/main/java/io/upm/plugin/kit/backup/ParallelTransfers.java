@@ -1,11 +1,10 @@
 package io.upm.plugin.kit.backup;
 
-import io.upm.spi.PluginException;
+import io.upm.plugin.kit.Futures;
 import io.upm.spi.instance.Instance;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -50,18 +49,9 @@ public final class ParallelTransfers<T, R> implements AutoCloseable {
    */
   public R next() {
     startMore();
-    try {
-      R result = started.removeFirst().get();
-      startMore();
-      return result;
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof RuntimeException failure
-          ? failure
-          : PluginException.internal("a transfer failed: " + e.getCause(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw PluginException.retryable("interrupted during the data transfer", e);
-    }
+    R result = Futures.await("the data transfer", started.removeFirst());
+    startMore();
+    return result;
   }
 
   private void startMore() {

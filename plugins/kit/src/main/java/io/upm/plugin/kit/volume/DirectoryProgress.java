@@ -1,15 +1,17 @@
 package io.upm.plugin.kit.volume;
 
 import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.Futures;
 import io.upm.spi.PluginException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
 /**
@@ -42,12 +44,19 @@ public record DirectoryProgress(Path directory, Duration stallTimeout) {
     long lastState = 0;
     long lastChange = System.nanoTime();
     while (!awaitEnd(name, running)) {
-      long state =
-          Directories.sum(directory, file -> file.size() + file.lastModifiedTime().toMillis());
+      var bytes = new AtomicLong();
+      var times = new AtomicLong();
+      Directories.forEachFile(
+          directory,
+          file -> {
+            bytes.addAndGet(file.size());
+            times.addAndGet(file.lastModifiedTime().toMillis());
+          });
+      long state = bytes.get() + times.get();
       if (state != lastState) {
         lastState = state;
         lastChange = System.nanoTime();
-        progress.accept(Directories.size(directory));
+        progress.accept(bytes.get());
       } else if (System.nanoTime() - lastChange > stallTimeout.toNanos()) {
         throw PluginException.retryable(
             "%s has written nothing for %d s".formatted(name, stallTimeout.toSeconds()), null);
@@ -57,18 +66,10 @@ public record DirectoryProgress(Path directory, Duration stallTimeout) {
 
   private boolean awaitEnd(String name, Future<?> running) {
     try {
-      running.get(
-          Math.min(CHECK_INTERVAL.toMillis(), stallTimeout.toMillis()), TimeUnit.MILLISECONDS);
+      Futures.await(name, running, Collections.min(List.of(CHECK_INTERVAL, stallTimeout)));
       return true;
     } catch (TimeoutException stillRunning) {
       return false;
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof RuntimeException failure
-          ? failure
-          : PluginException.internal(name + " failed", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw PluginException.retryable(name + " was interrupted", e);
     }
   }
 }
