@@ -193,7 +193,7 @@ public final class CloneUnit implements AgentAction<CloneUnit.Parameters> {
         MysqlSession donor =
             SuperuserAccounts.openForReading(
                 CloneDonor.find(parameters.donor(), context).administrator(), LocalMysql.TIMEOUT)) {
-      return own.row("SELECT 1 FROM DUAL WHERE @@GLOBAL.super_read_only").isPresent()
+      return own.isSuperReadOnly()
           && donor.executed().contains(own.executed().plus(parameters.requiredGtids()));
     } catch (SQLException unknown) {
       return false;

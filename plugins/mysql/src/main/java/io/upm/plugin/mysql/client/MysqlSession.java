@@ -31,7 +31,7 @@ public final class MysqlSession extends SqlSession {
           + " lock_wait_timeout = 31536000, SESSION wait_timeout = 28800, SESSION sql_big_selects = 1,"
           + " SESSION sql_select_limit = 18446744073709551615";
 
-  private MysqlSession(Connection connection, long deadline) {
+  MysqlSession(Connection connection, long deadline) {
     super(connection, Duration.ofNanos(deadline - System.nanoTime()));
   }
 
@@ -99,6 +99,11 @@ public final class MysqlSession extends SqlSession {
   /** Whether ordinary users can write. */
   public boolean isWritable() throws SQLException {
     return global("read_only").equals("0");
+  }
+
+  /** Whether not even administrators can write. */
+  public boolean isSuperReadOnly() throws SQLException {
+    return global("super_read_only").equals("1");
   }
 
   /** Returns the server's executed GTID set. */

@@ -40,7 +40,7 @@ final class ServerLogs implements AutoCloseable {
    */
   boolean isWritable() throws SQLException {
     session.within(LocalMysql.TIMEOUT);
-    return session.row("SELECT 1 FROM DUAL WHERE NOT @@GLOBAL.super_read_only").isPresent();
+    return !session.isSuperReadOnly();
   }
 
   /** Whether the server has these transactions, and its files have all of its other ones. */
