@@ -56,7 +56,8 @@ public final class ConditionTypes {
   public static final String RUNNING_VERSION = "RunningVersion";
 
   /**
-   * How far a primary's log archive reaches. The message is {@code now}, {@code backup} or a time.
+   * How far a primary's log archive reaches. The message is {@code now}, {@code backup}, {@code
+   * unknown} or a time.
    */
   public static final String RESTORABLE_UNTIL = "RestorableUntil";
 

@@ -34,6 +34,9 @@ public record RecoveryWindow(
   private static final String FROM = "recoverableFrom";
   private static final String UNTIL = "recoverableUntil";
 
+  /** The report of a primary that couldn't check its archive, which may have gaps anywhere. */
+  private static final String UNKNOWN = "unknown";
+
   /** A period that can't be restored. */
   public record Gap(Instant from, Instant until) {}
 
@@ -90,8 +93,7 @@ public record RecoveryWindow(
         .flatMap(status ->
             Conditions.find(status.conditions(), ConditionTypes.RESTORABLE_UNTIL).stream())
         .map(condition -> Fields.text(condition.getMessage()))
-        .sorted()
-        .findFirst()
+        .min(Comparator.comparing(report -> report.startsWith(UNKNOWN) ? "" : report))
         .map(report -> ofReport(List.of(report.split(" ", -1)), bases));
   }
 
@@ -105,11 +107,16 @@ public record RecoveryWindow(
             from,
             until,
             failing,
-            Stream.concat(ofLogBackups(succeeded, bases).gaps().stream(), gaps.stream()).toList());
+            Stream.concat(ofLogBackups(succeeded, bases).gaps().stream(), gaps.stream())
+                .filter(gap -> gap.until().isAfter(from))
+                .toList());
   }
 
   /** A report has the end, and then the gaps. */
   private static RecoveryWindow ofReport(List<String> words, List<Instant> bases) {
+    if (words.getFirst().equals(UNKNOWN)) {
+      return new RecoveryWindow(bases.getLast(), bases.getLast(), /* failing= */ true, List.of());
+    }
     var gaps = new ArrayList<Gap>();
     for (String word : words.subList(1, words.size())) {
       List<Instant> ends =
@@ -150,6 +157,14 @@ public record RecoveryWindow(
 
   private static Optional<Instant> time(@Nullable String text) {
     return Optional.ofNullable(text).filter(one -> one.matches("\\d.*")).map(Fields::time);
+  }
+
+  /**
+   * Returns the gaps of a range that starts at a backup. If only a later backup is known to be
+   * restorable, the time between the two is one.
+   */
+  public List<Gap> gapsSince(Instant backup) {
+    return from.equals(until) && backup.isBefore(from) ? List.of(new Gap(backup, from)) : gaps;
   }
 
   /** Returns complete sentences for people. */

@@ -5,11 +5,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Backup;
 import io.upm.api.Unit;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RecoveryWindowTest {
   private static final Backup FULL = backup("db-backup", 1, "Succeeded", "");
+
+  @Test
+  void anArchiveThatWasNotCheckedLeavesOnlyTheNewestBackup() {
+    Backup[] backups = {
+      FULL,
+      logs(3, ", logGap: 'true', recoverableFrom: '%s'".formatted(hour(2))),
+      backup("db-backup", 4, "Succeeded", "")
+    };
+    List<Unit> units = List.of(primary("now").getFirst(), primary("unknown").getFirst());
+
+    assertThat(describe(units, backups))
+        .isEqualTo(
+            "A restore can reach only %s. Later changes are not known to be archived."
+                .formatted(hour(4)));
+    Instant oldest = Instant.parse(hour(1));
+    assertThat(RecoveryWindow.of("db", units, List.of(backups)).orElseThrow().gapsSince(oldest))
+        .containsExactly(new RecoveryWindow.Gap(oldest, Instant.parse(hour(4))));
+  }
 
   @Test
   void endsAtTheLastSuccessfulLogBackup() {

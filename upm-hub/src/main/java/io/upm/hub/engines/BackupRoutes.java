@@ -151,7 +151,7 @@ record BackupRoutes(RequestedSet.Finder sets) {
                 .orElse(null),
             pointInTime,
             stalled.isPresent(),
-            window.map(RecoveryWindow::gaps).orElse(List.of()),
+            window.map(one -> one.gapsSince(from.orElse(one.from()))).orElse(List.of()),
             backups.engine().map(BackupRoutes::backupActions).orElse(List.of())));
   }
 

@@ -166,7 +166,10 @@ public final class WalArchiver implements AutoCloseable {
     if (current == null || (audit == null && !isBehind) || ReadyWal.of(current).isStandby()) {
       return Optional.empty();
     }
-    if (audit != null && !audit.isEmpty()) {
+    if (audit == null) {
+      return Optional.of(LogArchiver.UNKNOWN_WINDOW);
+    }
+    if (!audit.isEmpty()) {
       return Optional.of("backup");
     }
     return Optional.of(

@@ -11,6 +11,7 @@ import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Layout;
 import io.upm.spi.instance.ProcessRunner;
@@ -23,6 +24,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -155,6 +157,23 @@ class WalUploaderTest implements AgentContext {
       whileStoring = () -> {};
     }
     assertThat(ready.names()).isEmpty();
+  }
+
+  @Test
+  void aRestartedAgentClaimsNoWindowWhileTheObjectStoreIsUnreachable() {
+    new ArchivedTime(instance).record(Instant.parse("2026-11-01T12:00:00Z"));
+    whileStoring =
+        () -> {
+          throw new IllegalStateException("unavailable");
+        };
+    try (var archiver = new WalArchiver(this)) {
+      archiver.update(instance);
+      await().until(() -> !archiver.lastFailure().isEmpty());
+
+      assertThat(archiver.report(Health.notReady("")).facts())
+          .containsEntry(Health.RESTORABLE_UNTIL, "unknown")
+          .containsKey(WalArchiver.FACT);
+    }
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.upm.plugin.kit.archive.LogArchiver;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlFailure;
+import io.upm.plugin.mysql.client.MysqlHealthFacts;
 import io.upm.plugin.mysql.engine.BackgroundWork;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.BackupDescriptor;
@@ -51,6 +52,7 @@ public final class BinlogArchiver implements BackgroundWork {
   private static final Duration AUDIT_INTERVAL = Duration.ofMinutes(10);
 
   private final AgentContext agent;
+  private final Server server;
   private final LogArchiver archiver = new LogArchiver(this::runRound);
   private volatile Optional<ArchivedBackup> head = Optional.empty();
 
@@ -64,12 +66,28 @@ public final class BinlogArchiver implements BackgroundWork {
   /** Whether an upload and an audit have ended since this agent found its unit to be the source. */
   private volatile boolean isVerified;
 
+  /** The last probe's {@code super_read_only}; empty if it didn't read that. */
+  private volatile Optional<Boolean> probedReadOnly = Optional.empty();
+
+  /** Whether the archive had all of the source's commits at the last check. */
+  private boolean isIdle;
+
   private boolean isUploadUnfinished;
   private Instant nextAudit = Instant.MIN;
-  private Instant nextPurge = Instant.MIN;
+  private Instant lastPurge = Instant.EPOCH;
+
+  /** Opens a session with the unit's server. */
+  interface Server {
+    ServerLogs open(Instance instance) throws SQLException;
+  }
 
   public BinlogArchiver(AgentContext agent) {
+    this(agent, instance -> new ServerLogs(instance, agent.accounts()));
+  }
+
+  BinlogArchiver(AgentContext agent, Server server) {
     this.agent = agent;
+    this.server = server;
   }
 
   static LogArchiveSettings settingsOf(Instance instance) {
@@ -92,8 +110,11 @@ public final class BinlogArchiver implements BackgroundWork {
         .formatted(instance.identity().set(), instance.identity().namespace());
   }
 
-  private Duration runRound(LogArchiveSettings settings) {
-    try (var logs = new ServerLogs(settings.instance(), agent.accounts())) {
+  Duration runRound(LogArchiveSettings settings) {
+    if (!needsSession(agent.clock().instant())) {
+      return LogArchiver.RETRY_INTERVAL;
+    }
+    try (var logs = server.open(settings.instance())) {
       Instant now = agent.clock().instant();
       if (!logs.isWritable()) {
         isVerified = false;
@@ -104,8 +125,8 @@ public final class BinlogArchiver implements BackgroundWork {
         caughtUp = Optional.of(now);
       }
       // This comes first, so that a failing upload doesn't keep older logs on the volume.
-      if (now.isAfter(nextPurge)) {
-        nextPurge = now.plus(ROTATION_INTERVAL);
+      if (hasElapsed(ROTATION_INTERVAL, lastPurge, now)) {
+        lastPurge = now;
         new BinlogPurge(settings.instance(), agent.accounts())
             .run(
                 logs,
@@ -123,20 +144,37 @@ public final class BinlogArchiver implements BackgroundWork {
     }
   }
 
+  /**
+   * An idle source finds new commits in the session of the next purge, which is as often as a busy
+   * one uploads them.
+   */
+  private boolean needsSession(Instant now) {
+    boolean isSource = caughtUp.isPresent();
+    boolean hasSameRole = probedReadOnly.equals(Optional.of(!isSource));
+    return !hasSameRole
+        || !archiver.lastFailure().isEmpty()
+        || hasElapsed(ROTATION_INTERVAL, lastPurge, now)
+        || (isSource && (isUploadDue(now) || now.isAfter(nextAudit)));
+  }
+
+  private boolean isUploadDue(Instant now) {
+    Duration interval = isIdle ? IDLE_INTERVAL : ROTATION_INTERVAL;
+    return isUploadUnfinished
+        || head.map(last -> hasElapsed(interval, last.until(), now)).orElse(true);
+  }
+
+  /** A clock that was set back must not suspend archiving. */
+  private static boolean hasElapsed(Duration interval, Instant since, Instant now) {
+    return Duration.between(since, now).abs().compareTo(interval) >= 0;
+  }
+
   private void archiveIfDue(LogArchiveSettings settings, ServerLogs logs, Instant now)
       throws SQLException {
-    boolean isIdle = head.map(ArchivedBackup::gtids).equals(Optional.of(logs.executed()));
+    isIdle = head.map(ArchivedBackup::gtids).equals(Optional.of(logs.executed()));
     if (isIdle) {
       caughtUp = Optional.of(now);
     }
-    boolean isDue =
-        head.map(last ->
-                Duration.between(last.until(), now)
-                        .abs()
-                        .compareTo(isIdle ? IDLE_INTERVAL : ROTATION_INTERVAL)
-                    >= 0)
-            .orElse(true);
-    if (isDue || isUploadUnfinished) {
+    if (isUploadDue(now)) {
       upload(settings, logs);
     }
     if (head.isPresent() && now.isAfter(nextAudit)) {
@@ -187,7 +225,7 @@ public final class BinlogArchiver implements BackgroundWork {
     archiver.update(settingsOf(instance));
     return archiver.runBetweenRounds(
         settings -> {
-          try (var logs = new ServerLogs(instance, agent.accounts())) {
+          try (var logs = server.open(instance)) {
             if (!logs.isWritable()) {
               throw PluginException.user(
                   "this unit is not the source: run the action on the source");
@@ -207,6 +245,9 @@ public final class BinlogArchiver implements BackgroundWork {
 
   @Override
   public Health onProbe(Instance instance, Health health) {
+    probedReadOnly =
+        Optional.ofNullable(health.facts().get(MysqlHealthFacts.SUPER_READ_ONLY))
+            .map(Boolean::valueOf);
     archiver.update(settingsOf(instance));
     Optional<Instant> since = caughtUp;
     if (since.isEmpty()) {
@@ -214,13 +255,9 @@ public final class BinlogArchiver implements BackgroundWork {
     }
     String failure = archiver.lastFailure();
     if (!failure.isEmpty() || since.get().plus(RPO).isBefore(agent.clock().instant())) {
-      String end =
-          head.filter(_ -> auditFinding.isEmpty())
-              .map(last -> last.until().toString())
-              .orElse("backup");
       return withProblem(
           health,
-          end,
+          verifiedEnd(),
           failure.isEmpty()
               ? "Archiving of binary logs is more than a minute behind. Check the BackupStore's status and the network."
               : "Binary logs can't be archived: " + failure);
@@ -231,6 +268,12 @@ public final class BinlogArchiver implements BackgroundWork {
     return auditFinding.isEmpty()
         ? withEnd(health, "now")
         : withProblem(health, "backup", auditFinding);
+  }
+
+  private String verifiedEnd() {
+    return head.filter(_ -> isVerified)
+        .map(last -> auditFinding.isEmpty() ? last.until().toString() : "backup")
+        .orElse(LogArchiver.UNKNOWN_WINDOW);
   }
 
   private Health withProblem(Health health, String end, String problem) {
