@@ -17,6 +17,12 @@ import java.util.Optional;
  * no side effects.
  */
 public final class BackupDefaults {
+  /** The key in a profile's archive settings whose variable gets {@link #VERSION}. */
+  static final String VERSION_SETTING = "defaultsVersion";
+
+  /** It is in the environment of Pods, so another value would replace them. */
+  static final String VERSION = "2";
+
   private BackupDefaults() {}
 
   /** Returns the set with that profile's choices in the fields that {@code spec.backup} omits. */
@@ -49,8 +55,8 @@ public final class BackupDefaults {
   public static void mark(
       List<Unit> desired, UnitSetSpec spec, Engine engine, List<Unit> existing) {
     if (profile(spec, engine, existing).isPresent()) {
-      desired.forEach(
-          unit -> unit.getMetadata().getAnnotations().put(Names.ANNOTATION_BACKUP_DEFAULTS, "2"));
+      desired.forEach(unit ->
+          unit.getMetadata().getAnnotations().put(Names.ANNOTATION_BACKUP_DEFAULTS, VERSION));
     }
   }
 

@@ -119,6 +119,7 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
       return spec;
     }
     var values = new TreeMap<>(store.actionParameters());
+    values.put(BackupDefaults.VERSION_SETTING, BackupDefaults.VERSION);
     var volumes = new ArrayList<>(spec.extraVolume());
     store
         .secretName()

@@ -202,6 +202,28 @@ class SetBackupPlanTest {
   }
 
   @Test
+  void onlyTheAgentsOfANewSetGetTheVersionOfTheDefaults() {
+    engine.backupProfileOfNewSets(
+        new BackupProfile("copy", "", Map.of("defaultsVersion", "DEFAULTS")));
+    Function<List<Unit>, List<String>> variables =
+        units -> {
+          UnitSet set =
+              BackupDefaults.applyTo(set("backup: {store: s3}"), Optional.of(engine), units);
+          return resolve(set, Optional.of(STORE), Optional.of(KEYS))
+              .applyTo(set, Optional.of(engine))
+              .getSpec()
+              .env()
+              .stream()
+              .map(one -> one.getName() + "=" + one.getValue())
+              .toList();
+        };
+
+    assertThat(variables.apply(List.of())).containsExactly("DEFAULTS=2");
+    assertThat(variables.apply(List.of(new Unit())))
+        .containsExactly("TO=s3://b-1/a/b/", "CIPHER=AES256", "KEYS=/BACKUP_STORE");
+  }
+
+  @Test
   void logBackupsRunUntilContinuousArchivingIsRolledOutAndStayUntilTheyExpire() {
     engine.backupProfileOfNewSets(new BackupProfile("copy", "polish", Map.of("destination", "TO")));
     UnitSet set = set("backup: {store: s3, logSchedule: ' Continuous'}");

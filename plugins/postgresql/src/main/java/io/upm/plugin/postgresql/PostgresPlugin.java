@@ -100,6 +100,11 @@ public final class PostgresPlugin implements EnginePlugin {
   }
 
   @Override
+  public Optional<BackupProfile> backupProfileOfNewSets(String mode) {
+    return Optional.of(new BackupProfile(BaseBackups.METHOD, "", ArchiveSettings.namesOfNewSets()));
+  }
+
+  @Override
   public Optional<SetDefaults> unitSetDefaults() {
     return Optional.of(
         new SetDefaults(

@@ -89,8 +89,7 @@ public final class PostgresConfig implements ConfigRenderer {
             instance.limits(),
             Long.parseLong(userSettings.getOrDefault("max_connections", "100"))));
     if (ArchiveSettings.of(instance).isEnabled()) {
-      // This leaves time for the upload within an RPO of one minute.
-      settings.put("archive_timeout", "50s");
+      settings.put("archive_timeout", ArchiveSettings.defaultTimeout(instance));
     }
     if (SettingRules.syncsSlots(instance, userSettings)) {
       settings.putAll(Map.of("sync_replication_slots", "on", "hot_standby_feedback", "on"));

@@ -3,7 +3,9 @@ package io.upm.plugin.postgresql.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresPlugin;
 import io.upm.spi.Problem;
+import io.upm.spi.action.BackupProfile;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.engine.Limits;
@@ -11,6 +13,7 @@ import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Layout;
 import io.upm.spi.instance.Peer;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -341,5 +344,36 @@ class PostgresConfigTest {
         .satisfiesExactly(
             one -> assertThat(one).contains("without a password"),
             one -> assertThat(one).contains("no certificate"));
+  }
+
+  @Test
+  void onlyNewSetsGetTheShorterArchiveTimeout() {
+    var plugin = new PostgresPlugin();
+
+    assertThat(renderedWith(plugin.backupProfile("").orElseThrow()))
+        .containsEntry("archive_timeout", "60s");
+    assertThat(renderedWith(plugin.backupProfileOfNewSets("").orElseThrow()))
+        .containsEntry("archive_timeout", "50s");
+  }
+
+  private static Map<String, String> renderedWith(BackupProfile profile) {
+    var ofRuntime = Map.of("destination", "s3://backups/", "defaultsVersion", "2");
+    var settings = new HashMap<String, String>();
+    profile
+        .archiveSettings()
+        .forEach((key, variable) -> settings.put(variable, ofRuntime.getOrDefault(key, "")));
+    Instance plain = instance("17.10", 1024);
+    var archiving =
+        new Instance(
+            plain.identity(),
+            plain.version(),
+            plain.mode(),
+            plain.limits(),
+            plain.layout(),
+            settings,
+            plain.ports(),
+            plain.peers());
+    return SettingsFile.parse(
+        new PostgresConfig().render(new ConfigInput(archiving, Map.of())).getFirst().content());
   }
 }
