@@ -28,8 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Reports whether a BackupStore can be written, read and cleaned up. An agent tests that, because
@@ -51,8 +49,8 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
   private final StatusWriter<BackupStoreStatus, BackupStore> statuses;
 
   /** The running tests, by the store's UID and generation. */
-  private final Map<String, CompletableFuture<List<DesiredCondition>>> probes =
-      new ConcurrentHashMap<>();
+  private final BackgroundProbes<List<DesiredCondition>> probes =
+      new BackgroundProbes<>(CHECK_INTERVAL);
 
   public StoreReconciler(
       ReconcilerEnvironment environment,
@@ -77,15 +75,11 @@ public final class StoreReconciler implements Reconciler<BackupStore> {
   public UpdateControl<BackupStore> reconcile(BackupStore store, Context<BackupStore> context) {
     Long generation = store.getMetadata().getGeneration();
     String key = store.getMetadata().getUid() + "/" + generation;
-    var probe =
-        probes.computeIfAbsent(
-            key,
-            _ -> CompletableFuture.supplyAsync(() -> probe(store), Thread::startVirtualThread));
-    if (!probe.isDone()) {
+    Optional<List<DesiredCondition>> result = probes.poll(key, () -> probe(store));
+    if (result.isEmpty()) {
       return UpdateControl.<BackupStore>noUpdate().rescheduleAfter(POLL_INTERVAL);
     }
-    probes.remove(key, probe);
-    List<DesiredCondition> found = probe.join();
+    List<DesiredCondition> found = result.get();
     if (found.isEmpty()) {
       return UpdateControl.<BackupStore>noUpdate().rescheduleAfter(RETRY_INTERVAL);
     }
