@@ -147,7 +147,7 @@ spec:
               rule: '!has(self.provider) || self.provider.trim().lowerAscii() != ''azure'' || has(self.endpoint)'
             - fieldPath: .proxy
               message: "use a URL without a password, such as http://proxy.example.com:3128"
-              rule: "!has(self.proxy) || self.proxy.trim().matches('^(?i)https?://[a-z0-9.-]+(:([1-5]?[0-9]{1,4}|6[0-4][0-9]{3}))?/?$')"
+              rule: "!has(self.proxy) || self.proxy.trim().matches('^(?i)https?://[a-z0-9.-]+(:([1-5]?[0-9]{1,4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?/?$')"
             - fieldPath: .storageClass
               message: "use a class whose objects can be read at once, such as STANDARD_IA, GLACIER_IR or Cool"
               rule: '!has(self.storageClass) || !self.storageClass.trim().matches(''^(?i)(glacier|(deep.)?archive)$'')'

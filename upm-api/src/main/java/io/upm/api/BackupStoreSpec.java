@@ -59,7 +59,7 @@ import org.jspecify.annotations.Nullable;
     fieldPath = ".endpoint")
 @ValidationRule(
     value =
-        "!has(self.proxy) || self.proxy.trim().matches('^(?i)https?://[a-z0-9.-]+(:([1-5]?[0-9]{1,4}|6[0-4][0-9]{3}))?/?$')",
+        "!has(self.proxy) || self.proxy.trim().matches('^(?i)https?://[a-z0-9.-]+(:([1-5]?[0-9]{1,4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?/?$')",
     message = "use a URL without a password, such as http://proxy.example.com:3128",
     fieldPath = ".proxy")
 @ValidationRule(

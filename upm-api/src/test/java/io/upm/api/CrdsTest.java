@@ -22,6 +22,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +132,25 @@ class CrdsTest {
     }
 
     assertThat(silent).isEmpty();
+  }
+
+  @Test
+  void theProxyOfAStoreMayHaveAnyValidPort() throws IOException {
+    String rule =
+        YAML
+            .readTree(CRDS.resolve("backupstores.upm.syntropycloud.io.yaml").toFile())
+            .findValuesAsText("rule")
+            .stream()
+            .filter(text -> text.contains("self.proxy.trim().matches"))
+            .findFirst()
+            .orElseThrow();
+    var url = Pattern.compile(rule.substring(rule.indexOf('\'') + 1, rule.lastIndexOf('\'')));
+
+    assertThat(
+            IntStream.range(1, 100_000)
+                .filter(port -> url.matcher("http://proxy:" + port).matches() != (port <= 65_535))
+                .limit(3))
+        .isEmpty();
   }
 
   @Test
