@@ -3,10 +3,10 @@ package io.upm.cli.backup;
 import io.upm.api.BackupStoreSpec;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.HttpProxy;
 import io.upm.cli.support.TrustedCertificates;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
@@ -52,6 +52,7 @@ public final class BucketReader implements AutoCloseable {
   private final RequestSigner signer;
   private final AzureSigner azureSigner;
   private final String accessToken;
+  private final Optional<HttpProxy> proxy;
   private final HttpClient http;
   private volatile String region;
 
@@ -62,6 +63,14 @@ public final class BucketReader implements AutoCloseable {
    * @param secret the keys of the store's Secret
    */
   public BucketReader(BackupStoreSpec store, String endpoint, Map<String, String> secret) {
+    this(store, endpoint, secret, System.getenv());
+  }
+
+  BucketReader(
+      BackupStoreSpec store,
+      String endpoint,
+      Map<String, String> secret,
+      Map<String, String> environment) {
     this.store = store;
     this.endpoint = endpoint.strip().replaceFirst("/+$", "");
     this.region = store.actionParameters().getOrDefault("region", "us-east-1");
@@ -77,10 +86,10 @@ public final class BucketReader implements AutoCloseable {
     this.azureSigner =
         new AzureSigner(credential(secret, "accessKey"), credential(secret, "secretKey"));
     this.accessToken = credential(secret, "accessToken");
-    StoreProxy.find(
-            store, endpoint, uri(bucketUrl(this.endpoint, store.bucket(), region)), System.getenv())
-        .map(ProxySelector::of)
-        .ifPresent(client::proxy);
+    this.proxy =
+        StoreProxy.find(
+            store, endpoint, uri(bucketUrl(this.endpoint, store.bucket(), region)), environment);
+    proxy.map(HttpProxy::selector).ifPresent(client::proxy);
     String ca = secret.getOrDefault("ca.crt", "");
     this.http = (ca.isBlank() ? client : client.sslContext(trusting(ca))).build();
   }
@@ -219,6 +228,7 @@ public final class BucketReader implements AutoCloseable {
               .method(method, HttpRequest.BodyPublishers.noBody())
               .timeout(REQUEST_TIMEOUT);
       authorization(method, uri, signedFor).forEach(request::header);
+      proxy.ifPresent(one -> one.authorize(request));
       try {
         HttpResponse<byte[]> response =
             http.send(

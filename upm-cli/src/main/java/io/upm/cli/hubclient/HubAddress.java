@@ -2,6 +2,7 @@ package io.upm.cli.hubclient;
 
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.HttpProxy;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
@@ -13,7 +14,6 @@ public final class HubAddress {
   private static final Pattern ADDRESS =
       Pattern.compile(
           "(?<scheme>https?://)?(?<host>[a-z0-9._-]+|\\[[0-9a-f:.]+])(?<port>:\\d{1,5})?/*");
-  private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d+){3}|\\[::1]");
   private static final int MAX_PORT = 65_535;
 
   private HubAddress() {}
@@ -32,7 +32,7 @@ public final class HubAddress {
     String host = address.group("host");
     String scheme = address.group("scheme");
     if (scheme == null) {
-      scheme = isLoopback(host) ? "http://" : "https://";
+      scheme = HttpProxy.isLoopback(host) ? "http://" : "https://";
     }
     String port = address.group("port");
     return scheme + host + (port == null ? "" : port);
@@ -49,7 +49,7 @@ public final class HubAddress {
     if (origin.getHost() == null || origin.getPort() == 0 || origin.getPort() > MAX_PORT) {
       throw notAnOrigin(option, text);
     }
-    if (origin.getScheme().equals("http") && !isLoopback(origin.getHost())) {
+    if (origin.getScheme().equals("http") && !HttpProxy.isLoopback(origin.getHost())) {
       throw new CliException(
           ExitCodes.USAGE,
           ("%s: %s would send the token unencrypted. Use https://. Plain http:// is allowed only"
@@ -57,10 +57,6 @@ public final class HubAddress {
               .formatted(option, origin));
     }
     return origin;
-  }
-
-  static boolean isLoopback(String host) {
-    return LOOPBACK.matcher(host).matches();
   }
 
   private static CliException notAnOrigin(String option, String text) {

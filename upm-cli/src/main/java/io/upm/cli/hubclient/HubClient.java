@@ -7,13 +7,12 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.HttpProxy;
 import io.upm.cli.support.TrustedCertificates;
 import io.upm.cli.support.UserTerminal;
 import io.upm.view.DurationText;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
@@ -46,14 +45,9 @@ public final class HubClient implements AutoCloseable {
   private static final int MAX_REPLY_BYTES = 32 << 20;
   private static final String SESSION_COOKIE = "upm_session=";
 
-  static {
-    // By default, Java sends no password to a proxy when it opens a tunnel.
-    System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
-  }
-
   private final URI origin;
   private final Duration timeout;
-  private final Optional<HubProxy> proxy;
+  private final Optional<HttpProxy> proxy;
   private final HttpClient http;
   private Map<String, String> credential = Map.of();
   private String loginAdvice = "";
@@ -65,16 +59,13 @@ public final class HubClient implements AutoCloseable {
   public HubClient(URI origin, @Nullable String ca, Duration timeout, UserTerminal terminal) {
     this.origin = origin;
     this.timeout = timeout;
-    this.proxy = HubProxy.select(origin, terminal);
+    this.proxy = HttpProxy.select(origin, terminal::variable);
     var builder =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .followRedirects(HttpClient.Redirect.NEVER)
             .connectTimeout(CONNECT_TIMEOUT)
-            .proxy(
-                proxy
-                    .map(one -> ProxySelector.of(new InetSocketAddress(one.host(), one.port())))
-                    .orElse(HttpClient.Builder.NO_PROXY));
+            .proxy(proxy.map(HttpProxy::selector).orElse(HttpClient.Builder.NO_PROXY));
     Optional.ofNullable(ca).flatMap(TrustedCertificates::only).ifPresent(builder::sslContext);
     this.http = builder.build();
   }
@@ -154,9 +145,7 @@ public final class HubClient implements AutoCloseable {
       builder.header("Idempotency-Key", UUID.randomUUID().toString());
     }
     credential.forEach(builder::header);
-    proxy
-        .map(HubProxy::authorization)
-        .ifPresent(value -> builder.header("Proxy-Authorization", value));
+    proxy.ifPresent(one -> one.authorize(builder));
     return builder.build();
   }
 

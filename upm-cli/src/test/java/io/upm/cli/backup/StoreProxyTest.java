@@ -3,15 +3,51 @@ package io.upm.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.sun.net.httpserver.HttpServer;
 import io.upm.api.BackupStoreSpec;
+import io.upm.cli.support.HttpProxy;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 class StoreProxyTest {
   private static final String ENDPOINT = "https://s3.example.com";
+
+  @Test
+  void theReaderSendsThePasswordOfTheProxy() throws IOException {
+    var logins = new CopyOnWriteArrayList<String>();
+    var server =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            0,
+            "/",
+            exchange -> {
+              logins.add(
+                  String.valueOf(exchange.getRequestHeaders().getFirst("Proxy-Authorization")));
+              exchange.sendResponseHeaders(404, -1);
+              exchange.close();
+            });
+    server.start();
+    String url = "http://localhost:" + server.getAddress().getPort();
+    var store =
+        new JsonMapper()
+            .convertValue(
+                Map.of("bucket", "b", "endpoint", url, "proxy", url.replace("//", "//ann:p%40ss@")),
+                BackupStoreSpec.class);
+    try (var reader =
+        new BucketReader(store, url, Map.of("accessKey", "a", "secretKey", "s"), Map.of())) {
+      assertThat(reader.read("key")).isEmpty();
+    } finally {
+      server.stop(0);
+    }
+
+    assertThat(logins).containsExactly("Basic YW5uOnBAc3M=");
+  }
 
   @Test
   void theEnvironmentOverridesTheProxyOfTheStore() {
@@ -27,7 +63,6 @@ class StoreProxyTest {
             .convertValue(
                 Map.of("bucket", "b", "endpoint", ENDPOINT, "proxy", "http://cluster:3128"),
                 BackupStoreSpec.class);
-    return StoreProxy.find(store, endpoint, URI.create(endpoint), environment)
-        .map(InetSocketAddress::getHostString);
+    return StoreProxy.find(store, endpoint, URI.create(endpoint), environment).map(HttpProxy::host);
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.upm.cli.ScriptedHub;
 import io.upm.cli.ScriptedUser;
 import io.upm.cli.support.CliException;
+import io.upm.cli.support.HttpProxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -249,8 +250,8 @@ class HubClientTest {
   void honoursNoProxy(String exceptions, boolean proxied) {
     user.set("https_proxy", "proxy.test:3128").set("no_proxy", exceptions);
 
-    assertThat(HubProxy.select(URI.create("https://upm.example.com"), user).isPresent())
+    assertThat(HttpProxy.select(URI.create("https://upm.example.com"), user::variable).isPresent())
         .isEqualTo(proxied);
-    assertThat(HubProxy.select(URI.create(hub.url()), user)).isEmpty();
+    assertThat(HttpProxy.select(URI.create(hub.url()), user::variable)).isEmpty();
   }
 }
