@@ -63,22 +63,6 @@ public record DefaultsStatus(
         volumeSizes);
   }
 
-  public DefaultsStatus withVolumeSizes(Map<String, String> sizes) {
-    return new DefaultsStatus(
-        version,
-        mode,
-        singleUnitMode,
-        replicatedMode,
-        memory,
-        cpu,
-        volume,
-        secret,
-        tls,
-        certificateSecret,
-        serviceAccountName,
-        sizes);
-  }
-
   /** Returns the spec with these values in the fields that it omits. */
   public UnitSetSpec applyTo(UnitSetSpec spec) {
     if (equals(NONE)) {

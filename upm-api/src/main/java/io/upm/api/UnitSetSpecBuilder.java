@@ -285,16 +285,6 @@ public final class UnitSetSpecBuilder {
     return this;
   }
 
-  public UnitSetSpecBuilder storagePolicy(@Nullable StoragePolicySpec value) {
-    storagePolicy = value;
-    return this;
-  }
-
-  public UnitSetSpecBuilder terminationGracePeriodSeconds(@Nullable Long value) {
-    terminationGracePeriodSeconds = value;
-    return this;
-  }
-
   public UnitSetSpecBuilder extraContainers(List<Container> value) {
     extraContainers = value;
     return this;

@@ -43,10 +43,20 @@ record MovedObjects(
   private static final List<String> LOCAL_ANNOTATIONS =
       List.of("upm.io/", "unit-operator/", "kubectl.kubernetes.io/", "meta.helm.sh/");
 
-  /** A test restore has no clients, writes nothing to the bucket, and has its own passwords. */
+  /**
+   * A test restore has no clients and no replicas, writes nothing to the bucket, and has its own
+   * passwords.
+   */
   private static final List<String> NOT_IN_TEST =
       List.of(
-          "backup", "proxy", "externalService", "unitService", "topology", "podMonitor", "secret");
+          "backup",
+          "proxy",
+          "externalService",
+          "unitService",
+          "topology",
+          "podMonitor",
+          "secret",
+          "storagePolicy");
 
   private UnitSet set() {
     return source.set().orElseThrow();
@@ -107,7 +117,6 @@ record MovedObjects(
   /** Returns a UnitSet with one unit that restores all that is archived so far. */
   ObjectNode testSet(String name, String backupLocation) {
     ObjectNode spec = unitSet(backupLocation, "latest").withObjectProperty("spec");
-    spec.remove("storagePolicy");
     spec.remove(NOT_IN_TEST)
         .put("units", 1)
         .putObject("persistentVolumeClaimRetentionPolicy")

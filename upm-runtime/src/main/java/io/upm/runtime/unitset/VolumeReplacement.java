@@ -28,11 +28,11 @@ record VolumeReplacement(Optional<Unit> now, RollingOrder.Rollout rollout) {
    * @param update the set's rolling update, which goes first
    */
   static VolumeReplacement decide(ObservedSet view, SetPlan plan, RollingOrder.Rollout update) {
-    List<Unit> waiting =
-        view.units().reversed().stream().filter(VolumeReplacement::needsReplacement).toList();
     if (!isPending(view) || !update.updateNow().isEmpty() || !update.remaining().isEmpty()) {
       return new VolumeReplacement(Optional.empty(), update);
     }
+    List<Unit> waiting =
+        view.units().reversed().stream().filter(VolumeReplacement::needsReplacement).toList();
     List<String> names = waiting.stream().map(VolumeReplacement::nameOf).toList();
     Optional<String> obstacle = findObstacle(view, plan);
     if (obstacle.isPresent()) {
