@@ -166,10 +166,10 @@ abstract class DataApiCases extends OnRecordedHub {
                         between.atOffset(ZoneOffset.ofHours(8)).toString())),
             Thread::startVirtualThread);
 
-    eventually(() -> assertThat(flushes()).hasSize(1));
+    eventually(() -> assertThat(flushes("shop", "orders-1")).hasSize(1));
     assertThat(exists("shop/unitsets/then")).isFalse();
     patch(
-        "shop/grpccalls/" + flushes().getFirst() + "/status",
+        "shop/grpccalls/" + flushes("shop", "orders-1").getFirst() + "/status",
         "{'status':{'phase':'Succeeded','result':'Success'}}");
 
     assertHas(
@@ -177,12 +177,45 @@ abstract class DataApiCases extends OnRecordedHub {
         "{'backup':'orders-backup-202612290215','parameters':{'until':'%s'}}".formatted(between));
   }
 
-  private List<String> flushes() {
-    return stored("shop/grpccalls")
+  @Test
+  void restoresToAPointInTimeFromAContinuousArchiveOfBinaryLogs() {
+    String full = "warehouse-backup-202612290214";
+    String status = "analytics/backups/" + full + "/status";
+    // No log backup reaches this time.
+    String until = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+    patch(status, "{'status':{'values':{'logArchive':'true'}}}");
+    try {
+      var restore =
+          CompletableFuture.supplyAsync(
+              () ->
+                  admin.post(
+                      ANALYTICS + "/restores",
+                      Map.of("name", "then", "from", "warehouse", "until", until)),
+              Thread::startVirtualThread);
+
+      eventually(() -> assertThat(flushes("analytics", "warehouse-0")).hasSize(1));
+      assertThat(exists("analytics/unitsets/then")).isFalse();
+      patch(
+          "analytics/grpccalls/" + flushes("analytics", "warehouse-0").getFirst() + "/status",
+          "{'status':{'phase':'Succeeded','result':'Success','values':{'recoverableUntil':'%s'}}}"
+              .formatted(Instant.now()));
+
+      restore.join().ok();
+      assertHas(
+          stored("analytics/unitsets/then").path("spec"),
+          "{'type':'mysql','restoreFrom':{'backup':'%s','parameters':{'until':'%s'}}}"
+              .formatted(full, until));
+    } finally {
+      patch(status, "{'status':{'values':{'logArchive':null}}}");
+    }
+  }
+
+  private List<String> flushes(String project, String unit) {
+    return stored(project + "/grpccalls")
         .path("items")
         .valueStream()
         .map(call -> call.at("/metadata/name").asText())
-        .filter(name -> name.startsWith("orders-1-flush-"))
+        .filter(name -> name.startsWith(unit + "-flush-"))
         .toList();
   }
 

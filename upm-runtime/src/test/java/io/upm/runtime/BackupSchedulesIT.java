@@ -9,6 +9,8 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
 import io.upm.api.BackupScheduleStatus;
@@ -18,7 +20,9 @@ import io.upm.api.GrpcCall;
 import io.upm.api.Names;
 import io.upm.runtime.testing.SimulatedOperation;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -125,6 +129,37 @@ class BackupSchedulesIT {
     assertThatThrownBy(() -> schedule("long", "'0 2 * * *'", "retention: {keepFor: 2y}, "))
         .isInstanceOf(KubernetesClientException.class)
         .hasMessageContaining("keepFor");
+  }
+
+  @Test
+  void theCallOfAnOldLogBackupIsDeletedAndNotRepeated() {
+    for (String name : List.of("old", "recent")) {
+      create(
+          """
+          apiVersion: upm.syntropycloud.io/v1alpha1
+          kind: Backup
+          metadata: {name: NAME, namespace: %s, labels: {upm.io/backup-schedule: solo-logs}}
+          spec: {unit: solo-0, type: acme, action: copy}
+          """
+              .replace("NAME", name));
+      succeed(name);
+    }
+    var oldCall = scene.cluster().client().resource(awaitCall("old", ""));
+    var recentCall = scene.cluster().client().resource(awaitCall("recent", ""));
+
+    // Release 0.2.0 kept each call as long as its Backup.
+    String yesterday =
+        "{\"status\":{\"completionTime\":\"%s\"}}"
+            .formatted(Instant.now().minus(Duration.ofDays(1)).truncatedTo(ChronoUnit.SECONDS));
+    PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
+    backup("old").subresource("status").patch(merge, yesterday);
+    scene.restartBesideAgents();
+
+    await().during(QUIET).atMost(SOON).until(() -> oldCall.get() == null);
+    assertThat(recentCall.get()).isNotNull();
+    assertThat(backup("old").require().getStatus())
+        .extracting(BackupStatus::phase, BackupStatus::location)
+        .containsExactly(BackupStatus.Phase.SUCCEEDED, "s3://shelf/old/");
   }
 
   private void schedule(String name, String cron, String more) {
