@@ -66,13 +66,13 @@ func (p *program) produceInto(ctx context.Context, read func(io.Reader) error) (
 	if err != nil {
 		return "", err
 	}
-	enlarged := enlargePipe(output)
+	enlargePipe(output)
 	if err := command.Start(); err != nil {
 		return "", err
 	}
 	// A child of the program may ignore the signal, and keep the pipe open.
 	defer context.AfterFunc(ctx, func() { output.Close() })()
-	unread := read(&pacedReader{from: output, enabled: enlarged})
+	unread := read(output)
 	output.Close()
 	if err := command.Wait(); err != nil {
 		return said.String(), errors.Join(p.explain(err, said), unread)
@@ -80,32 +80,13 @@ func (p *program) produceInto(ctx context.Context, read func(io.Reader) error) (
 	return said.String(), unread
 }
 
-// enlargePipe saves most context switches between the two ends. The default size works too, so it may fail.
-func enlargePipe(end any) (enlarged bool) {
+// enlargePipe saves most context switches between the two ends. The default size works too, so errors are ignored.
+func enlargePipe(end any) {
 	if file, ok := end.(*os.File); ok {
 		if connection, err := file.SyscallConn(); err == nil {
-			_ = connection.Control(func(fd uintptr) {
-				_, err := unix.FcntlInt(fd, unix.F_SETPIPE_SZ, 1<<20)
-				enlarged = err == nil
-			})
+			_ = connection.Control(func(fd uintptr) { _, _ = unix.FcntlInt(fd, unix.F_SETPIPE_SZ, 1<<20) })
 		}
 	}
-	return enlarged
-}
-
-// pacedReader lets a large pipe fill after it has been drained. Otherwise each small write would wake up the reader.
-type pacedReader struct {
-	from             io.Reader
-	enabled, drained bool
-}
-
-func (r *pacedReader) Read(into []byte) (int, error) {
-	if r.enabled && r.drained {
-		time.Sleep(time.Millisecond)
-	}
-	n, err := r.from.Read(into)
-	r.drained = n < len(into)
-	return n, err
 }
 
 // consume runs the program to completion with the data as its standard input. If the data can't be read completely,

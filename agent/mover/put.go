@@ -37,7 +37,8 @@ func put(ctx context.Context, bucket *bucket, t *task, reports *reports) (result
 
 func (t *task) send(ctx context.Context, parts *parts, reports *reports) (result, error) {
 	stored, raw := t.newMeter(), t.newMeter()
-	batchesAhead := compressors
+	// A queue keeps the compressors busy while the producer waits for a processor.
+	batchesAhead := compressors + 6
 	if t.File != "" {
 		// Several files are uploaded at a time, so each gets less memory.
 		batchesAhead = 1

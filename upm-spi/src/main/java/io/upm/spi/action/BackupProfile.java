@@ -14,7 +14,8 @@ import java.util.Objects;
  *     runs every few minutes; empty if there is none
  * @param archiveSettings for an engine whose agent archives logs by itself: the name of the
  *     instance's setting for each of the store's parameters, and for {@link #SECRET_MOUNT}. Empty
- *     for other engines
+ *     for other engines. In the profile of new sets, {@code defaultsVersion} may name a setting
+ *     that gets the value 2
  */
 public record BackupProfile(String action, String logAction, Map<String, String> archiveSettings) {
   /** The key of the setting that gets the folder in which the store's Secret is mounted. */

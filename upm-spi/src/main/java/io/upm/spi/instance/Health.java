@@ -57,8 +57,9 @@ public record Health(
   /**
    * The fact with which a primary that archives its logs by itself reports how far they can be
    * restored: {@code now}, or, while archiving is behind, a time in ISO 8601, or {@code backup} if
-   * only the newest backup is known to be restorable. Periods that can't be restored may follow,
-   * each as a space and {@code FROM/UNTIL}.
+   * only the newest backup is known to be restorable, or {@code unknown} if the archive could not
+   * be checked for gaps. Periods that can't be restored may follow, each as a space and {@code
+   * FROM/UNTIL}.
    */
   public static final String RESTORABLE_UNTIL = "restorableUntil";
 

@@ -84,7 +84,9 @@ public interface ObjectStore {
   }
 
   /**
-   * Returns a store whose uploads may record XXH128 checksums instead of SHA-256, which can halve their CPU time. They start with {@code xxh128:}. Agents before SPI 0.1.3 lack this method, and can't read such objects.
+   * Returns a store whose uploads may record XXH128 checksums instead of SHA-256, which can halve
+   * their CPU time. They start with {@code xxh128:}. Agents before SPI 0.1.3 lack this method, and
+   * can't read such objects.
    */
   default ObjectStore withFastChecksums() {
     return this;

@@ -3,7 +3,8 @@ package io.upm.spi.store;
 import java.util.Objects;
 
 /**
- * An object in a store, with the sizes and digests that verify it. The digests are SHA-256, unless it was uploaded {@link ObjectStore#withFastChecksums}.
+ * An object in a store, with the sizes and digests that verify it. The digests are SHA-256, unless
+ * it was uploaded {@link ObjectStore#withFastChecksums}.
  *
  * @param key its key in the bucket
  * @param storedBytes its size as it is stored
