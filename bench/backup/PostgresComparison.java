@@ -52,7 +52,9 @@ final class PostgresComparison {
     sql(
         "CREATE TABLE t (id bigint PRIMARY KEY, customer int, created timestamptz, note text) WITH (autovacuum_enabled = off)");
     compareLogs(Integer.parseInt(arguments[1]));
-    compareBackups(Long.parseLong(arguments[0]));
+    if (!arguments[0].equals("0")) {
+      compareBackups(Long.parseLong(arguments[0]));
+    }
     source.stop();
   }
 

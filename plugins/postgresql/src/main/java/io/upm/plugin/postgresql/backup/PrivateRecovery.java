@@ -44,6 +44,7 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
   static final Duration UNLIMITED = Duration.ofDays(30);
 
   private static final int PREFETCH_FILES = 4;
+  private static final int FILES_PER_FLUSH = 16;
 
   /** The WAL may need more replication origins than the set does today, and they cost little. */
   private static final int MINIMUM_ORIGINS = 1024;
@@ -74,7 +75,8 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<Result> server = threads.submit(() -> runServer(settings));
       try {
-        fetchWal(replayPath, archive, server);
+        var flush = new EarlyFlush(data.resolve("base"), threads);
+        fetchWal(replayPath, archive, server, flush);
         await(server, this::isPromoted);
         if (server.isDone()) {
           throw failure(server, replayPath, target);
@@ -84,6 +86,7 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
                 "stop", "--pgdata=" + data, "--mode=fast", "--timeout=" + UNLIMITED.toSeconds());
         programs().run(context.processes(), "pg_ctl", stop, "", UNLIMITED);
         await(server, () -> false);
+        flush.await();
         lastCommit =
             server.state() == Future.State.SUCCESS
                 ? lastCommit(server.resultNow().output())
@@ -202,7 +205,8 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
         "--max_locks_per_transaction=" + control.get("max_locks_per_xact setting"));
   }
 
-  private void fetchWal(WalReplayPath replayPath, WalArchive archive, Future<Result> server)
+  private void fetchWal(
+      WalReplayPath replayPath, WalArchive archive, Future<Result> server, EarlyFlush flush)
       throws IOException {
     Path fetched = staging.resolve("fetched");
     long done = 0;
@@ -219,6 +223,9 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
         context.progress(new Progress(done++, replayPath.files(), "replaying WAL files"));
         Files.move(downloads.next(), fetched.resolve(name));
         Files.delete(staging.resolve("due").resolve(name));
+        if (done % FILES_PER_FLUSH == 0) {
+          flush.startUnlessRunning();
+        }
       }
     }
   }
