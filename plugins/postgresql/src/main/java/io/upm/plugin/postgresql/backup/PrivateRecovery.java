@@ -149,6 +149,10 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
     settings.put("log_checkpoints", "off");
     // Everything is flushed before it replaces the current data.
     settings.put("fsync", "off");
+    // One process replays the WAL. It shouldn't also have to write the buffers that it evicts.
+    settings.put("bgwriter_delay", "10ms");
+    settings.put("bgwriter_lru_maxpages", "10000");
+    settings.put("bgwriter_lru_multiplier", "10");
     settings.put("max_wal_size", Math.max(256, 4 * replayPath.base().segmentBytes() >> 20) + "MB");
     settings.put("restore_command", RESTORE_COMMAND);
     settings.put("recovery_target_action", "promote");
