@@ -101,7 +101,10 @@ final class ObjectStoreFixture implements AutoCloseable {
 
       @Override
       public ObjectStore store(StoreLocation location) {
-        ObjectStore real = new S3Store(unit.box(), location);
+        return withHook(new S3Store(unit.box(), location));
+      }
+
+      private ObjectStore withHook(ObjectStore real) {
         return (ObjectStore)
             Proxy.newProxyInstance(
                 getClass().getClassLoader(),
@@ -111,7 +114,8 @@ final class ObjectStoreFixture implements AutoCloseable {
                     beforePublishing.run();
                   }
                   try {
-                    return method.invoke(real, given);
+                    Object result = method.invoke(real, given);
+                    return result instanceof ObjectStore derived ? withHook(derived) : result;
                   } catch (InvocationTargetException e) {
                     throw e.getCause();
                   }
