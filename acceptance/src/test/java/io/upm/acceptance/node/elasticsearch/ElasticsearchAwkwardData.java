@@ -55,7 +55,8 @@ PUT /awkward-types/_doc/extreme?routing=r&version=9000000000000000000&version_ty
           "GET /awkward-types?filter_path=*.aliases,*.mappings,**.analysis,**.number_of_shards",
           "GET /awkward-hidden?filter_path=**.hidden,**.blocks",
           "GET /awkward-hidden/_source/1",
-          "GET /_data_stream/awkward-stream?filter_path=**.generation,**.index_name",
+          // Elasticsearch's minimal distribution has data streams, but not their own API.
+          "GET /_resolve/index/awkward-stream?filter_path=data_streams",
           "GET /awkward-stream/_search?filter_path=hits.hits",
           "POST /awkward-types/_search?filter_path=hits.hits {'version': true, 'docvalue_fields': ['later', 'double', 'half', 'nanos', 'ip', 'text.raw']}");
 
