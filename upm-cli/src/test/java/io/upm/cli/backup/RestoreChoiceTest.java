@@ -111,6 +111,25 @@ class RestoreChoiceTest {
   }
 
   @Test
+  void theListingNamesTheRecordedGapsOfTheLogs() {
+    Map<String, String> position =
+        Map.of(
+            "gaps",
+                " 2026-11-21T01:00:00Z/2026-11-21T02:00:00Z 2026-11-22T03:00:00Z/2026-11-22T12:00:00Z damaged/text",
+            "incompleteSince", "2026-11-22T12:00:00Z");
+    var head = new StoredBackup("head", "", Content.LOGS, "", "", "", NOW, 0, 0, "", "", position);
+    var set = new StoredSet("shop", "orders", List.of(BACKUPS.get(0), BACKUPS.get(1), head), false);
+
+    assertThat(BackupText.lines(List.of(set)))
+        .filteredOn(line -> line.contains("missing"))
+        .satisfiesExactly(
+            closed ->
+                assertThat(closed)
+                    .contains("between 2026-11-22T03:00:00Z and 2026-11-22T12:00:00Z"),
+            open -> assertThat(open).contains("between 2026-11-22T12:00:00Z and " + NOW));
+  }
+
+  @Test
   void theManifestIsShortAndKeepsWhatTheUserWrote() {
     var source = new StoredSet("shop", "orders", BACKUPS, true);
     RestoreChoice choice = RestoreChoice.of(source, "", "", NOW);
