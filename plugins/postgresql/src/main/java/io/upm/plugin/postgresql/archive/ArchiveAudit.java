@@ -18,25 +18,44 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent) {
       "the current state can't be restored, because %s. To fix this, %s";
   private static final String BACK_UP = "take a physical-backup";
 
-  /** Returns what is wrong and what to do, or an empty string. */
-  String run(ReadyWal ready) {
+  /**
+   * What an audit has found.
+   *
+   * @param advice what is wrong and what to do, or an empty string
+   * @param earlierGaps see {@link RecordedGaps#describe}
+   */
+  record Result(String advice, String earlierGaps) {}
+
+  Result run(ReadyWal ready) {
     ReleasedWal released = ReleasedWal.of(ready);
     String generation = ArchiveGeneration.of(ready.data());
     ObjectStore store = settings.store(agent);
     Place setLocation = settings.backupLocation(store);
     Optional<BaseBackups.Entry> newest = BaseBackups.of(setLocation, generation, store).findFirst();
     if (newest.isEmpty()) {
-      return NOT_RESTORABLE.formatted(setLocation + " has no base backup of this data", BACK_UP);
+      return new Result(
+          NOT_RESTORABLE.formatted(setLocation + " has no base backup of this data", BACK_UP),
+          /* earlierGaps= */ "");
     }
     var archive = new WalArchive(setLocation, generation, store);
     WalReplayPath replayPath = archive.replayPath(newest.get().point());
-    return replayPath
-        .gap()
-        .map(ArchiveAudit::adviceForGap)
-        .or(() -> released.missingAfter(replayPath).map(ArchiveAudit::adviceForEarlyEnd))
-        .or(() ->
-            missingKey(newest.get(), archive.keyIds(replayPath)).map(ArchiveAudit::adviceForKey))
-        .orElse("");
+    Optional<String> gap =
+        replayPath
+            .gap()
+            .map(ArchiveAudit::adviceForGap)
+            .or(() -> released.missingAfter(replayPath).map(ArchiveAudit::adviceForEarlyEnd));
+    RecordedGaps gaps = archive.recordedGaps();
+    if (gap.isPresent()) {
+      gaps.mark(newest.get());
+    } else {
+      gaps.unmark(newest.get());
+    }
+    String advice =
+        gap.or(() ->
+                missingKey(newest.get(), archive.keyIds(replayPath))
+                    .map(ArchiveAudit::adviceForKey))
+            .orElse("");
+    return new Result(advice, gaps.describe(BaseBackups.of(setLocation, generation, store)));
   }
 
   /**

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,7 @@ public final class WalArchive {
   private static final String TIMELINES = "timelines";
   private static final String PRIMARY_TIMELINES = "opened";
   private static final String INDEX = "index";
+  private static final String GAPS = "gaps";
   private static final String KEYS = "keys";
 
   private final Place place;
@@ -139,6 +141,10 @@ public final class WalArchive {
     return ids;
   }
 
+  RecordedGaps recordedGaps() {
+    return new RecordedGaps(place.below(GAPS), store);
+  }
+
   boolean isEmpty() {
     return published(place.below(INDEX), "").isEmpty() && highestTimeline(TIMELINES) == 0;
   }
@@ -199,10 +205,22 @@ public final class WalArchive {
 
   private synchronized List<String> variants(String name) {
     if (!group(name).equals(listedGroup)) {
-      listed = published(group(name), "");
+      listed = publishedWithObject(group(name));
       listedGroup = group(name);
     }
     return listed.stream().filter(folder -> folder.startsWith(name)).toList();
+  }
+
+  /** A bucket's lifecycle rule may delete an object, and leave its small manifest. */
+  private List<String> publishedWithObject(Place group) {
+    List<String> keys = store.list(group.prefix());
+    Set<String> stored =
+        keys.stream()
+            .map(key -> key.substring(group.prefix().length()).replaceFirst("\\.\\w+$", ""))
+            .collect(Collectors.toSet());
+    return BaseBackups.foldersWithManifest(group, keys).stream()
+        .filter(folder -> stored.contains(folder.replaceFirst("-.*", "")))
+        .toList();
   }
 
   private List<String> published(Place below, String namePrefix) {

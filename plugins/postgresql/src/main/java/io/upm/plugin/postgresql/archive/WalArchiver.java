@@ -49,6 +49,8 @@ public final class WalArchiver implements AutoCloseable {
   /** The result of the last audit; null before the first one, and on a standby. */
   private volatile @Nullable String auditResult;
 
+  private volatile String earlierGaps = "";
+
   /** When the segment that is being uploaded was completed; null if there is none. */
   private volatile @Nullable Instant pendingSince;
 
@@ -132,7 +134,9 @@ public final class WalArchiver implements AutoCloseable {
   private void audit(LogArchiveSettings settings, ReadyWal ready) {
     String key = settings.encoding(agent).keyId();
     String released = new LocalWal(ready.data()).newestDone();
-    String found = new ArchiveAudit(settings, agent).run(ready);
+    ArchiveAudit.Result result = new ArchiveAudit(settings, agent).run(ready);
+    String found = result.advice();
+    earlierGaps = result.earlierGaps();
     auditedKey = key;
     knownRelease = released;
     nextAudit =
@@ -150,19 +154,27 @@ public final class WalArchiver implements AutoCloseable {
   public Health report(Health health) {
     String failure = lastFailure();
     String problem = failure.isEmpty() ? Objects.requireNonNullElse(auditResult, "") : failure;
+    Optional<String> end = restorableUntil();
+    if (problem.isEmpty() && end.isPresent() && isDelayed()) {
+      problem =
+          "Archiving of WAL is more than a minute behind. Check the BackupStore's status and the network.";
+    }
     Health reported =
-        restorableUntil().map(end -> health.withFact(Health.RESTORABLE_UNTIL, end)).orElse(health);
+        end.map(time -> health.withFact(Health.RESTORABLE_UNTIL, time + earlierGaps))
+            .orElse(health);
     return problem.isEmpty() ? reported : reported.withFact(FACT, problem);
+  }
+
+  private boolean isDelayed() {
+    Instant pending = pendingSince;
+    return pending != null && pending.plus(MAX_DELAY).isBefore(agent.clock().instant());
   }
 
   /** Returns empty on a standby, and before the first contact with the object store has ended. */
   private Optional<String> restorableUntil() {
     Instance current = instance;
     String audit = auditResult;
-    Instant pending = pendingSince;
-    boolean isBehind =
-        !lastFailure().isEmpty()
-            || (pending != null && pending.plus(MAX_DELAY).isBefore(agent.clock().instant()));
+    boolean isBehind = !lastFailure().isEmpty() || isDelayed();
     if (current == null || (audit == null && !isBehind) || ReadyWal.of(current).isStandby()) {
       return Optional.empty();
     }

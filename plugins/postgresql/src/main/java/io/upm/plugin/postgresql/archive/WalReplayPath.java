@@ -50,7 +50,8 @@ public record WalReplayPath(
       gap = "timeline " + later.getFirst().timeline() + " does not contain all WAL of the backup";
     } else if (variants.applyAsInt(next) > 1) {
       gap = "two servers have archived different WAL as " + next;
-    } else if (newest.compareTo(next) > 0 || emptyPath.timeline(files) < emptyPath.lastTimeline()) {
+    } else if (newest.compareTo(next) >= 0
+        || emptyPath.timeline(files) < emptyPath.lastTimeline()) {
       gap = "the WAL file %s is missing from the archive".formatted(next);
     }
     return new WalReplayPath(base, history, files, Optional.ofNullable(gap));

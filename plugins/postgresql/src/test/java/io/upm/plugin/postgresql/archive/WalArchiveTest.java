@@ -64,6 +64,7 @@ class WalArchiveTest {
             Encoding.Compression.ZSTD,
             "",
             List.of(object));
+    manifests.put(shelf.group(name).prefix() + name + ".object", "");
     shelf.publish(name, manifest);
     return manifest;
   }
@@ -74,6 +75,17 @@ class WalArchiveTest {
 
   private WalReplayPath from(String lsn) {
     return shelf.replayPath(new BasePoint("life", 1, BasePoint.lsn(lsn), Instant.EPOCH, 16 << 20));
+  }
+
+  @Test
+  void aManifestWithoutItsObjectIsAGap() {
+    List<String> names = List.of("000000010000000000000004", "000000010000000000000003");
+    names.forEach(name -> archive(name, "a"));
+
+    for (String name : names) {
+      manifests.keySet().removeIf(key -> key.endsWith(name + ".object"));
+      assertThat(from("0/3000028").gap().orElse("")).contains(name + " is missing");
+    }
   }
 
   @Test

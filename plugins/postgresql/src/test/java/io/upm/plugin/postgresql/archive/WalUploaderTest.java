@@ -23,11 +23,13 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +65,26 @@ class WalUploaderTest implements AgentContext {
         Files.createDirectories(ready.file("archive_status")).resolve(NAME + ".ready"));
     Files.writeString(ready.file(NAME), "half");
     shipment = new WalUploader(ArchiveSettings.of(instance), ready, this);
+  }
+
+  @Test
+  void anUploadThatHangsIsReportedAsAProblem() throws IOException {
+    var reply = new CompletableFuture<String>();
+    whileStoring = reply::join;
+    Files.setLastModifiedTime(
+        ready.file("archive_status").resolve(NAME + ".ready"), FileTime.fromMillis(0));
+
+    try (var archiver = new WalArchiver(this)) {
+      archiver.update(instance);
+      try {
+        await()
+            .untilAsserted(() ->
+                assertThat(archiver.report(Health.notReady("")).facts().get(WalArchiver.FACT))
+                    .contains("more than a minute behind"));
+      } finally {
+        reply.complete("");
+      }
+    }
   }
 
   @Test

@@ -21,6 +21,7 @@ import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.it.PostgresUnit;
 import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.spi.action.ActionResult;
+import io.upm.spi.instance.Health;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.engine.S3Server;
 import java.nio.file.Files;
@@ -103,6 +104,24 @@ class PostgresPointInTimeIT {
         assertThat(archiver.metricValues(source.instance())).containsEntry("restorable", "0");
         assertThat(archiver.report(source.probe()).facts().get(WalArchiver.FACT)).contains(gap);
       }
+      aGapOutlastsTheNextBackupAndTheAgent(bench, source, full);
+    }
+  }
+
+  private static void aGapOutlastsTheNextBackupAndTheAgent(
+      ObjectStoreFixture bench, PostgresUnit source, Map<String, String> beforeGap) {
+    Map<String, String> afterGap = bench.backUp(source, "full");
+    awaitArchived(source);
+    try (var archiver = new WalArchiver(source.agent())) {
+      archiver.update(source.instance());
+      await()
+          .atMost(PostgresUnit.PATIENCE)
+          .until(() -> archiver.metricValues(source.instance()).containsKey("restorable"));
+      assertThat(archiver.report(source.probe()).facts())
+          .containsEntry(
+              Health.RESTORABLE_UNTIL,
+              "now %s/%s"
+                  .formatted(beforeGap.get("recoverableFrom"), afterGap.get("recoverableFrom")));
     }
   }
 

@@ -51,6 +51,9 @@ public final class BinlogArchiver implements BackgroundWork {
 
   private static final Duration AUDIT_INTERVAL = Duration.ofMinutes(10);
 
+  /** A new agent or source doesn't know for how long archiving has already been failing. */
+  private static final Duration FIRST_ROUND_TIMEOUT = Duration.ofSeconds(20);
+
   private final AgentContext agent;
   private final Server server;
   private final LogArchiver archiver = new LogArchiver(this::runRound);
@@ -254,12 +257,13 @@ public final class BinlogArchiver implements BackgroundWork {
       return health;
     }
     String failure = archiver.lastFailure();
-    if (!failure.isEmpty() || since.get().plus(RPO).isBefore(agent.clock().instant())) {
+    Duration allowedDelay = isVerified ? RPO : FIRST_ROUND_TIMEOUT;
+    if (!failure.isEmpty() || since.get().plus(allowedDelay).isBefore(agent.clock().instant())) {
       return withProblem(
           health,
           verifiedEnd(),
           failure.isEmpty()
-              ? "Archiving of binary logs is more than a minute behind. Check the BackupStore's status and the network."
+              ? "Archiving of binary logs is behind. Check the BackupStore's status and the network."
               : "Binary logs can't be archived: " + failure);
     }
     if (head.isEmpty() || !isVerified) {

@@ -60,8 +60,10 @@ class BinlogArchiverTest extends BinlogArchiveFixture implements AgentContext {
   void theWindowIsUnknownUntilTheObjectStoreIsReachable() {
     onStoreAccess = BinlogArchiverTest::refuse;
     assertThatThrownBy(this::runRound).hasMessage("unreachable");
-    now = now.plusSeconds(61);
-    assertThat(probe()).containsEntry(Health.RESTORABLE_UNTIL, "unknown");
+    now = now.plusSeconds(21);
+    assertThat(probe())
+        .containsEntry(Health.RESTORABLE_UNTIL, "unknown")
+        .containsKey(Health.ADVICE + "binlogArchive");
 
     onStoreAccess = () -> {};
     runRound();

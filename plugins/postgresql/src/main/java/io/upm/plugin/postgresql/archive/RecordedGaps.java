@@ -1,0 +1,63 @@
+package io.upm.plugin.postgresql.archive;
+
+import io.upm.plugin.kit.backup.Place;
+import io.upm.spi.PluginException;
+import io.upm.spi.instance.Health;
+import io.upm.spi.store.ObjectStore;
+import java.time.Instant;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Marks the base backups after which an audit has found WAL missing. An audit starts at the newest
+ * backup, so it would forget a gap with the next one. The marks are in the archive, where every
+ * later primary finds them.
+ */
+record RecordedGaps(Place folder, ObjectStore store) {
+  private static final Logger LOG = LoggerFactory.getLogger(RecordedGaps.class);
+
+  /** Records that WAL is missing after the newest backup. */
+  void mark(BaseBackups.Entry newest) {
+    if (store.manifest(prefixOf(newest)).isEmpty()) {
+      store.publish(prefixOf(newest), newest.manifest());
+    }
+  }
+
+  /** Withdraws a mark, because the missing files have arrived. */
+  void unmark(BaseBackups.Entry newest) {
+    try {
+      store.remove(prefixOf(newest));
+    } catch (PluginException e) {
+      // Archiving needs no permission to delete.
+      LOG.debug("The mark of a closed gap can't be deleted.", e);
+    }
+  }
+
+  /**
+   * Returns the periods from each marked backup to the next one, in the form of {@link
+   * Health#RESTORABLE_UNTIL}.
+   *
+   * @param backups read only if there is a mark
+   */
+  String describe(Stream<BaseBackups.Entry> backups) {
+    List<String> marks = BaseBackups.foldersWithManifest(folder, store.list(folder.prefix()));
+    if (marks.isEmpty()) {
+      return "";
+    }
+    var times = new TreeSet<Instant>(backups.map(backup -> backup.point().time()).toList());
+    return marks.stream()
+        .flatMap(mark -> store.manifest(folder.below(mark).prefix()).stream())
+        .map(manifest -> BasePoint.of(manifest.position()).time())
+        .filter(from -> times.floor(from) != null && times.higher(from) != null)
+        .map(from -> " %s/%s".formatted(from, times.higher(from)))
+        .collect(Collectors.joining());
+  }
+
+  private String prefixOf(BaseBackups.Entry backup) {
+    return folder.below(String.valueOf(backup.point().time().toEpochMilli())).prefix();
+  }
+}
