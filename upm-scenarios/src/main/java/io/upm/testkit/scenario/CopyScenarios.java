@@ -26,8 +26,8 @@ interface CopyScenarios {
       for (String unit : set.units()) {
         set.faults().loseVolumes(List.of(unit));
         set.verifyHealthyWithAllData();
+        verifyEqual(data, set, original);
       }
-      verifyEqual(data, set, original);
     }
 
     if (run.engine.backupAction().value().isPresent()) {

@@ -49,6 +49,8 @@ class ElasticsearchScenariosIT extends NodeScenarios {
 
           @Override
           public List<String> fingerprint(ScenarioSet set) {
+            // A yellow cluster is Ready, but the next lost volume may have a shard's only copy.
+            login(set, set.readWriteAddress()).send("GET /_cluster/health?wait_for_status=green");
             return ElasticsearchAwkwardData.fingerprint(login(set, set.readWriteAddress()));
           }
         });
