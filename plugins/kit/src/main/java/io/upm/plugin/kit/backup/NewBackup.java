@@ -90,7 +90,7 @@ public final class NewBackup implements AutoCloseable {
 
   /** Uploads further objects {@link ObjectStore#withFastChecksums}. */
   public void useFastChecksums() {
-    store = store.withFastChecksums();
+    store = StoredFiles.withFastChecksums(store);
   }
 
   /** Returns the object store, for reading other backups. */

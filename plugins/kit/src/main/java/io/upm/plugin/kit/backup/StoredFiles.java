@@ -26,6 +26,15 @@ public final class StoredFiles {
         .anyMatch(method -> method.getName().equals("withFastChecksums"));
   }
 
+  /** See {@link ObjectStore#withFastChecksums}. An older agent keeps SHA-256. */
+  public static ObjectStore withFastChecksums(ObjectStore store) {
+    try {
+      return store.withFastChecksums();
+    } catch (NoSuchMethodError olderAgent) {
+      return store;
+    }
+  }
+
   /** Whether the object was uploaded {@link ObjectStore#withFastChecksums}. */
   public static boolean hasFastChecksum(StoredObject object) {
     return object.sha256().startsWith(FAST_CHECKSUM);

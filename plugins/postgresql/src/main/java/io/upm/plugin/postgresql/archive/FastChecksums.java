@@ -35,6 +35,6 @@ public final class FastChecksums {
   }
 
   public static boolean areChosen(Path data) {
-    return Files.exists(data.resolve(MARKER_FILE)) && StoredFiles.agentHasFastChecksums();
+    return Files.exists(data.resolve(MARKER_FILE));
   }
 }

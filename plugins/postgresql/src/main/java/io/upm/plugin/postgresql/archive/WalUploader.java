@@ -47,7 +47,8 @@ final class WalUploader {
     this.clock = agent.clock();
     this.generation = ArchiveGeneration.of(ready.data());
     ObjectStore plain = settings.store(agent);
-    this.store = FastChecksums.areChosen(ready.data()) ? plain.withFastChecksums() : plain;
+    this.store =
+        FastChecksums.areChosen(ready.data()) ? StoredFiles.withFastChecksums(plain) : plain;
     this.encoding = settings.encoding(agent);
     this.archive = new WalArchive(settings.backupLocation(store), generation, store);
   }
