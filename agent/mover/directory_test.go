@@ -61,7 +61,7 @@ func described(t *testing.T, root directory) string {
 		if !entry.IsDir() {
 			content, err := os.ReadFile(name)
 			must(t, err)
-			meter := newMeter()
+			meter := new(task).newMeter()
 			_, _ = meter.Write(content)
 			fmt.Fprintf(&all, " %d %s", len(content), meter.sum())
 		}
