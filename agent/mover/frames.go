@@ -21,10 +21,10 @@ const (
 var compressors = min(runtime.GOMAXPROCS(0), maxCompressors)
 
 // All tasks share the encoder, which bounds their CPU and memory use. Measured on a 200 MiB dump: the next
-// compression level takes four times the CPU for the same size. Frames need no checksums beside the manifest's.
+// compression level takes four times the CPU for the same size.
 var sharedEncoder = sync.OnceValues(func() (*zstd.Encoder, error) {
 	return zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest), zstd.WithEncoderConcurrency(compressors),
-		zstd.WithWindowSize(frameBytes), zstd.WithEncoderCRC(false), zstd.WithZeroFrames(true))
+		zstd.WithWindowSize(frameBytes), zstd.WithEncoderCRC(true), zstd.WithZeroFrames(true))
 })
 
 type batch struct {
