@@ -31,6 +31,7 @@ import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.DeletedResources;
 import io.upm.runtime.kube.ErrorBarrier;
+import io.upm.runtime.kube.MetadataPatch;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.SavedOutcome;
 import io.upm.runtime.kube.StatusWriter;
@@ -198,16 +199,8 @@ public final class BackupReconciler implements Reconciler<Backup> {
     // The hub restores a deleted set from its definition.
     String definition = call.get().getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION);
     if (definition != null) {
-      client
-          .resource(backup)
-          .patch(
-              PatchContext.of(PatchType.JSON_MERGE),
-              client
-                  .getKubernetesSerialization()
-                  .asJson(
-                      Map.of(
-                          "metadata",
-                          Map.of("annotations", Map.of(Names.ANNOTATION_DEFINITION, definition)))));
+      MetadataPatch.merge(
+          client, backup, Map.of("annotations", Map.of(Names.ANNOTATION_DEFINITION, definition)));
     }
     client.resource(call.get()).delete();
     return Optional.empty();

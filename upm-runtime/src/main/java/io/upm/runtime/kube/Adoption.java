@@ -5,13 +5,10 @@ import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,11 +66,7 @@ public record Adoption(KubernetesClient client, String fieldManager) {
     if (Applier.hasApplied(live) && OwnedFields.of(live, fieldManager, "Apply").isEmpty()) {
       changes.put("managedFields", withCreatorAsApplier(metadata.getManagedFields()));
     }
-    return client
-        .resource(live)
-        .patch(
-            PatchContext.of(PatchType.JSON_MERGE),
-            client.getKubernetesSerialization().asJson(Map.of("metadata", changes)));
+    return MetadataPatch.merge(client, live, changes);
   }
 
   /** The garbage collector would delete the child of an owner that only the cache still has. */

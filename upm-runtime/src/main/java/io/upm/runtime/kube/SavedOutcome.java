@@ -8,12 +8,11 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Names;
 import io.upm.api.PartialRead;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -79,12 +78,13 @@ public record SavedOutcome(String name, String uid, JsonNode status) {
     if (text.equals(metadata.getAnnotations().get(Names.ANNOTATION_OUTCOME))) {
       return live;
     }
-    ObjectNode patch = JsonNodeFactory.instance.objectNode();
-    patch
-        .putObject("metadata")
-        .put("resourceVersion", metadata.getResourceVersion())
-        .putObject("annotations")
-        .put(Names.ANNOTATION_OUTCOME, text);
-    return client.resource(live).patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString());
+    return MetadataPatch.merge(
+        client,
+        live,
+        Map.of(
+            "resourceVersion",
+            metadata.getResourceVersion(),
+            "annotations",
+            Map.of(Names.ANNOTATION_OUTCOME, text)));
   }
 }

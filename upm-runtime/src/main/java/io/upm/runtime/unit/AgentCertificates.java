@@ -12,13 +12,10 @@ import io.upm.runtime.kube.SecretData;
 import io.upm.runtime.pki.CertificateAuthority;
 import io.upm.runtime.pki.IssuedCertificate;
 import io.upm.runtime.unit.pod.InheritedMetadata;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -133,15 +130,11 @@ final class AgentCertificates {
         .endMetadata()
         .withType("kubernetes.io/tls")
         .withData(
-            new TreeMap<>(
+            SecretData.encode(
                 Map.of(
-                    Names.KEY_CERTIFICATE, encoded(issued.certificate()),
-                    Names.KEY_PRIVATE_KEY, encoded(issued.privateKey()),
-                    Names.KEY_CA_CERTIFICATE, encoded(issued.caCertificate()))))
+                    Names.KEY_CERTIFICATE, issued.certificate(),
+                    Names.KEY_PRIVATE_KEY, issued.privateKey(),
+                    Names.KEY_CA_CERTIFICATE, issued.caCertificate())))
         .build();
-  }
-
-  private static String encoded(String text) {
-    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record NodeState(
     String name, boolean exists, String ready, String since, boolean outOfService, String zone) {
-  static final String ZONE = "topology.kubernetes.io/zone";
+  public static final String ZONE = "topology.kubernetes.io/zone";
 
   /** The taint that an administrator sets on a node that is shut down. */
   static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";

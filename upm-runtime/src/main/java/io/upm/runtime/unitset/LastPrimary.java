@@ -3,10 +3,10 @@ package io.upm.runtime.unitset;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.upm.api.Names;
+import io.upm.api.UnitSet;
+import io.upm.runtime.kube.MetadataPatch;
 import io.upm.spi.Problem;
 import java.util.List;
 import java.util.Map;
@@ -37,27 +37,25 @@ final class LastPrimary {
         primary
             + view.units().stream().findFirst().map(UnitState::isReady)
             + view.set().getMetadata().getUid();
-    if (view.set().isMarkedForDeletion()) {
-      recorded.remove(set);
-    } else if (!primary.isEmpty() && !state.equals(recorded.get(set))) {
+    if (!primary.isEmpty() && !state.equals(recorded.get(set))) {
       for (PersistentVolumeClaim pvc : pvcs(view, Names.unit(set.getName(), 0))) {
         if (!primary.equals(lastPrimary(pvc))) {
-          client
-              .resource(pvc)
-              .patch(
-                  PatchContext.of(PatchType.JSON_MERGE),
-                  "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}"
-                      .formatted(Names.ANNOTATION_LAST_PRIMARY, primary));
+          MetadataPatch.merge(
+              client, pvc, Map.of("annotations", Map.of(Names.ANNOTATION_LAST_PRIMARY, primary)));
         }
       }
       recorded.put(set, state);
     }
   }
 
+  void forget(UnitSet set) {
+    recorded.remove(ResourceID.fromResource(set));
+  }
+
   Optional<Problem> findOutsideOfNewSet(ObservedSet view) {
     ObjectMeta set = view.set().getMetadata();
     int units = view.set().getSpec().units();
-    if (!view.units().isEmpty() || units == 0 || view.set().isMarkedForDeletion()) {
+    if (!view.units().isEmpty() || units == 0) {
       return Optional.empty();
     }
     String first = Names.unit(set.getName(), 0);

@@ -20,6 +20,7 @@ import io.upm.api.TopologySpreadSpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitSetSpec.AntiAffinity;
 import io.upm.api.UnitStatus;
+import io.upm.runtime.unit.NodeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -31,8 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class Placement {
   /** The maximum weight that Kubernetes allows for a preference. */
   private static final int MAX_WEIGHT = 100;
-
-  private static final String ZONE = "topology.kubernetes.io/zone";
 
   private Placement() {}
 
@@ -99,7 +98,8 @@ final class Placement {
               : terms.getFirst().getPodAffinityTerm().getLabelSelector();
       terms.add(
           new WeightedPodAffinityTerm(
-              antiAffinityTerm(peers).edit().withTopologyKey(ZONE).build(), MAX_WEIGHT / 2));
+              antiAffinityTerm(peers).edit().withTopologyKey(NodeState.ZONE).build(),
+              MAX_WEIGHT / 2));
     }
     return terms;
   }
@@ -117,7 +117,7 @@ final class Placement {
   }
 
   private static boolean isAboutZones(WeightedPodAffinityTerm term) {
-    return ZONE.equals(term.getPodAffinityTerm().getTopologyKey());
+    return NodeState.ZONE.equals(term.getPodAffinityTerm().getTopologyKey());
   }
 
   /** Returns a warning if several units all run on one node, or in one zone. */

@@ -70,9 +70,6 @@ final class SetAccess {
   Outcome reconcile(ObservedSet view, SetDecision decision) {
     UnitSet set = view.set();
     Optional<BindingStatus> last = Optional.ofNullable(set.getStatus()).map(UnitSetStatus::binding);
-    if (set.isMarkedForDeletion()) {
-      return new Outcome(List.of(), last);
-    }
     boolean halted = !decision.problems().isEmpty() || !decision.haltReason().isEmpty();
     List<Object> inputs = inputs(view, halted);
     return recent

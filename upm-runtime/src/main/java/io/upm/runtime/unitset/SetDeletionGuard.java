@@ -4,14 +4,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Backup;
 import io.upm.api.BackupStatus;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitStatus;
+import io.upm.runtime.kube.MetadataPatch;
 import io.upm.runtime.kube.RecentResults;
 import io.upm.runtime.kube.RefusableWrites;
 import io.upm.view.operation.SetDeletion;
@@ -138,7 +137,8 @@ final class SetDeletionGuard {
             .getItems());
     for (HasMetadata object : objects) {
       if (object.getMetadata().getLabels().containsKey(label) != isProtected) {
-        patchMetadata(
+        MetadataPatch.merge(
+            client,
             object,
             Map.of(
                 "labels",
@@ -154,17 +154,10 @@ final class SetDeletionGuard {
   private void editFinalizers(UnitSet set, Consumer<List<String>> change) {
     var finalizers = new ArrayList<>(set.getFinalizers());
     change.accept(finalizers);
-    patchMetadata(
+    MetadataPatch.merge(
+        client,
         set,
         Map.of(
             "resourceVersion", set.getMetadata().getResourceVersion(), "finalizers", finalizers));
-  }
-
-  private void patchMetadata(HasMetadata object, Map<String, Object> changes) {
-    client
-        .resource(object)
-        .patch(
-            PatchContext.of(PatchType.JSON_MERGE),
-            client.getKubernetesSerialization().asJson(Map.of("metadata", changes)));
   }
 }

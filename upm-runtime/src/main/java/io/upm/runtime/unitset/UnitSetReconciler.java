@@ -257,6 +257,7 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   private UpdateControl<UnitSet> reconcileOnce(UnitSet set, Context<UnitSet> context) {
     if (context.isPrimaryResourceDeleted()) {
       sharedTemplates.forget(set);
+      lastPrimary.forget(set);
       trigger.retriggerIfRecreated(set, context);
       return UpdateControl.noUpdate();
     }

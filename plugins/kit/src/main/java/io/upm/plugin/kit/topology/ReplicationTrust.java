@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
  * Decides whether a replica verifies its source, from the facts of {@link PeerVerification}.
  *
  * <p>Verification is enabled when both agents report that it will succeed. It is disabled only when
- * they no longer do and the replica is disconnected. So a missing report doesn't disturb a working
- * connection, and no certificate stops replication permanently.
+ * such a report is missing and the replica is disconnected. So a working connection is not
+ * disturbed, and no certificate stops replication permanently.
  *
  * @param nodes the nodes with their agents' reports
  */
