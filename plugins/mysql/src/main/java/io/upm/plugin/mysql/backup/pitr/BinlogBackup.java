@@ -76,7 +76,15 @@ public final class BinlogBackup extends BackupAction<BackupParameters> {
                       "there is no backup in %s to continue from: take a %s or %s first"
                           .formatted(set, LogicalBackup.NAME, PhysicalBackup.NAME)));
       GtidSet archived = archive.archivedGtids(base);
-      Pending pending = LocalMysql.query(context, session -> findPending(base, archived, session));
+      Pending pending =
+          LocalMysql.query(
+              context,
+              session ->
+                  findPending(
+                      base,
+                      archived,
+                      session,
+                      MysqlDataLayout.of(context.instance()).binaryLogs()));
       Map<String, String> position = position(base, pending, upload(backup, pending, context));
       if (archive.hasGapBefore(pending.since(), base)) {
         position.put(BackupDescriptor.LOG_GAP, "true");
@@ -93,10 +101,16 @@ public final class BinlogBackup extends BackupAction<BackupParameters> {
     }
   }
 
-  private Pending findPending(ArchivedBackup base, GtidSet archived, MysqlSession session)
+  private Pending findPending(
+      ArchivedBackup base, GtidSet archived, MysqlSession session, Path directory)
       throws SQLException {
     GtidSet known = base.gtids();
     var logs = new ServerLogs(session);
+    if (logs.hasReusedGtids(base, directory)) {
+      throw PluginException.user(
+          "This unit's data were reset to a state before %s, so take a %s or %s"
+              .formatted(base.place(), LogicalBackup.NAME, PhysicalBackup.NAME));
+    }
     // Every commit that was acknowledged before this time is in the following query's result.
     Instant now = clock().instant();
     GtidSet executed = logs.executed();

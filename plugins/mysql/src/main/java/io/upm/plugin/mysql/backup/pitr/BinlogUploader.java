@@ -63,7 +63,7 @@ final class BinlogUploader {
     Optional<ArchivedBackup> stored = archive.head();
     stored.ifPresent(onHead);
     Optional<ArchivedBackup> start =
-        stored.isPresent() && logs.continues(stored.get().gtids())
+        stored.isPresent() && continues(logs, stored.get())
             ? stored
             : startGeneration(stored, logs);
     if (start.isEmpty()) {
@@ -81,6 +81,11 @@ final class BinlogUploader {
             : uploadAll(head, logs.flush(head.gtids()), now));
   }
 
+  private boolean continues(ServerLogs logs, ArchivedBackup archived) throws SQLException {
+    return logs.continues(archived.gtids())
+        && !logs.hasReusedGtids(archived, MysqlDataLayout.of(instance).binaryLogs());
+  }
+
   private Optional<ArchivedBackup> startGeneration(
       Optional<ArchivedBackup> previous, ServerLogs logs) throws SQLException {
     Optional<ArchivedBackup> found =
@@ -89,7 +94,7 @@ final class BinlogUploader {
       return found;
     }
     ArchivedBackup full = found.get();
-    if (!logs.continues(full.gtids()) || !logs.executed().contains(full.maxGtids())) {
+    if (!continues(logs, full) || !logs.executed().contains(full.maxGtids())) {
       throw PluginException.user(
           "this server's logs continue neither the archive nor the newest backup. "
               + BinlogArchiver.backupAdvice(instance));

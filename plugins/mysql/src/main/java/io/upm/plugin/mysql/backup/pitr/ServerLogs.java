@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.backup.pitr;
 
+import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlLogin;
@@ -8,7 +9,12 @@ import io.upm.plugin.mysql.client.SemiSyncCheck;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
+import java.io.DataInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +28,8 @@ final class ServerLogs implements AutoCloseable {
   private static final int BACKUP_IS_RUNNING = 4085;
 
   private static final Pattern NAME = Pattern.compile("[\\w.-]+");
+
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(2);
 
   private final MysqlSession session;
 
@@ -46,6 +54,37 @@ final class ServerLogs implements AutoCloseable {
   /** Whether the server has these transactions, and its files have all of its other ones. */
   boolean continues(GtidSet archived) throws SQLException {
     return executed().contains(archived) && archived.contains(purged());
+  }
+
+  /**
+   * Whether the server has reused GTIDs of a backup for other transactions, as it does after its
+   * volume was restored from an older snapshot. It has if a file that it began after the backup
+   * doesn't follow all of the backup's transactions that originate from this server.
+   */
+  boolean hasReusedGtids(ArchivedBackup backup, Path directory) throws SQLException {
+    Instant ended = Instant.parse(backup.manifest().ended()).plus(MAX_CLOCK_SKEW);
+    List<String> later =
+        sizes().sequencedKeySet().reversed().stream()
+            .takeWhile(name -> creationTime(directory.resolve(name)).isAfter(ended))
+            .toList();
+    if (later.isEmpty()) {
+      return false;
+    }
+    GtidSet missing = backup.gtids().minus(previous(later.getLast())).minus(purged());
+    return !missing.equals(missing.withoutOrigin(session.global("server_uuid")));
+  }
+
+  /** The first event follows the magic number, and starts with its time in seconds. */
+  private static Instant creationTime(Path file) {
+    return FileWork.get(
+        "a binary log can't be read",
+        () -> {
+          try (var in = new DataInputStream(Files.newInputStream(file))) {
+            in.skipNBytes(Integer.BYTES);
+            return Instant.ofEpochSecond(
+                Integer.toUnsignedLong(Integer.reverseBytes(in.readInt())));
+          }
+        });
   }
 
   /** Returns the size of each file, oldest first. */
