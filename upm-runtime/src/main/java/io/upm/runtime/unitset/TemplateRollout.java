@@ -5,6 +5,7 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.Conditions.DesiredCondition;
+import io.upm.api.Reasons;
 import io.upm.api.SharedPodTemplate;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
@@ -141,7 +142,8 @@ final class TemplateRollout {
     Optional<Condition> degraded =
         Conditions.find(status.conditions(), SetConditions.DEGRADED)
             .filter(one -> isUpdating && Conditions.TRUE.equals(one.getStatus()));
-    if (isUpdating) {
+    boolean isDeferred = isDeferredMidway(view.set().getStatus(), status);
+    if (isUpdating || isDeferred) {
       awaited =
           "The set is being updated: %s."
               .formatted(
@@ -163,7 +165,9 @@ final class TemplateRollout {
                 "Applied",
                 "The set has " + String.join(", ", found.assigned().pods().keySet()) + ".")
             : DesiredCondition.is(
-                ConditionTypes.SHARED_POD_TEMPLATES, isUpdating ? UPDATING : "Waiting", awaited));
+                ConditionTypes.SHARED_POD_TEMPLATES,
+                isUpdating ? UPDATING : isDeferred ? Reasons.DEFERRED : "Waiting",
+                awaited));
   }
 
   synchronized void forget(UnitSet set) {
@@ -185,7 +189,9 @@ final class TemplateRollout {
       }
       boolean isAssigned = desired.sameAs(found.assigned().only(name));
       String awaited =
-          isAssigned && !updating.contains(id)
+          isAssigned
+                  && !updating.contains(id)
+                  && !isDeferredMidway(set.getStatus(), set.getStatus())
               ? ""
               : found.awaited().isEmpty() ? "The set is being reconciled." : found.awaited();
       affected.put(pathOf(id), new SetProgress(found.assigned(), awaited, found.halts()));
@@ -240,6 +246,14 @@ final class TemplateRollout {
   private static boolean isDownWithTemplates(ObservedSet view) {
     return !view.sharedTemplates().pods().isEmpty()
         && view.units().stream().allMatch(unit -> DeferredRollout.isDown(unit, view.now()));
+  }
+
+  /** A maintenance window that closes ends the set's turn, but leaves some of its Pods outdated. */
+  private static boolean isDeferredMidway(@Nullable UnitSetStatus previous, UnitSetStatus status) {
+    return previous != null
+        && hasReason(status, SetConditions.PROGRESSING, Reasons.DEFERRED)
+        && (hasReason(previous, ConditionTypes.SHARED_POD_TEMPLATES, UPDATING)
+            || hasReason(previous, ConditionTypes.SHARED_POD_TEMPLATES, Reasons.DEFERRED));
   }
 
   /** With the strategy OnDelete, the user replaces the Pods. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.api.SharedPodTemplate;
 import io.upm.api.TestManifests;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,6 +39,27 @@ class TemplateRolloutTest {
     templates.clear();
     worlds.forEach(this::finish);
     assertThat(worlds).allMatch(world -> priorityOf(world) == null);
+  }
+
+  @Test
+  void aSetWhoseWindowClosesMidwayIsNotReportedAsUpdated() {
+    SetWorld world =
+        worlds
+            .getFirst()
+            .edit(
+                "metadata/namespace=a",
+                "spec/maintenanceWindow={schedule: '0 12 * * *', duration: 1h}");
+    declare("{pod: {priorityClassName: high}}");
+    reconcile(world);
+
+    world.now = world.now.plus(Duration.ofHours(2));
+    finish(world);
+    assertThat(rollout.follow(templates.getFirst()).get("a/db").awaited()).contains("opens at");
+
+    world.now = world.now.plus(Duration.ofHours(22));
+    finish(world);
+    assertThat(priorityOf(world)).isEqualTo("high");
+    assertThat(rollout.follow(templates.getFirst()).get("a/db").awaited()).isEmpty();
   }
 
   @Test
@@ -77,8 +99,11 @@ class TemplateRolloutTest {
 
   private void reconcile(SetWorld world) {
     ObservedSet view = world.view().withSharedTemplates(rollout.choose(world.view()));
+    var previous = world.set.getStatus();
     world.step(view);
-    world.set.setStatus(rollout.report(view, world.set.getStatus()));
+    var next = world.set.getStatus();
+    world.set.setStatus(previous);
+    world.set.setStatus(rollout.report(view, next));
   }
 
   private void finish(SetWorld world) {
