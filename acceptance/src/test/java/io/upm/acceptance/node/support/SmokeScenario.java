@@ -98,6 +98,11 @@ public abstract class SmokeScenario {
     try (Cluster cluster = Cluster.inNamespace("acceptance-smoke-" + engine)) {
       cluster.apply(withSmallCpuRequest(manifest()));
       awaitReady(cluster);
+      assertThat(cluster.client.services().inNamespace(cluster.namespace).list().getItems())
+          .flatExtracting(service -> service.getSpec().getPorts())
+          .as("A service mesh needs the protocol of each port.")
+          .isNotEmpty()
+          .allMatch(port -> port.getAppProtocol() != null);
       Ledger client = client(cluster);
       try (var writer = NumberedWriter.start(client, CLIENT_TIMEOUT_MILLIS)) {
         awaitMoreWrites(cluster, writer, "before the kill");
