@@ -17,7 +17,8 @@ load_image() {
   local archive=$1 sum node jobs=() job failed=0
   shift
   [[ -r $archive ]] || die "no such file: $archive"
-  sum=$(openssl dgst -sha256 -r "$archive" | cut -d' ' -f1)
+  # A CRC and the size are enough to recognize an archive. containerd verifies the digests.
+  sum=$(cksum <"$archive" | tr ' ' -)
   for node in "$@"; do
     import_image "$archive" "$sum" "$node" &
     jobs+=($!)
@@ -26,7 +27,7 @@ load_image() {
   return "$failed"
 }
 
-# import_image ARCHIVE DIGEST NODE
+# import_image ARCHIVE CHECKSUM NODE
 import_image() {
   local archive=$1 node=$3 imported options=()
   imported=$(node_dir "$node")/images/$2
