@@ -1,13 +1,13 @@
 package io.upm.acceptance.node.mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.DatabaseClient;
 import io.upm.acceptance.node.support.GrowthScenario;
 import io.upm.acceptance.node.support.HostStore;
 import io.upm.acceptance.node.support.Tool;
+import io.upm.acceptance.node.support.VolumeSnapshot;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -43,12 +43,13 @@ class MysqlOlderSnapshotIT {
           "the first backup",
           () -> cluster.is("BackupSchedule", "orders-backup", "LastBackupSucceeded"));
       clientOf(SET).execute("CREATE DATABASE shop", "CREATE TABLE shop.item (id INT PRIMARY KEY)");
-      copyWhileHibernated(volume(), snapshot);
+      var volume = new VolumeSnapshot(cluster, SET, snapshot);
+      volume.whileHibernated(volume::take);
       insert(1);
       upm("backup", SET).expect(0);
       upm("run", SET, "flush-log-archive", "--yes").expect(0);
 
-      copyWhileHibernated(snapshot, volume());
+      volume.whileHibernated(volume::restore);
       insert(2, 3, 4);
 
       cluster.await(
@@ -63,38 +64,6 @@ class MysqlOlderSnapshotIT {
       assertThat(clientOf("copy").read("SELECT id FROM shop.item ORDER BY id"))
           .containsExactly("2", "3", "4", "5");
     }
-  }
-
-  private void copyWhileHibernated(Path from, Path to) throws Exception {
-    cluster.edit("UnitSet", SET, spec -> spec.put("hibernate", true));
-    cluster.await("no Pod", () -> cluster.pod("orders-0").isEmpty());
-    assertThat(
-            new ProcessBuilder("find", to.toString(), "-mindepth", "1", "-delete")
-                .start()
-                .waitFor())
-        .isZero();
-    assertThat(new ProcessBuilder("cp", "-aT", from.toString(), to.toString()).start().waitFor())
-        .isZero();
-    cluster.edit("UnitSet", SET, spec -> spec.put("hibernate", false));
-    cluster.awaitReady(SET, 1);
-  }
-
-  /** The test cluster keeps its nodes' host paths next to its kubeconfig. */
-  private Path volume() {
-    String name =
-        cluster
-            .client
-            .persistentVolumeClaims()
-            .inNamespace(cluster.namespace)
-            .list()
-            .getItems()
-            .getFirst()
-            .getSpec()
-            .getVolumeName();
-    var hostPath =
-        cluster.client.persistentVolumes().withName(name).require().getSpec().getHostPath();
-    assumeTrue(hostPath != null, "It needs the volumes of the test cluster.");
-    return Path.of(System.getenv("UPM_KUBECONFIG")).resolveSibling("." + hostPath.getPath());
   }
 
   private void insert(int... ids) throws SQLException {

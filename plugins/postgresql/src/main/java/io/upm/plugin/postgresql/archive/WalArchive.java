@@ -27,6 +27,9 @@ public final class WalArchive {
   /** The key of a history file's content in its manifest's position. */
   static final String HISTORY = "history";
 
+  /** The key of the time at which a history file was written, in its manifest's position. */
+  static final String PROMOTED = "promoted";
+
   /** The key of the {@link #backlog} in the position of a WAL file's manifest. */
   static final String BACKLOG = "backlog";
 
@@ -98,6 +101,35 @@ public final class WalArchive {
             path.files(),
             Optional.of("timeline " + highest + " " + UNKNOWN_TIMELINE))
         : path;
+  }
+
+  /**
+   * Returns the WAL that leads to a past time. That is not the current history if the data were
+   * rolled back afterwards, as by a restore of volume snapshots.
+   */
+  public WalReplayPath replayPath(BasePoint base, Instant target) {
+    WalReplayPath path = replayPath(base);
+    List<String> names = published(place.below(PRIMARY_TIMELINES), "");
+    for (int index = names.size() - 1; index >= 0; index--) {
+      BackupManifest later = manifest(place.below(PRIMARY_TIMELINES).below(names.get(index)));
+      String promoted = later.position().get(PROMOTED);
+      if (promoted == null || !Instant.parse(promoted).isAfter(target)) {
+        break;
+      }
+      long previous = index == 0 ? 0 : LocalWal.timeline(names.get(index - 1));
+      WalReplayPath earlier =
+          WalReplayPath.find(
+              base, histories(previous), /* newest= */ "", name -> variants(name).size());
+      if (earlier.isAbandonedBy(
+          TimelineHistory.of(names.get(index), later.position().getOrDefault(HISTORY, "")))) {
+        path = earlier;
+      }
+    }
+    return path;
+  }
+
+  long highestTimeline() {
+    return highestTimeline(TIMELINES);
   }
 
   private long highestTimeline(String folder) {

@@ -49,6 +49,7 @@ public final class WalArchiver implements AutoCloseable {
   private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
   private final AgentContext agent;
+  private final ArchivedTimeline archivedTimeline;
   private final ExecutorService auditor = Executors.newVirtualThreadPerTaskExecutor();
   private final LogArchiver archiver = new LogArchiver(this::archiveAndAudit);
   private volatile @Nullable Instance instance;
@@ -72,6 +73,7 @@ public final class WalArchiver implements AutoCloseable {
 
   public WalArchiver(AgentContext agent) {
     this.agent = agent;
+    this.archivedTimeline = new ArchivedTimeline(agent);
   }
 
   /** Records the current instance, and starts archiving if it is enabled. */
@@ -82,6 +84,9 @@ public final class WalArchiver implements AutoCloseable {
 
   private Duration archiveAndAudit(LogArchiveSettings settings) {
     ReadyWal ready = ReadyWal.of(settings.instance());
+    if (ready.isStandby()) {
+      archivedTimeline.readOnce(settings, ready.data());
+    }
     boolean complete = true;
     for (ReadyWal each : ReadyWal.all(settings.instance())) {
       complete &= uploadAll(settings, each);
@@ -200,6 +205,12 @@ public final class WalArchiver implements AutoCloseable {
     Health reported =
         end.map(time -> health.withFact(Health.RESTORABLE_UNTIL, time + earlierGaps))
             .orElse(health);
+    Instance current = instance;
+    if (current != null
+        && ArchiveSettings.of(current).isEnabled()
+        && ReadyWal.of(current).isStandby()) {
+      reported = archivedTimeline.addTo(reported);
+    }
     return problem.isEmpty() ? reported : reported.withFact(FACT, problem);
   }
 

@@ -62,6 +62,18 @@ public record WalReplayPath(
         .anyMatch(fork -> fork.parent() == base.timeline() && fork.lsn() >= base.lsn());
   }
 
+  /**
+   * Whether a later timeline leaves out whole files of this path. The rest of the segment in which
+   * it begins doesn't count, because every failover may leave that behind.
+   */
+  boolean isAbandonedBy(TimelineHistory later) {
+    return files > 0
+        && later.timeline() > lastTimeline()
+        && later.forks().stream()
+            .noneMatch(
+                fork -> fork.parent() == timeline(files - 1) && fork.lsn() >= lastFileStart());
+  }
+
   /** Returns the path for a backup without any archived WAL. */
   public static WalReplayPath none(BasePoint base) {
     return new WalReplayPath(base, Optional.empty(), 0, Optional.empty());

@@ -122,7 +122,11 @@ final class WalUploader {
   private void publish(String name, StoredObject stored) throws IOException {
     Map<String, String> position =
         name.endsWith(TimelineHistory.SUFFIX)
-            ? Map.of(WalArchive.HISTORY, Files.readString(ready.file(name)))
+            ? Map.of(
+                WalArchive.HISTORY,
+                Files.readString(ready.file(name)),
+                WalArchive.PROMOTED,
+                Files.getLastModifiedTime(ready.file(name)).toInstant().toString())
             : Map.of(WalArchive.BACKLOG, String.valueOf(backlog(name)));
     boolean fromPrimary = name.endsWith(TimelineHistory.SUFFIX) && isLegitimatePrimary();
     checkGenerationUnchanged();

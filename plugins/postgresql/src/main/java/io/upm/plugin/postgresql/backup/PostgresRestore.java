@@ -232,7 +232,10 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
     if (target.text().isEmpty()) {
       return WalReplayPath.none(files.point());
     }
-    WalReplayPath path = files.archive().replayPath(files.point());
+    WalReplayPath path =
+        target.isTime()
+            ? files.archive().replayPath(files.point(), TargetTime.parse(target.text()).toInstant())
+            : files.archive().replayPath(files.point());
     if (target.isLatest() && path.gap().isPresent()) {
       throw Place.wrong(
           "until", target.text(), "a point before the gap, or a later backup: " + path.gap().get());
@@ -243,7 +246,10 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
       throw Place.wrong(
           "until",
           target.text(),
-          "none, because %s has no WAL since this backup".formatted(files.archive().place()));
+          "none, because %s has no WAL since this backup. To restore the backup alone, give upm restore the option --backup %s"
+              .formatted(
+                  files.archive().place(),
+                  files.backup().place().prefix().replaceFirst(".*/([^/]+)/$", "$1")));
     }
     return path;
   }

@@ -1,6 +1,7 @@
 package io.upm.plugin.postgresql.replication;
 
 import io.upm.plugin.kit.topology.SourceWish;
+import io.upm.plugin.postgresql.archive.ArchivedTimeline;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -157,12 +159,30 @@ record PostgresDecide(PostgresSituation situation) {
         && withData.stream().anyMatch(server -> !server.state().hasFinalWalPosition())) {
       return stopCascadingStandbys(withData);
     }
+    return recordFirstPrimary(best);
+  }
+
+  /** The volumes may be older than the archive, whose timelines must not be used again. */
+  private Decision recordFirstPrimary(ReachableServer best) {
+    Memory memory = situation.memoryWithIdentityOf(best);
+    if (!best.isPrimary() && !best.isEmpty()) {
+      OptionalInt archived = situation.archivedTimeline();
+      if (archived.isEmpty()) {
+        return situation.waitFor(
+            "the agents have reported the timelines of the WAL archive",
+            "if that takes more than %d s, check that the runtime can reach the agents"
+                .formatted(ArchivedTimeline.TIMEOUT.toSeconds()));
+      }
+      if (archived.getAsInt() > Math.max(situation.timeline(), best.wal().timeline())) {
+        memory = memory.with(PostgresSituation.TIMELINE, Integer.toString(archived.getAsInt()));
+      }
+    }
     return new PostgresFailover(situation)
         .recordNewPrimary(
             best,
             situation.intent(
                 PostgresFailover.PROMOTION, best.name(), PostgresFailover.TIMEOUT, Map.of()),
-            situation.memoryWithIdentityOf(best));
+            memory);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.topology.ReplicationTrust;
 import io.upm.spi.topology.Reading;
 import java.time.Instant;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Set;
  * @param interruptedRewinds the servers that can't start because their rewind was interrupted
  * @param refusals the errors of the servers that responded with one
  * @param trust which servers can verify each other
+ * @param archivedTimeline the highest timeline in the WAL archive; empty while it is being read
  */
 record PostgresObservation(
     Instant at,
@@ -20,7 +22,8 @@ record PostgresObservation(
     Set<String> managed,
     Set<String> interruptedRewinds,
     Map<String, LoginRefusal> refusals,
-    ReplicationTrust trust) {
+    ReplicationTrust trust,
+    OptionalInt archivedTimeline) {
 
   /** Creates an observation of servers that don't verify each other. */
   PostgresObservation(
@@ -29,6 +32,13 @@ record PostgresObservation(
       Set<String> managed,
       Set<String> interruptedRewinds,
       Map<String, LoginRefusal> refusals) {
-    this(at, servers, managed, interruptedRewinds, refusals, ReplicationTrust.NONE);
+    this(
+        at,
+        servers,
+        managed,
+        interruptedRewinds,
+        refusals,
+        ReplicationTrust.NONE,
+        OptionalInt.of(0));
   }
 }

@@ -5,6 +5,7 @@ import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.topology.ReplicationTrust;
 import io.upm.plugin.postgresql.archive.ArchiveGeneration;
+import io.upm.plugin.postgresql.archive.ArchivedTimeline;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
@@ -160,7 +161,8 @@ final class PostgresReader {
         names(nodes, Node::managed),
         names(nodes, node -> node.fact(StandbyStart.REWIND_INTERRUPTED).isPresent()),
         Map.copyOf(refusals),
-        new ReplicationTrust(nodes.all()));
+        new ReplicationTrust(nodes.all()),
+        ArchivedTimeline.reportedBy(nodes.all()));
   }
 
   private static void checkMajorVersion(PostgresSession session) throws SQLException {

@@ -11,6 +11,7 @@ import io.upm.spi.topology.Memory;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -228,5 +229,10 @@ final class PostgresSituation
             && replayedAt < backlog.connectedAt()
         ? Math.max(measured, backlog.seenAt() - replayedAt)
         : measured;
+  }
+
+  /** See {@link PostgresObservation#archivedTimeline}. */
+  OptionalInt archivedTimeline() {
+    return observation.archivedTimeline();
   }
 }

@@ -203,4 +203,29 @@ class WalArchiveTest {
     assertThat(from("1/0").files()).isEqualTo(2);
     assertThat(manifests.keySet()).noneMatch(key -> key.contains("0000000100000000/"));
   }
+
+  @Test
+  void aTimeBeforeARollbackFollowsTheAbandonedHistory() {
+    var base = new BasePoint("life", 1, BasePoint.lsn("0/3000028"), Instant.EPOCH, 16 << 20);
+    Instant promoted = Instant.parse("2026-11-22T14:00:00Z");
+    shelf.markPrimaryTimeline(
+        "00000002.history",
+        archive(
+            "00000002.history",
+            "a",
+            Map.of(
+                WalArchive.HISTORY,
+                "1\t0/3000100\tpromoted\n",
+                WalArchive.PROMOTED,
+                promoted.toString())));
+    archive("000000020000000000000003", "a");
+    archive("000000010000000000000003", "a");
+    assertThat(shelf.replayPath(base, promoted.minusSeconds(1)).lastName())
+        .isEqualTo("000000020000000000000003");
+
+    archive("000000010000000000000004", "a");
+    assertThat(shelf.replayPath(base, promoted.minusSeconds(1)).lastName())
+        .isEqualTo("000000010000000000000004");
+    assertThat(shelf.replayPath(base, promoted).lastName()).isEqualTo("000000020000000000000003");
+  }
 }

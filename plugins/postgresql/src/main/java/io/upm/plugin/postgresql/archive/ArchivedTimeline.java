@@ -1,0 +1,64 @@
+package io.upm.plugin.postgresql.archive;
+
+import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Health;
+import io.upm.spi.store.ObjectStore;
+import io.upm.spi.topology.Node;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports the highest timeline that the archive had when this agent started. A set that is restored
+ * from volume snapshots has forgotten its later timelines, and must not use their numbers again.
+ */
+public final class ArchivedTimeline {
+  private static final String FACT = "archivedTimeline";
+  private static final String READING = "reading";
+
+  /** An unreachable object store delays the first primary of a recreated set by this much. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  private final AgentContext agent;
+  private volatile @Nullable Long highest;
+  private volatile @Nullable Instant deadline;
+
+  ArchivedTimeline(AgentContext agent) {
+    this.agent = agent;
+  }
+
+  /** Returns the highest timeline that the agents report, or empty while it is still being read. */
+  public static OptionalInt reportedBy(List<Node> nodes) {
+    List<Node> managed = nodes.stream().filter(Node::managed).toList();
+    List<String> facts = managed.stream().flatMap(node -> node.fact(FACT).stream()).toList();
+    boolean noAgentHasReported =
+        !managed.isEmpty() && managed.stream().allMatch(node -> node.health().isEmpty());
+    return facts.contains(READING) || noAgentHasReported
+        ? OptionalInt.empty()
+        : OptionalInt.of(facts.stream().mapToInt(Integer::parseInt).max().orElse(0));
+  }
+
+  void readOnce(LogArchiveSettings settings, Path data) {
+    if (highest == null) {
+      ObjectStore store = settings.store(agent);
+      highest =
+          new WalArchive(settings.backupLocation(store), ArchiveGeneration.of(data), store)
+              .highestTimeline();
+    }
+  }
+
+  Health addTo(Health health) {
+    if (highest != null) {
+      return health.withFact(FACT, String.valueOf(highest));
+    }
+    Instant now = agent.clock().instant();
+    Instant end = Objects.requireNonNullElse(deadline, now.plus(TIMEOUT));
+    deadline = end;
+    return now.isBefore(end) ? health.withFact(FACT, READING) : health;
+  }
+}
