@@ -24,6 +24,13 @@ spec:
       messageExpression: >-
         'A foreground deletion would stop UnitSet ' + oldObject.metadata.name + ' before its final backup.'
         + ' Use --cascade=background, or in Argo CD the propagation policy background.'
+    # A set that is being deleted can't be started any more. The deletion of a namespace takes no final backup.
+    - expression: >-
+        !oldObject.?spec.?finalBackup.orValue(false) || !oldObject.?spec.?hibernate.orValue(false) || has(namespaceObject.metadata.deletionTimestamp)
+      reason: Forbidden
+      messageExpression: >-
+        'UnitSet ' + oldObject.metadata.name + ' is hibernated, and its final backup needs a running unit. First run: upm start '
+        + oldObject.metadata.name + ' -n ' + oldObject.metadata.namespace
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -302,6 +302,7 @@ spec:
     - name: http
       port: {{ $hub.service.port }}
       targetPort: http
+      appProtocol: http
       {{- if and $hub.service.nodePort (ne $hub.service.type "ClusterIP") }}
       nodePort: {{ $hub.service.nodePort }}
       {{- end }}
@@ -319,6 +320,7 @@ spec:
     - name: metrics
       port: 8081
       targetPort: admin
+      appProtocol: http
 {{- if and (not $mysql) $hub.persistence.enabled (not $hub.persistence.existingClaim) }}
 ---
 apiVersion: v1

@@ -13,6 +13,7 @@ spec:
     - name: metrics
       port: 8080
       targetPort: metrics
+      appProtocol: http
 ---
 # Serves POST /plan for the hub. It shares the webhook's port, but exists without the webhook too.
 apiVersion: v1
@@ -27,6 +28,7 @@ spec:
     - name: plan
       port: 443
       targetPort: webhook
+      appProtocol: https
 {{- if .Values.webhook.enabled }}
 ---
 apiVersion: v1
@@ -41,4 +43,5 @@ spec:
     - name: webhook
       port: 443
       targetPort: webhook
+      appProtocol: https
 {{- end }}

@@ -88,9 +88,7 @@ public record ResolvedBackup(Optional<BackupStoreSpec> store, List<Problem> prob
         .map(plan -> {
           var backup = new Backup();
           backup.getMetadata().setNamespace(metadata.getNamespace());
-          backup
-              .getMetadata()
-              .setName("%s-final-%.6s".formatted(metadata.getName(), metadata.getUid()));
+          backup.getMetadata().setName(finalBackupName(set));
           backup.setSpec(
               plan.backupSpec(
                   metadata.getName(),
@@ -99,5 +97,9 @@ public record ResolvedBackup(Optional<BackupStoreSpec> store, List<Problem> prob
                   /* verify= */ null));
           return backup;
         });
+  }
+
+  public static String finalBackupName(UnitSet set) {
+    return "%s-final-%.6s".formatted(set.getMetadata().getName(), set.getMetadata().getUid());
   }
 }

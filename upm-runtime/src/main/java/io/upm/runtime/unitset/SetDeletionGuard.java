@@ -10,6 +10,7 @@ import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitStatus;
+import io.upm.runtime.backup.ResolvedBackup;
 import io.upm.runtime.kube.MetadataPatch;
 import io.upm.runtime.kube.RecentResults;
 import io.upm.runtime.kube.RefusableWrites;
@@ -103,8 +104,22 @@ final class SetDeletionGuard {
                 .formatted(awaited.get(), SetDeletion.turnOff(set, "finalBackup")));
       }
     }
+    deleteUnfinishedBackup(set);
     editFinalizers(set, finalizers -> finalizers.remove(Names.FINALIZER_DELETION));
     return Optional.empty();
+  }
+
+  /** It would otherwise back up the next set of this name, and pass for this one's last state. */
+  private void deleteUnfinishedBackup(UnitSet set) {
+    var backup =
+        client
+            .resources(Backup.class)
+            .inNamespace(set.getMetadata().getNamespace())
+            .withName(ResolvedBackup.finalBackupName(set));
+    Backup live = backup.get();
+    if (live != null && (live.getStatus() == null || !live.getStatus().finished())) {
+      backup.delete();
+    }
   }
 
   private Optional<String> awaitBackup(Backup desired) {
@@ -120,7 +135,7 @@ final class SetDeletionGuard {
         ? Optional.empty()
         : Optional.of(
             "The final Backup %s has failed: %s. Delete that Backup to try again."
-                .formatted(name, status.message()));
+                .formatted(name, String.valueOf(status.message()).replaceFirst("\\.$", "")));
   }
 
   private void updateLabels(UnitSet set) {

@@ -186,4 +186,30 @@ class DeletionProtectionIT {
   private void kubectl(String arguments) {
     Advised.shell("kubectl -n %s %s".formatted(cluster.namespace, arguments), "");
   }
+
+  @Test
+  @Order(4)
+  void aFinalBackupNeedsARunningSetAndDoesNotOutliveIt() {
+    cluster.apply(
+        """
+        apiVersion: upm.syntropycloud.io/v1alpha2
+        kind: UnitSet
+        metadata: {name: idle}
+        spec: {type: postgresql, units: 1, storageSize: 1Gi, backup: {store: s3}, finalBackup: true, hibernate: true, nodeSelector: {none: none}}
+        """);
+    cluster.await(
+        "the finalizer",
+        () -> !cluster.find("UnitSet", "idle").orElseThrow().getFinalizers().isEmpty());
+    assertThatThrownBy(() -> cluster.delete("UnitSet", "idle"))
+        .hasMessageContaining("First run: upm start idle");
+    new Tool(cluster.namespace).runInProcess("start", "idle", "--wait=false").expect(0);
+
+    String backup =
+        "idle-final-%.6s"
+            .formatted(cluster.find("UnitSet", "idle").orElseThrow().getMetadata().getUid());
+    cluster.delete("UnitSet", "idle");
+    cluster.await("a pending final backup", () -> cluster.find("Backup", backup).isPresent());
+    cluster.edit("UnitSet", "idle", spec -> spec.put("finalBackup", false));
+    cluster.await("no final backup", () -> cluster.find("Backup", backup).isEmpty());
+  }
 }
