@@ -36,8 +36,10 @@ public final class ArchivedTimeline {
   public static OptionalInt reportedBy(List<Node> nodes) {
     List<Node> managed = nodes.stream().filter(Node::managed).toList();
     List<String> facts = managed.stream().flatMap(node -> node.fact(FACT).stream()).toList();
+    // An agent reports a health without facts until its first probe.
     boolean noAgentHasReported =
-        !managed.isEmpty() && managed.stream().allMatch(node -> node.health().isEmpty());
+        !managed.isEmpty()
+            && managed.stream().allMatch(node -> node.health().filter(Health::alive).isEmpty());
     return facts.contains(READING) || noAgentHasReported
         ? OptionalInt.empty()
         : OptionalInt.of(facts.stream().mapToInt(Integer::parseInt).max().orElse(0));
