@@ -1,6 +1,7 @@
 package io.upm.cli.author;
 
 import io.upm.cli.author.Assembler.Assembled;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import java.io.IOException;
@@ -10,13 +11,10 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code upm assemble}. */
 @Command(
@@ -27,29 +25,22 @@ import picocli.CommandLine.Spec;
           + " can copy to a registry. The output is reproducible. With the lock file,"
           + " the chart installs exactly these plugins."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:a plugin can't be downloaded, or doesn't match the request",
       ExitCodes.HELP_USAGE
     },
-    footerHeading = "%nExample:%n",
     footer = {
       "  upm assemble -f upm.yaml",
       "  upm assemble -f upm.yaml --locked upm.lock --out assembly"
     })
-public final class AssembleCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class AssembleCommand extends BaseCommand {
 
   @Option(
       names = {"-f", "--file"},
       required = true,
       paramLabel = "FILE",
       description = "YAML file with id, version and source of each plugin.")
-  @SuppressWarnings("NullAway.Init") // required
   private Path file;
 
   @Option(
@@ -57,7 +48,6 @@ public final class AssembleCommand implements Callable<Integer> {
       paramLabel = "FOLDER",
       defaultValue = "assembly",
       description = "Output directory. A previous assembly there is replaced. Default: assembly.")
-  @SuppressWarnings("NullAway.Init") // has a default
   private Path out;
 
   @Option(

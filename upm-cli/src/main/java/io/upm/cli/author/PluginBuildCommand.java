@@ -1,17 +1,15 @@
 package io.upm.cli.author;
 
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.ArchiveText;
 import io.upm.host.archive.PluginArchive;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm plugin build}. */
 @Command(
@@ -20,26 +18,19 @@ import picocli.CommandLine.Spec;
       "Builds a plugin project with Maven, runs the TCK, and checks the zip as"
           + " the runtime would."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       "0:the zip was built and is valid",
       "1:the build failed, or the zip is invalid",
       ExitCodes.HELP_USAGE
     },
-    footerHeading = "%nExample:%n",
     footer = {"  upm plugin build", "  upm plugin build my-engine --offline"})
-public final class PluginBuildCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class PluginBuildCommand extends BaseCommand {
 
   @Parameters(
       arity = "0..1",
       paramLabel = "DIRECTORY",
       defaultValue = ".",
       description = "The project directory. Default: the current directory.")
-  @SuppressWarnings("NullAway.Init") // has a default
   private Path directory;
 
   @Mixin private final MavenOptions maven = new MavenOptions();

@@ -1,5 +1,6 @@
 package io.upm.cli.author;
 
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import java.io.IOException;
@@ -7,14 +8,11 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import javax.lang.model.SourceVersion;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm plugin init}. */
 @Command(
@@ -24,26 +22,18 @@ import picocli.CommandLine.Spec;
           + " passes the TCK and runs unchanged. This is the same as the Maven"
           + " archetype io.upm:upm-archetype."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:the directory is not writable or not empty",
       ExitCodes.HELP_USAGE
     },
-    footerHeading = "%nExample:%n",
     footer = {"  upm plugin init my-engine", "  upm plugin init my-engine --group org.example"})
-public final class PluginInitCommand implements Callable<Integer> {
+public final class PluginInitCommand extends BaseCommand {
   private static final String NAME = "[a-z][a-z0-9-]{0,30}";
-
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
 
   @Parameters(
       paramLabel = "PLUGIN",
       description = "The plugin's id, which is also the name of its engine in spec.type.")
-  @SuppressWarnings("NullAway.Init") // required
   private String id;
 
   @Option(
@@ -57,7 +47,6 @@ public final class PluginInitCommand implements Callable<Integer> {
       paramLabel = "GROUP",
       defaultValue = "com.example",
       description = "Maven group id. Default: ${DEFAULT-VALUE}.")
-  @SuppressWarnings("NullAway.Init") // has a default
   private String group;
 
   @Option(

@@ -1,6 +1,7 @@
 package io.upm.cli.author;
 
 import io.upm.cli.plugin.RegistryTrust;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.ArchiveText;
@@ -11,13 +12,10 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm plugin push}. */
 @Command(
@@ -26,23 +24,16 @@ import picocli.CommandLine.Spec;
       "Pushes a plugin's zip to a registry as an OCI artifact, with its .sig file"
           + " if there is one. This is the same as oras push."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:the zip is invalid, or the registry is unreachable or rejected it",
       ExitCodes.HELP_USAGE
     },
-    footerHeading = "%nExample:%n",
     footer =
         "  upm plugin push my-engine-1.0.0-plugin.zip oci://registry.example.com/upm/my-engine")
-public final class PluginPushCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class PluginPushCommand extends BaseCommand {
 
   @Parameters(index = "0", paramLabel = "FILE", description = "The plugin's zip.")
-  @SuppressWarnings("NullAway.Init") // required
   private Path file;
 
   @Parameters(
@@ -50,7 +41,6 @@ public final class PluginPushCommand implements Callable<Integer> {
       paramLabel = "TARGET",
       description =
           "oci://registry/repository, optionally with a :tag. The default tag is the" + " version.")
-  @SuppressWarnings("NullAway.Init") // required
   private String target;
 
   @Mixin private final DockerConfig dockerConfig = new DockerConfig();

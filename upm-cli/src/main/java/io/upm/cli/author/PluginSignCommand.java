@@ -1,5 +1,6 @@
 package io.upm.cli.author;
 
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.ArchiveText;
@@ -7,12 +8,9 @@ import io.upm.host.archive.SigningKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm plugin sign}. */
 @Command(
@@ -21,24 +19,16 @@ import picocli.CommandLine.Spec;
       "Signs a plugin's zip. The signature is written to the zip's path with .sig"
           + " appended, and upm plugin push includes it."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {ExitCodes.HELP_OK, "1:the zip or the key is invalid", ExitCodes.HELP_USAGE},
-    footerHeading = "%nExample:%n",
     footer = {
       "  openssl genpkey -algorithm ed25519 -out plugins.key",
       "  upm plugin sign my-engine-1.0.0-plugin.zip --key plugins.key"
     })
-public final class PluginSignCommand implements Callable<Integer> {
+public final class PluginSignCommand extends BaseCommand {
   /** The suffix of signature files. */
   static final String SUFFIX = ".sig";
 
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
-
   @Parameters(paramLabel = "FILE", description = "The plugin's zip.")
-  @SuppressWarnings("NullAway.Init") // required
   private Path file;
 
   @Option(
@@ -46,7 +36,6 @@ public final class PluginSignCommand implements Callable<Integer> {
       required = true,
       paramLabel = "FILE",
       description = "Private key, Ed25519 or P-256, in PEM.")
-  @SuppressWarnings("NullAway.Init") // required
   private Path key;
 
   @Override

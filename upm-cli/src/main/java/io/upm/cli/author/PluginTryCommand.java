@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.Plugin;
 import io.upm.cli.plugin.ClusterInstallation;
 import io.upm.cli.plugin.RegistryTrust;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -20,14 +21,11 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm plugin try}. */
 @Command(
@@ -38,32 +36,25 @@ import picocli.CommandLine.Spec;
           + " is ready. Run it again to apply your changes while the databases keep"
           + " running."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       "0:the example is ready, or the cleanup is done",
       "1:the example is not ready within --timeout, or a scenario failed",
       ExitCodes.HELP_USAGE,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {
       "  upm plugin try my-engine",
       "  upm plugin try my-engine --registry registry.example.com/upm",
       "  upm plugin try my-engine --scenarios",
       "  upm plugin try my-engine --clean"
     })
-public final class PluginTryCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class PluginTryCommand extends BaseCommand {
 
   @Parameters(
       arity = "0..1",
       paramLabel = "DIRECTORY",
       defaultValue = ".",
       description = "The project directory. Default: the current directory.")
-  @SuppressWarnings("NullAway.Init") // has a default
   private Path directory;
 
   @Mixin private final Connection connection = new Connection();

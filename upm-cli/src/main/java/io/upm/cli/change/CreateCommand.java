@@ -4,7 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.api.Names;
+import io.upm.api.Database;
+import io.upm.api.EngineSpec;
 import io.upm.api.ProxySpec;
 import io.upm.cli.command.LocalPlugins;
 import io.upm.cli.command.StatusCommand;
@@ -17,6 +18,8 @@ import io.upm.view.InstalledKinds;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
 import io.upm.view.operation.SetChangeProgress;
+import io.upm.view.planner.CreatePlanner;
+import io.upm.view.planner.KnownEngine;
 import io.upm.view.status.StatusAssembly;
 import java.io.PrintWriter;
 import java.util.List;
@@ -25,7 +28,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -66,9 +68,7 @@ public final class CreateCommand implements Callable<Integer> {
   /** A proxy passes on only declared users, so its new database gets one. */
   private static final String DATABASE_BEHIND_PROXY = "app";
 
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+  @Spec private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
@@ -87,7 +87,6 @@ public final class CreateCommand implements Callable<Integer> {
       index = "0",
       paramLabel = "ENGINE",
       description = "The engine, as in spec.type. upm plugin list lists them.")
-  @SuppressWarnings("NullAway.Init") // required
   private String engine;
 
   @Parameters(
@@ -136,24 +135,26 @@ public final class CreateCommand implements Callable<Integer> {
       throw usage("--output needs --dry-run");
     }
     String type = engine.strip().toLowerCase(Locale.ROOT);
-    EngineFacts facts = factsOf(type);
+    Optional<KnownEngine> facts = factsOf(type);
     return existing == null ? createDatabase(type, facts) : addProxy(type, facts, existing);
   }
 
-  private EngineFacts factsOf(String type) {
-    Optional<EngineFacts> facts = plugins.ask(type, EngineFacts::of);
-    if (facts.isEmpty() && dryRun) {
-      throw plugins.notFound(type);
+  private Optional<KnownEngine> factsOf(String type) {
+    if (dryRun) {
+      return Optional.of(plugins.describe(type).orElseThrow(() -> plugins.notFound(type)));
     }
-    return facts.orElse(EngineFacts.UNKNOWN);
+    try (KubernetesClient client = connection.open()) {
+      return plugins.describe(client, type, /* pluginVersion= */ "");
+    }
   }
 
-  private int createDatabase(String type, EngineFacts facts) throws InterruptedException {
+  private int createDatabase(String type, Optional<KnownEngine> facts) throws InterruptedException {
     String setName = Manifest.requireValidName(name);
-    String databaseType = facts.backend().orElse(type);
-    EngineFacts databaseFacts = facts.backend().map(this::factsOf).orElse(facts);
+    Optional<String> backend = facts.map(known -> known.spec().proxyFor());
+    String databaseType = backend.orElse(type);
+    Optional<KnownEngine> databaseFacts = backend.map(this::factsOf).orElse(facts);
     ObjectNode setSpec = options.databaseSpec(databaseType, databaseFacts);
-    if (facts.backend().isPresent()) {
+    if (backend.isPresent()) {
       setSpec.putObject("proxy").put("type", type);
     } else if (proxy) {
       setSpec.putObject("proxy");
@@ -161,11 +162,16 @@ public final class CreateCommand implements Callable<Integer> {
     Optional<String> databaseName =
         Optional.ofNullable(database)
             .map(String::strip)
-            .or(() -> facts.backend().map(_ -> DATABASE_BEHIND_PROXY));
+            .or(() -> backend.map(_ -> DATABASE_BEHIND_PROXY));
     if (owner != null && databaseName.isEmpty()) {
       throw usage("--owner needs --database");
     }
-    if (databaseName.isPresent() && !databaseFacts.hasOwners()) {
+    if (databaseName.isPresent()
+        && databaseFacts.isPresent()
+        && databaseFacts
+            .map(known -> known.spec().databases())
+            .filter(EngineSpec.Provisioning::owner)
+            .isEmpty()) {
       throw usage(
           "--database: %s has no databases with owners. Omit the option".formatted(databaseType));
     }
@@ -210,8 +216,16 @@ public final class CreateCommand implements Callable<Integer> {
           "UnitSet %1$s exists already. Choose another name, or see it with: upm status %1$s -n %2$s"
               .formatted(set.name(), namespace));
     }
-    // A Database object outlives its UnitSet, and applies to the next one of that name.
-    Optional<Manifest> missing = declared.filter(one -> !one.existsWithSameSpec(client, namespace));
+    Optional<Manifest> missing =
+        declared.filter(one ->
+            CreatePlanner.needsDatabase(
+                one.spec(),
+                Optional.ofNullable(
+                    client
+                        .resources(Database.class)
+                        .inNamespace(namespace)
+                        .withName(one.name())
+                        .get())));
     List<String> claims = change.claims(set.name());
     try {
       missing.ifPresent(one -> one.in(client, namespace).dryRun().create());
@@ -222,15 +236,7 @@ public final class CreateCommand implements Callable<Integer> {
     }
     missing.ifPresent(one -> createDatabaseObject(client, namespace, set, one));
     change.print("creating UnitSet %s in namespace %s".formatted(set.name(), namespace));
-    List<String> used =
-        claims.stream()
-            .filter(claim ->
-                IntStream.range(0, set.spec().path("units").asInt(1))
-                    .anyMatch(ordinal -> claim.startsWith(Names.unit(set.name(), ordinal) + "-")))
-            .toList();
-    if (!used.isEmpty()) {
-      change.print("It uses the existing data in the PVCs %s.".formatted(String.join(", ", used)));
-    }
+    CreatePlanner.existingData(set.name(), set.spec(), claims).ifPresent(change::print);
   }
 
   /** The engine's own checks of a database need its UnitSet, so the dry run has skipped them. */
@@ -249,8 +255,9 @@ public final class CreateCommand implements Callable<Integer> {
     }
   }
 
-  private int addProxy(String type, EngineFacts facts, String setName) throws InterruptedException {
-    if (facts.backend().isEmpty() && !facts.equals(EngineFacts.UNKNOWN)) {
+  private int addProxy(String type, Optional<KnownEngine> facts, String setName)
+      throws InterruptedException {
+    if (facts.filter(known -> known.spec().proxyFor() == null).isPresent()) {
       throw usage("--for: %s is not a proxy".formatted(type));
     }
     if (name != null && !name.equals(setName) && !name.equals(setName + ProxySpec.SUFFIX)) {

@@ -4,9 +4,8 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.Names;
-import io.upm.api.SecretSpec;
 import io.upm.api.UnitSet;
-import io.upm.cli.support.CliException;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -19,15 +18,11 @@ import io.upm.view.operation.SetEdit;
 import io.upm.view.operation.UndrainedSet;
 import io.upm.view.status.ClusterReader;
 import java.net.HttpURLConnection;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm delete}. */
 @Command(
@@ -35,8 +30,6 @@ import picocli.CommandLine.Spec;
     description = {
       "Deletes a UnitSet. It first lists what is deleted and what is kept, and asks for confirmation. The volumes are kept, unless the set's retention policy or --delete-volumes says otherwise."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:not confirmed, or not finished within --timeout",
@@ -44,23 +37,18 @@ import picocli.CommandLine.Spec;
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {
       "  upm delete demo",
       "  upm delete demo --delete-volumes --yes",
       "  upm delete demo-proxy"
     })
-public final class DeleteCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class DeleteCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
   @Mixin private final Confirmation confirmation = new Confirmation();
 
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the UnitSet.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Option(
@@ -75,7 +63,7 @@ public final class DeleteCommand implements Callable<Integer> {
       var change = new SetChange(client, namespace, spec.commandLine(), waiting);
       UnitSet set = change.read(name);
       String setName = set.getMetadata().getName();
-      List<String> claims = change.claims(setName);
+      Optional<String> passwords = Optional.empty();
       Optional<String> database = SetEdit.databaseOf(set);
       if (database.isPresent()) {
         change.print(
@@ -84,49 +72,32 @@ public final class DeleteCommand implements Callable<Integer> {
         confirmation.require(setName);
         change.patch(setName, SetEdit::removeProxy);
       } else {
-        requireNoImport(client, set);
+
         Snapshot snapshot = new ClusterReader(client).read(namespace, setName);
         UndrainedSet.check(client, snapshot, deleteVolumes)
             .ifPresent(risk -> change.print("Warning: " + risk));
-        print(change, SetDeletion.of(snapshot, claims, deleteVolumes));
+        SetDeletion deletion =
+            SetDeletion.of(
+                snapshot,
+                change.claims(setName),
+                deleteVolumes,
+                secret -> findSecret(client, secret));
+        print(change, deletion);
         confirmation.require(setName);
         client.resource(set).delete();
-      }
-      if (deleteVolumes) {
-        // Kubernetes keeps each PVC until its Pod has stopped.
-        claims.forEach(claim ->
-            client.persistentVolumeClaims().inNamespace(namespace).withName(claim).delete());
+        deletion
+            .pvcs()
+            .forEach(pvc ->
+                client.persistentVolumeClaims().inNamespace(namespace).withName(pvc).delete());
+        passwords = deletion.passwords();
       }
       if (waiting.waits()) {
         change.await("kubectl get pods", () -> checkGone(client, change, set));
       }
-      if (deleteVolumes) {
-        deleteGeneratedPasswords(client, set);
-      }
+      passwords.ifPresent(
+          secret -> client.secrets().inNamespace(namespace).withName(secret).delete());
       change.print(setName + (waiting.waits() ? " is deleted." : " is being deleted."));
       return ExitCodes.OK;
-    }
-  }
-
-  /** A source keeps its logs for an import that was not aborted, until its disk is full. */
-  private static void requireNoImport(KubernetesClient client, UnitSet set) {
-    String setName = set.getMetadata().getName();
-    String namespace = set.getMetadata().getNamespace();
-    Secret running;
-    try {
-      running = client.secrets().inNamespace(namespace).withName(Names.importSecret(setName)).get();
-    } catch (KubernetesClientException e) {
-      if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
-        // The right to delete a set doesn't include the right to read Secrets.
-        return;
-      }
-      throw e;
-    }
-    if (running != null && running.hasOwnerReferenceFor(set)) {
-      throw new CliException(
-          ExitCodes.FAILURE,
-          "UnitSet %1$s is importing a database, whose server would keep its logs for it forever. First run: upm import %1$s --abort -n %2$s"
-              .formatted(setName, namespace));
     }
   }
 
@@ -156,20 +127,23 @@ public final class DeleteCommand implements Callable<Integer> {
           false,
           live.flatMap(WaitingRollout::ofDeletion).orElse(setName + " is shutting down"));
     }
-    boolean done = !deleteVolumes || change.claims(setName).isEmpty();
+    boolean done =
+        !deleteVolumes || SetEdit.databaseOf(set).isPresent() || change.claims(setName).isEmpty();
     return new Poller.Result<>(set, done, done ? "" : "its volumes are being deleted");
   }
 
-  private static void deleteGeneratedPasswords(KubernetesClient client, UnitSet set) {
-    SecretSpec secret = set.effectiveSpec().secret();
-    if (secret != null && set.getSpec().secret() == null) {
-      var stored =
-          client.secrets().inNamespace(set.getMetadata().getNamespace()).withName(secret.name());
-      Secret found = stored.get();
-      // A user may have created a Secret of that name, with other keys.
-      if (found != null && found.getMetadata().getLabels().containsKey(Names.LABEL_GENERATED)) {
-        stored.delete();
+  private Optional<Secret> findSecret(KubernetesClient client, String secret) {
+    try {
+      return Optional.ofNullable(
+          client.secrets().inNamespace(connection.namespace(client)).withName(secret).get());
+    } catch (KubernetesClientException e) {
+      // The right to delete a set doesn't include the right to read Secrets, and only
+      // --delete-volumes deletes one.
+      if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
+          && !(deleteVolumes && secret.equals(Names.passwordSecret(name)))) {
+        return Optional.empty();
       }
+      throw e;
     }
   }
 }

@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Names;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
-import io.upm.view.Fields;
 import io.upm.view.operation.DeclaredName;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -71,13 +70,5 @@ record Manifest(String apiVersion, String kind, String name, ObjectNode spec) {
     return client.resource(
         Serialization.unmarshal(
             tree(Optional.of(namespace)).toString(), GenericKubernetesResource.class));
-  }
-
-  boolean existsWithSameSpec(KubernetesClient client, String namespace) {
-    GenericKubernetesResource live = in(client, namespace).get();
-    return live != null
-        && spec.properties().stream()
-            .allMatch(
-                field -> field.getValue().asText().equals(Fields.at(live, "spec", field.getKey())));
   }
 }

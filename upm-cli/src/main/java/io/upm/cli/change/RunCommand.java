@@ -5,6 +5,7 @@ import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.cli.command.LocalPlugins;
 import io.upm.cli.support.Assignments;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
@@ -17,16 +18,13 @@ import io.upm.view.operation.TargetReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm run}. */
 @Command(
@@ -34,8 +32,6 @@ import picocli.CommandLine.Spec;
     description = {
       "Runs one of the engine's actions as a GrpcCall, and shows its progress and result. It asks for confirmation if the action may lose data. upm explain lists the actions."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:the action failed, or was not finished within --timeout",
@@ -43,15 +39,11 @@ import picocli.CommandLine.Spec;
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {
       "  upm run demo set-variable variables.max_connections=500",
       "  upm run demo-1 my-action --secret my-keys"
     })
-public final class RunCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class RunCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
@@ -62,11 +54,9 @@ public final class RunCommand implements Callable<Integer> {
       index = "0",
       paramLabel = "NAME",
       description = "Name of the Unit, or of a UnitSet to run it on the primary.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Parameters(index = "1", paramLabel = "ACTION", description = "Name of the action.")
-  @SuppressWarnings("NullAway.Init") // required
   private String action;
 
   @Parameters(
@@ -97,7 +87,7 @@ public final class RunCommand implements Callable<Integer> {
       Target target = new TargetReader(client, connection.namespace(client)).find(name);
       GrpcCall planned = ActionCall.of(target.preferredUnit(), request);
       String unit = planned.getSpec().targetUnit();
-      if (mayLoseData(planned.getSpec().type())) {
+      if (mayLoseData(client, planned.getSpec().type())) {
         // A mistake in the parameters is reported before the question.
         client.resource(planned).dryRun().create();
         change.print("The action %s may lose data on %s.".formatted(action, unit));
@@ -120,13 +110,12 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   /** Without the plugin, any action may. */
-  private boolean mayLoseData(String type) {
+  private boolean mayLoseData(KubernetesClient client, String type) {
     return plugins
-        .ask(
-            type,
-            engine ->
-                engine.actions().stream()
-                    .anyMatch(one -> one.name().equals(action) && one.destructive()))
+        .describe(client, type, /* pluginVersion= */ "")
+        .map(engine ->
+            engine.spec().actions().stream()
+                .anyMatch(one -> one.name().equals(action) && one.destructive()))
         .orElse(true);
   }
 

@@ -4,18 +4,16 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.ClaimRetentionSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm scale}. */
 @Command(
@@ -23,8 +21,6 @@ import picocli.CommandLine.Spec;
     description = {
       "Changes the number of units. New units copy the data and join. Those with the highest numbers are removed first, a primary after a switchover. It asks for confirmation if that deletes volumes."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:the spec was refused, or the change was not finished within --timeout",
@@ -32,19 +28,14 @@ import picocli.CommandLine.Spec;
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {"  upm scale demo --units 3", "  upm scale demo-proxy --units 4"})
-public final class ScaleCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class ScaleCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
   @Mixin private final Confirmation confirmation = new Confirmation();
 
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the UnitSet.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Option(

@@ -43,9 +43,7 @@ import picocli.CommandLine.Spec;
       "  upm set demo --memory 4Gi --cpu 2 --storage-size 50Gi"
     })
 public final class SetCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+  @Spec private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
@@ -59,7 +57,6 @@ public final class SetCommand implements Callable<Integer> {
   private boolean help;
 
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the UnitSet.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Parameters(

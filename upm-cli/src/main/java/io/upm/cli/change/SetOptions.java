@@ -6,7 +6,8 @@ import io.upm.cli.support.Assignments;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.Quantities;
-import io.upm.spi.engine.Limits;
+import io.upm.view.planner.CreatePlanner;
+import io.upm.view.planner.KnownEngine;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -17,7 +18,6 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code upm create} that become a spec. Omitted ones stay out of the manifest. */
 final class SetOptions {
-  private static final String DEFAULT_STORAGE_SIZE = "10Gi";
 
   @Option(
       names = "--units",
@@ -29,7 +29,8 @@ final class SetOptions {
       names = "--storage-size",
       paramLabel = "SIZE",
       converter = Quantities.Size.class,
-      description = "Size of each unit's data volume. Default: " + DEFAULT_STORAGE_SIZE + ".")
+      description =
+          "Size of each unit's data volume. Default: " + CreatePlanner.DEFAULT_STORAGE_SIZE + ".")
   private @Nullable String storageSize;
 
   @Option(
@@ -83,22 +84,26 @@ final class SetOptions {
       description = "An engine parameter. Can be repeated.")
   private List<String> parameters = List.of();
 
-  ObjectNode databaseSpec(String type, EngineFacts facts) {
-    ObjectNode spec = JsonNodeFactory.instance.objectNode();
-    Optional<String> modeName = text(mode).map(name -> name.toLowerCase(Locale.ROOT));
-    spec.put("type", type);
-    edition(type, facts).ifPresent(value -> spec.put("edition", value));
-    text(version).ifPresent(value -> spec.put("version", value));
-    spec.put("units", units().or(() -> modeName.map(facts.minimumUnits()::get)).orElse(1));
-    spec.put("storageSize", Objects.requireNonNullElse(storageSize, DEFAULT_STORAGE_SIZE));
-    text(storageClass).ifPresent(value -> spec.put("storageClassName", value));
-    text(image).ifPresent(value -> spec.put("image", value));
-    modeName.ifPresent(value -> spec.putObject("topology").put("mode", value));
-    addResourcesAndParameters(spec, facts);
-    return spec;
+  ObjectNode databaseSpec(String type, Optional<KnownEngine> facts) {
+    return CreatePlanner.spec(
+        new CreatePlanner.Request(
+            type,
+            edition(type, facts),
+            text(version),
+            text(mode).map(name -> name.toLowerCase(Locale.ROOT)),
+            units(),
+            text(storageSize),
+            text(storageClass),
+            text(image),
+            tuning()),
+        facts);
   }
 
-  ObjectNode proxySpec(String type, EngineFacts facts) {
+  private CreatePlanner.Tuning tuning() {
+    return new CreatePlanner.Tuning(text(memory), text(cpu), Assignments.flat(parameters));
+  }
+
+  ObjectNode proxySpec(String type, Optional<KnownEngine> facts) {
     if (Stream.of(storageSize, storageClass, mode, edition, image).anyMatch(Objects::nonNull)) {
       throw new CliException(
           ExitCodes.USAGE,
@@ -107,16 +112,18 @@ final class SetOptions {
     ObjectNode spec = JsonNodeFactory.instance.objectNode().put("type", type);
     text(version).ifPresent(value -> spec.put("version", value));
     units().ifPresent(value -> spec.put("units", value));
-    addResourcesAndParameters(spec, facts);
-    return spec;
+    return tuning().addTo(spec, facts);
   }
 
   /** For an engine that declares no editions, any edition is a suffix of the image's tag. */
-  private Optional<String> edition(String type, EngineFacts facts) {
+  private Optional<String> edition(String type, Optional<KnownEngine> facts) {
     Optional<String> name = text(edition).map(value -> value.toLowerCase(Locale.ROOT));
     List<String> allowed =
-        Stream.concat(Stream.of("community"), facts.editions().stream()).toList();
-    if (name.isPresent() && !facts.editions().isEmpty() && !allowed.contains(name.get())) {
+        Stream.concat(
+                Stream.of("community"),
+                facts.stream().flatMap(engine -> engine.editionNames().stream()))
+            .toList();
+    if (name.isPresent() && allowed.size() > 1 && !allowed.contains(name.get())) {
       throw new CliException(
           ExitCodes.USAGE,
           "--edition: %s has no edition \"%s\". Use one of: %s"
@@ -130,30 +137,6 @@ final class SetOptions {
       throw new CliException(ExitCodes.USAGE, "--units: must be at least 1, but is " + units);
     }
     return Optional.ofNullable(units);
-  }
-
-  /** The field {@code resources} replaces all defaults, so the omitted one is written too. */
-  private void addResourcesAndParameters(ObjectNode spec, EngineFacts facts) {
-    if (memory != null || cpu != null) {
-      ObjectNode resources = spec.putObject("resources");
-      Optional<Limits> defaults = facts.resources();
-      text(cpu)
-          .or(() ->
-              defaults
-                  .map(Limits::cpuMillis)
-                  .filter(millis -> millis > 0)
-                  .map(millis -> millis + "m"))
-          .ifPresent(value -> resources.withObjectProperty("requests").put("cpu", value));
-      text(memory)
-          .or(() ->
-              defaults.map(Limits::memoryMiB).filter(size -> size > 0).map(size -> size + "Mi"))
-          .ifPresent(value -> {
-            resources.withObjectProperty("requests").put("memory", value);
-            resources.withObjectProperty("limits").put("memory", value);
-          });
-    }
-    Assignments.flat(parameters)
-        .forEach((name, value) -> spec.withObjectProperty("parameters").put(name, value));
   }
 
   private static Optional<String> text(@Nullable String value) {

@@ -34,9 +34,7 @@ import picocli.CommandLine.Spec;
       "  upm upgrade demo --to 1.2.4 --image registry.example.com/mine:1.2.4"
     })
 public final class UpgradeCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+  @Spec private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
@@ -50,7 +48,6 @@ public final class UpgradeCommand implements Callable<Integer> {
   private boolean help;
 
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the UnitSet.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Option(
@@ -58,7 +55,6 @@ public final class UpgradeCommand implements Callable<Integer> {
       paramLabel = "VERSION",
       required = true,
       description = "The new version, as in spec.version.")
-  @SuppressWarnings("NullAway.Init") // required
   private String version;
 
   @Option(

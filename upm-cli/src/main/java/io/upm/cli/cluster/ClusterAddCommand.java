@@ -20,7 +20,6 @@ import picocli.CommandLine.Parameters;
     footer = "  upm cluster add east --label env=production")
 final class ClusterAddCommand extends HubClientCommand {
   @Parameters(paramLabel = "NAME", description = "The cluster's name in the hub.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Option(

@@ -7,6 +7,7 @@ import io.upm.cli.hubclient.HubClient;
 import io.upm.cli.hubclient.HubOptions;
 import io.upm.cli.hubclient.TokenInput;
 import io.upm.cli.support.Assignments;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.DurationConverter;
@@ -19,14 +20,11 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm cluster join}. */
 @Command(
@@ -37,8 +35,6 @@ import picocli.CommandLine.Spec;
           + " needs upm hub login. The cluster needs the chart value link.enabled=true. Without"
           + " --namespace, the link is searched in all namespaces."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:refused, already joined, or not connected within --timeout",
@@ -46,23 +42,17 @@ import picocli.CommandLine.Spec;
       "3:the link isn't installed",
       "4:the cluster or the hub is unreachable, or rejected the request"
     },
-    footerHeading = "%nExample:%n",
     footer = {
       "  upm cluster join https://upm.example.com",
       "  upm cluster join https://upm.example.com --token-stdin < token.txt",
       "  upm cluster join https://upm.example.com --name east --context east"
     })
-final class ClusterJoinCommand implements Callable<Integer> {
+final class ClusterJoinCommand extends BaseCommand {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
-
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
 
   @Parameters(
       paramLabel = "URL",
       description = "Address at which the cluster's Pods reach the hub.")
-  @SuppressWarnings("NullAway.Init") // required
   private String url;
 
   @Mixin private final Connection connection = new Connection();

@@ -18,7 +18,6 @@ import picocli.CommandLine.Parameters;
     footer = "  upm cluster label east env=production region-")
 final class ClusterLabelCommand extends HubClientCommand {
   @Parameters(index = "0", paramLabel = "NAME", description = "The cluster's name in the hub.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Parameters(

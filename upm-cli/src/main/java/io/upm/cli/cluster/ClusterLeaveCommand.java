@@ -1,15 +1,13 @@
 package io.upm.cli.cluster;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code upm cluster leave}. */
 @Command(
@@ -19,8 +17,6 @@ import picocli.CommandLine.Spec;
           + " databases keep running. The hub lists the cluster as unreachable until upm cluster"
           + " remove. Without --namespace, the link is searched in all namespaces."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       "0:done, or the cluster had not joined",
       "1:not confirmed",
@@ -28,12 +24,8 @@ import picocli.CommandLine.Spec;
       "3:the link isn't installed",
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = "  upm cluster leave --context east")
-final class ClusterLeaveCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+final class ClusterLeaveCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final Confirmation confirmation = new Confirmation();

@@ -20,7 +20,6 @@ import picocli.CommandLine.Parameters;
     footer = "  upm cluster remove east")
 final class ClusterRemoveCommand extends HubClientCommand {
   @Parameters(paramLabel = "NAME", description = "The cluster's name in the hub.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Mixin private final Confirmation confirmation = new Confirmation();

@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
     footer = "  upm cluster token east")
 final class ClusterTokenCommand extends HubClientCommand {
   @Parameters(paramLabel = "NAME", description = "The cluster's name in the hub.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Mixin private final JoinTokenOutput output = new JoinTokenOutput();

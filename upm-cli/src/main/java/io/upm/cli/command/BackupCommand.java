@@ -1,45 +1,33 @@
 package io.upm.cli.command;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
-import io.upm.api.BackupSpec;
 import io.upm.api.BackupStatus;
 import io.upm.api.Names;
-import io.upm.api.Owners;
 import io.upm.api.TrialStatus;
 import io.upm.api.UnitSet;
-import io.upm.api.UnitSetSpec;
-import io.upm.api.VerifySpec;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.WaitOptions;
 import io.upm.cli.text.BackupText;
-import io.upm.runtime.engine.Engine;
-import io.upm.spi.action.BackupProfile;
 import io.upm.view.DurationText;
 import io.upm.view.ViewException;
 import io.upm.view.operation.Poller;
+import io.upm.view.planner.BackupPlanner;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm backup}. */
 @Command(
@@ -47,8 +35,6 @@ import picocli.CommandLine.Spec;
     description = {
       "Backs up a UnitSet now. If the set has spec.backup, the backup is like its scheduled ones, and expires with them."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:it failed, or was not finished within --timeout",
@@ -56,23 +42,15 @@ import picocli.CommandLine.Spec;
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {"  upm backup demo", "  upm backup demo --name before-upgrade --keep --verify"})
-public final class BackupCommand implements Callable<Integer> {
-  private static final DateTimeFormatter SECOND =
-      DateTimeFormatter.ofPattern("yyMMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+public final class BackupCommand extends BaseCommand {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
   @Mixin private final LocalPlugins plugins = new LocalPlugins();
 
   @Parameters(paramLabel = "SET", description = "Name of the UnitSet.")
-  @SuppressWarnings("NullAway.Init") // required
   private String setName;
 
   @Option(names = "--store", paramLabel = "NAME", description = StoreOptions.DESCRIPTION)
@@ -111,88 +89,42 @@ public final class BackupCommand implements Callable<Integer> {
       UnitSet set =
           StoreOptions.liveSet(client, namespace, setName)
               .orElseThrow(() -> ViewException.notFound("UnitSet", setName, namespace));
-      if (set.getSpec().hibernate()) {
-        throw new CliException(
-            ExitCodes.FAILURE,
-            "UnitSet %1$s is hibernated, and a backup needs a running unit. Run: upm start %1$s -n %2$s"
-                .formatted(setName, namespace));
-      }
-      String storeName =
-          StoreOptions.find(client, namespace, store, Optional.of(set)).getMetadata().getName();
-      Optional<BackupSchedule> schedule =
-          Optional.ofNullable(
+      String owner = set.getMetadata().getName();
+      String type = set.getSpec().type();
+      var planner =
+          new BackupPlanner(
+              set,
+              Optional.ofNullable(
                   client
                       .resources(BackupSchedule.class)
                       .inNamespace(namespace)
-                      .withName(Names.backupSchedule(set.getMetadata().getName()))
-                      .get())
-              .filter(one -> Owners.controls(set, one));
-      Backup backup = client.resource(newBackup(set, storeName, schedule)).create();
+                      .withName(Names.backupSchedule(owner))
+                      .get()),
+              () ->
+                  plugins
+                      .describe(client, type, set.getSpec().pluginVersion())
+                      .orElseThrow(() -> plugins.notFound(type)));
+      var request =
+          new BackupPlanner.Request(
+              Objects.requireNonNullElse(name, BackupPlanner.defaultName(owner, Instant.now())),
+              StoreOptions.find(client, namespace, store, Optional.of(set)).getMetadata().getName(),
+              Optional.ofNullable(action),
+              new JsonMapper().valueToTree(parameters),
+              keep,
+              verify);
+      Backup backup =
+          client
+              .resource(
+                  client
+                      .getKubernetesSerialization()
+                      .convertValue(planner.plan(request), Backup.class))
+              .create();
       print("created Backup " + backup.getMetadata().getName());
       if (waiting.waits()) {
         await(client, backup);
       }
       return ExitCodes.OK;
     }
-  }
-
-  private Backup newBackup(UnitSet set, String storeName, Optional<BackupSchedule> schedule) {
-    Optional<BackupSpec> scheduled = schedule.map(one -> one.getSpec().backup());
-    String chosen =
-        action != null
-            ? action
-            : scheduled.isPresent() ? scheduled.get().action() : defaultAction(set.effectiveSpec());
-    String owner = set.getMetadata().getName();
-    var metadata =
-        new ObjectMetaBuilder()
-            .withName(name == null ? owner + "-" + SECOND.format(Instant.now()) : name)
-            .withNamespace(set.getMetadata().getNamespace());
-    // A backup of another kind, such as that of one database, must not replace a scheduled one.
-    if (!keep
-        && parameters.isEmpty()
-        && scheduled
-            .filter(one -> one.action().equals(chosen) && storeName.equals(one.store()))
-            .isPresent()) {
-      metadata.addToLabels(Names.LABEL_BACKUP_SCHEDULE, Names.backupSchedule(owner));
-    }
-    var backup = new Backup();
-    backup.setMetadata(metadata.build());
-    backup.setSpec(
-        new BackupSpec(
-            owner,
-            null,
-            set.getSpec().type(),
-            chosen,
-            storeName,
-            parameters.isEmpty() ? null : new JsonMapper().valueToTree(parameters),
-            null,
-            null,
-            null,
-            verify ? new VerifySpec(List.of(), null, null) : null,
-            null));
-    return backup;
-  }
-
-  private String defaultAction(UnitSetSpec set) {
-    String mode = set.topology() == null ? "" : set.topology().mode();
-    return plugins
-        .ask(set.type(), engine -> defaultAction(engine, mode))
-        .orElseThrow(() -> plugins.notFound(set.type()));
-  }
-
-  private static String defaultAction(Engine engine, String mode) {
-    String type = engine.descriptor().engine();
-    if (engine.backups().isEmpty()) {
-      throw new CliException(ExitCodes.FAILURE, "%s has no backups".formatted(type));
-    }
-    return engine
-        .backupProfile(mode)
-        .map(BackupProfile::action)
-        .orElseThrow(() ->
-            new CliException(
-                ExitCodes.USAGE,
-                "%s has no backup of a whole set in this mode. With --action, these back up one unit: %s"
-                    .formatted(type, String.join(", ", engine.backups().keySet()))));
   }
 
   private void await(KubernetesClient client, Backup backup) throws InterruptedException {

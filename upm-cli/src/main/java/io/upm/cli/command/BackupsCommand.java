@@ -3,6 +3,7 @@ package io.upm.cli.command;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.BackupStore;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -10,13 +11,10 @@ import io.upm.cli.text.BackupText;
 import io.upm.view.backup.StoredSet;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm backups}. */
 @Command(
@@ -24,8 +22,6 @@ import picocli.CommandLine.Spec;
     description = {
       "Lists the backups in a BackupStore's bucket, also those of sets and clusters that no longer exist."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:the bucket can't be read",
@@ -33,19 +29,14 @@ import picocli.CommandLine.Spec;
       "3:the store was not found, or has no backups of the named set",
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {"  upm backups", "  upm backups shop/demo --store s3 -o json"})
-public final class BackupsCommand implements Callable<Integer> {
+public final class BackupsCommand extends BaseCommand {
   /** The output formats. */
   enum Format {
     TEXT,
     JSON,
     YAML
   }
-
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final StoreOptions stores = new StoreOptions();

@@ -1,42 +1,32 @@
 package io.upm.cli.command;
 
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.ExitCodes;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm completion}, with the alias {@code generate-completion}. */
 @Command(
     name = "completion",
     aliases = "generate-completion",
     description = {"Prints a completion script for bash or zsh."},
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {ExitCodes.HELP_OK, ExitCodes.HELP_USAGE},
-    footerHeading = "%nExample:%n",
     footer = {"  source <(upm completion bash)", "  source <(upm completion zsh)"})
-public final class CompletionCommand implements Callable<Integer> {
+public final class CompletionCommand extends BaseCommand {
   /** The supported shells. */
   enum Shell {
     BASH,
     ZSH
   }
 
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
-
   @Parameters(
       arity = "0..1",
       paramLabel = "SHELL",
       defaultValue = "bash",
       description = "bash (default) or zsh.")
-  @SuppressWarnings("NullAway.Init") // it has a default
   private Shell shell;
 
   @Override

@@ -1,6 +1,7 @@
 package io.upm.cli.command;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.ManualText;
@@ -16,13 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm explain}. */
 @Command(
@@ -32,25 +30,19 @@ import picocli.CommandLine.Spec;
           + " Needs no cluster. -o json and -o yaml include all versions. With -f, it"
           + " is the same as upm plan."
     },
-    mixinStandardHelpOptions = true,
     exitCodeOnInvalidInput = ExitCodes.FAILURE,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:invalid usage, or the engine version is not supported",
       "3:the engine, parameter, action or mode was not found",
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {
       "  upm explain my-engine",
       "  upm explain my-engine 1.2 | grep connections",
       "  upm explain my-engine 1.2 max_connections"
     })
-public final class ExplainCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class ExplainCommand extends BaseCommand {
 
   @Mixin private final Planning planning = new Planning();
 

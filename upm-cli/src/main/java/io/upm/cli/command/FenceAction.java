@@ -22,14 +22,12 @@ import picocli.CommandLine.Spec;
 /** The shared implementation of {@code upm fence} and {@code upm unfence}. */
 final class FenceAction {
   @Spec(Spec.Target.MIXEE)
-  @SuppressWarnings("NullAway.Init") // set by picocli
   private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
 
   @Parameters(paramLabel = "UNIT", description = "Name of the unit.")
-  @SuppressWarnings("NullAway.Init") // required
   private String unit;
 
   int setFenced(boolean isolated) throws InterruptedException {

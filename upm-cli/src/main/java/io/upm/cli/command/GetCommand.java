@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -23,31 +24,25 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm get}. */
 @Command(
     name = "get",
     description = {"Lists UnitSets, Units and topologies in one table."},
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       ExitCodes.HELP_USAGE,
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {"  upm get --all-namespaces", "  upm get units demo-0 -o yaml", "  upm get sets -w"})
-public final class GetCommand implements Callable<Integer> {
+public final class GetCommand extends BaseCommand {
   /** The output formats. */
   enum Format {
     TEXT,
@@ -62,10 +57,6 @@ public final class GetCommand implements Callable<Integer> {
     static final Change WATCH_CLOSED = new Change(null, false);
   }
 
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
-
   @Mixin private final Connection connection = new Connection();
 
   @Parameters(
@@ -74,7 +65,6 @@ public final class GetCommand implements Callable<Integer> {
       paramLabel = "WHAT",
       defaultValue = "all",
       description = "all (default), sets, units, topologies, or a kind such as unitset.")
-  @SuppressWarnings("NullAway.Init") // it has a default
   private String what;
 
   @Parameters(

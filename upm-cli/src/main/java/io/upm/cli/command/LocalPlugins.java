@@ -1,5 +1,9 @@
 package io.upm.cli.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.api.EngineResource;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.host.plugin.PluginFault;
@@ -7,13 +11,17 @@ import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.plan.WorkDirectories;
+import io.upm.runtime.publish.PublishedEngine;
 import io.upm.spi.PluginException;
+import io.upm.view.planner.KnownEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The option that selects the plugins on this machine, and access to one engine's plugin. */
 public final class LocalPlugins {
@@ -22,17 +30,66 @@ public final class LocalPlugins {
       paramLabel = "DIRECTORY",
       defaultValue = "${env:UPM_PLUGIN_DIRECTORY:-" + Planning.PLUGINS + "}",
       description = "Directory with the runtime's plugins, as for upm plan.")
-  @SuppressWarnings("NullAway.Init") // it has a default
   private Path directory;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command;
 
   /** Loads an engine's plugin for one question. The result is empty if there is no such plugin. */
   public <T> Optional<T> ask(String type, Function<Engine, T> question) {
+    return withPlugins(type, plugins -> plugins.find(type).map(question));
+  }
+
+  /** Describes an engine as its plugin on this machine does. */
+  public Optional<KnownEngine> describe(String type) {
+    return withPlugins(
+        type,
+        plugins ->
+            plugins.loadedVersions().stream()
+                .filter(version ->
+                    version.active() && version.plugin().descriptor().engine().equals(type))
+                .findFirst()
+                .map(PublishedEngine::of)
+                .map(engine -> new KnownEngine(engine.spec(), engine.editions())));
+  }
+
+  /**
+   * Describes an engine as the cluster's Engine object does, because this machine may have another
+   * version of the plugin.
+   *
+   * @param pluginVersion empty for the active one
+   */
+  public Optional<KnownEngine> describe(
+      KubernetesClient client, String type, String pluginVersion) {
+    if (command.commandLine().getParseResult().hasMatchedOption("--plugins")) {
+      return describe(type);
+    }
+    try {
+      return client.resources(EngineResource.class).list().getItems().stream()
+          .filter(engine -> engine.getSpec().type().equals(type))
+          .filter(engine ->
+              pluginVersion.isEmpty()
+                  ? engine.getSpec().plugin().active()
+                  : engine.getSpec().plugin().version().equals(pluginVersion))
+          .findFirst()
+          .map(engine ->
+              KnownEngine.of(
+                  client.getKubernetesSerialization().convertValue(engine, JsonNode.class)))
+          .or(() -> describe(type));
+    } catch (KubernetesClientException e) {
+      // A user with rights in one namespace can't read them, and release 0.1.0 has none.
+      return describe(type);
+    }
+  }
+
+  private <T> Optional<T> withPlugins(
+      String type, Function<PluginDirectory, Optional<T>> question) {
     try {
       Path work = Files.createTempDirectory("upm-plugins");
       try {
         // Loading all plugins takes seconds, so those that are named after the engine come first.
-        return ask(linkArchivesNamed(type, work), work.resolve("named"), type, question)
-            .or(() -> ask(directory, work.resolve("all"), type, question));
+        return ask(linkArchivesNamed(type, work), work.resolve("named"), question)
+            .or(() -> ask(directory, work.resolve("all"), question));
       } finally {
         WorkDirectories.delete(work);
       }
@@ -45,9 +102,9 @@ public final class LocalPlugins {
   }
 
   private static <T> Optional<T> ask(
-      Path archives, Path work, String type, Function<Engine, T> question) {
+      Path archives, Path work, Function<PluginDirectory, Optional<T>> question) {
     try (var plugins = new PluginDirectory(archives, work, ImageOverrides.NONE)) {
-      return plugins.find(type).map(question);
+      return question.apply(plugins);
     }
   }
 

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.dsl.TimeTailPrettyLoggable;
 import io.upm.api.EngineContainer;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.DurationConverter;
@@ -29,7 +30,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -37,10 +37,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm logs}. */
 @Command(
@@ -48,8 +46,6 @@ import picocli.CommandLine.Spec;
     description = {
       "Shows the logs of the engine and the agent, of one unit or of all units of a UnitSet."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:the unit has no Pod, or no previous log",
@@ -57,7 +53,6 @@ import picocli.CommandLine.Spec;
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {
       "  upm logs demo --tail 20",
       "  upm logs demo-0 --tail 50",
@@ -65,10 +60,7 @@ import picocli.CommandLine.Spec;
       "  upm logs demo-0 --of slow -f",
       "  upm logs demo-0 --previous"
     })
-public final class LogsCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class LogsCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
 
@@ -76,7 +68,6 @@ public final class LogsCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "Name of the Unit or UnitSet. With several units, each line begins with its unit's name.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Option(

@@ -1,5 +1,6 @@
 package io.upm.cli.command;
 
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.ManualText;
@@ -13,13 +14,10 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm parameters}. */
 @Command(
@@ -28,23 +26,16 @@ import picocli.CommandLine.Spec;
       "Lists the engine's parameters for spec.parameters: allowed values, default, and whether a"
           + " change needs a restart. Needs no cluster."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:the engine version is not supported",
       ExitCodes.HELP_USAGE,
       "3:no plugin was found for that type"
     },
-    footerHeading = "%nExample:%n",
     footer = {"  upm parameters my-engine", "  upm parameters my-engine 1.2 | grep connections"})
-public final class ParametersCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class ParametersCommand extends BaseCommand {
 
   @Parameters(index = "0", paramLabel = "TYPE", description = "The engine, as in spec.type.")
-  @SuppressWarnings("NullAway.Init") // required
   private String type;
 
   @Parameters(
@@ -60,7 +51,6 @@ public final class ParametersCommand implements Callable<Integer> {
       paramLabel = "DIRECTORY",
       defaultValue = "${env:UPM_PLUGIN_DIRECTORY:-" + Planning.PLUGINS + "}",
       description = "Directory with the runtime's plugins, as for upm plan.")
-  @SuppressWarnings("NullAway.Init") // it has a default
   private Path plugins;
 
   @Override

@@ -15,13 +15,11 @@ import picocli.CommandLine.Spec;
 /** The shared implementation of {@code upm pause} and {@code upm resume}. */
 final class PauseAction {
   @Spec(Spec.Target.MIXEE)
-  @SuppressWarnings("NullAway.Init") // set by picocli
   private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
 
   @Parameters(paramLabel = "NAME", description = "Name of the UnitSet.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   int setPaused(boolean pause) {

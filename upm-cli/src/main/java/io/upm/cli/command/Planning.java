@@ -54,7 +54,6 @@ public final class Planning {
   public static final String PLUGINS = "/opt/upm/plugins";
 
   @Spec(Spec.Target.MIXEE)
-  @SuppressWarnings("NullAway.Init") // set by picocli
   private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
@@ -74,7 +73,6 @@ public final class Planning {
               + " UPM_PLUGIN_DIRECTORY, or else "
               + PLUGINS
               + ".")
-  @SuppressWarnings("NullAway.Init") // it has a default
   private Path plugins;
 
   @Option(

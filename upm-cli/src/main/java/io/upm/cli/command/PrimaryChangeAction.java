@@ -35,14 +35,12 @@ final class PrimaryChangeAction {
   }
 
   @Spec(Spec.Target.MIXEE)
-  @SuppressWarnings("NullAway.Init") // set by picocli
   private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
 
   @Parameters(paramLabel = "NAME", description = "Name of the UnitSet or topology.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   /**

@@ -36,7 +36,6 @@ public final class PromoteCommand implements Callable<Integer> {
       paramLabel = "UNIT",
       required = true,
       description = "Unit that becomes the primary.")
-  @SuppressWarnings("NullAway.Init") // required
   private String to;
 
   @Option(

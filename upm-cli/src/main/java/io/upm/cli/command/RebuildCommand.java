@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.EngineContainer;
 import io.upm.api.GrpcCall;
 import io.upm.api.Unit;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.ChangeSignal;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -16,13 +17,10 @@ import io.upm.view.operation.Rebuild;
 import io.upm.view.operation.TopologyFinder;
 import io.upm.view.operation.TopologyFinder.Found;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm rebuild}. */
 @Command(
@@ -32,8 +30,6 @@ import picocli.CommandLine.Spec;
           + " another unit of the set. Its database is stopped during the copy, and is"
           + " started again even if the copy fails. The old data is kept on its volume."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:it failed, would be unsafe, or was not finished within --timeout",
@@ -41,18 +37,13 @@ import picocli.CommandLine.Spec;
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {"  upm rebuild demo-2", "  upm rebuild demo-2 --from demo-1 --timeout 2h"})
-public final class RebuildCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class RebuildCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
 
   @Parameters(paramLabel = "UNIT", description = "Unit to copy the data to.")
-  @SuppressWarnings("NullAway.Init") // required
   private String unit;
 
   @Option(

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.ChangeSignal;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -20,13 +21,10 @@ import io.upm.view.operation.Target;
 import io.upm.view.operation.TargetReader;
 import java.io.PrintWriter;
 import java.time.Instant;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm restart}. */
 @Command(
@@ -36,8 +34,6 @@ import picocli.CommandLine.Spec;
           + " the primary last, or restarts one unit. Pods are replaced, and volumes"
           + " are kept."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:not finished within --timeout, or not started because it would be unsafe",
@@ -45,18 +41,13 @@ import picocli.CommandLine.Spec;
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {"  upm restart demo", "  upm restart unit/demo-1 --timeout 2m"})
-public final class RestartCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class RestartCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
 
   @Parameters(paramLabel = "NAME", description = "Name of the UnitSet or Unit.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Option(

@@ -20,14 +20,11 @@ import io.upm.cli.support.Quantities;
 import io.upm.cli.support.WaitOptions;
 import io.upm.cli.text.BackupText;
 import io.upm.spi.action.BackupDescriptor;
-import io.upm.spi.engine.Edition;
-import io.upm.spi.engine.EngineVersion;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
-import io.upm.view.backup.RestoreManifest;
 import io.upm.view.backup.SetDefinition;
-import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
+import io.upm.view.planner.RestorePlanner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -73,9 +70,7 @@ import picocli.CommandLine.Spec;
 public final class RestoreCommand implements Callable<Integer> {
   private static final JsonMapper JSON = new JsonMapper();
 
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+  @Spec private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final StoreOptions stores = new StoreOptions();
@@ -91,7 +86,6 @@ public final class RestoreCommand implements Callable<Integer> {
   private boolean help;
 
   @Parameters(paramLabel = "NAME", description = "Name of the new UnitSet.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Option(
@@ -285,37 +279,37 @@ public final class RestoreCommand implements Callable<Integer> {
         live.isPresent()
             ? Optional.empty()
             : SetDefinition.parse(choice.base().position().get(BackupDescriptor.DEFINITION));
+    var planner =
+        new RestorePlanner(
+            source,
+            choice,
+            stored.or(() ->
+                copyDeclared
+                    ? live.map(set -> SetDefinition.read(client, set))
+                    : original.map(set -> SetDefinition.of(set, List.of()))));
     ObjectNode fields =
         given
             .map(set -> set.withObjectProperty("spec"))
             .orElseGet(() ->
-                inheritedFields(
-                    choice.base(),
-                    stored.or(() -> original.map(set -> SetDefinition.of(set, List.of())))));
-    applyOptions(fields, store.getMetadata().getName());
-    boolean declares =
-        copyDeclared
-            || (given.isEmpty() && stored.filter(one -> one.isReplacedBy(name)).isPresent());
-    return new Plan(
-        RestoreManifest.build(metadata, fields, store.getMetadata().getName(), source, choice),
-        declares
-            ? stored
-                .or(() -> live.map(set -> SetDefinition.read(client, set)))
-                .orElseThrow(() ->
-                    new CliException(
-                        ExitCodes.FAILURE,
-                        "--copy-declared: the original set is gone, and this backup doesn't list its databases and users. Omit the option, and apply their manifests."))
-                .declaredFor(namespace, name)
-            : List.of());
-  }
-
-  private ObjectNode inheritedFields(StoredBackup base, Optional<SetDefinition> definition) {
-    RestoreManifest.requireNoObstacle(base);
-    definition
+                planner.inheritedFields(
+                    name, plugins.describe(client, choice.base().type(), /* pluginVersion= */ "")));
+    planner
+        .definition()
+        .filter(_ -> given.isEmpty())
         .flatMap(SetDefinition::omissions)
-        .ifPresent(warning -> spec.commandLine().getErr().println("Warning: " + warning));
-    return withEditionOf(
-        base, definition.map(one -> one.specFor(name)).orElseGet(JSON::createObjectNode));
+        .ifPresent(warning -> err.println("Warning: " + warning));
+    var request =
+        new RestorePlanner.Request(
+            metadata,
+            store.getMetadata().getName(),
+            Optional.ofNullable(units),
+            Optional.ofNullable(storageSize),
+            continueBackups);
+    return new Plan(
+        planner.plan(request, fields),
+        copyDeclared || (given.isEmpty() && planner.replacesLostSet(name))
+            ? planner.declared(namespace, name)
+            : List.of());
   }
 
   /** The restore is already running, so a failure is only reported. */
@@ -330,35 +324,6 @@ public final class RestoreCommand implements Callable<Integer> {
           : "Warning: %s was not created: %s"
               .formatted(
                   object, e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage());
-    }
-  }
-
-  private ObjectNode withEditionOf(StoredBackup base, ObjectNode fields) {
-    return plugins
-        .ask(
-            base.type(),
-            engine ->
-                RestoreManifest.withEdition(
-                    fields,
-                    engine.editions().stream().map(Edition::name).toList(),
-                    EngineVersion.tryParse(base.version())
-                        .filter(engine.descriptor()::serves)
-                        .flatMap(engine::edition)))
-        .orElse(fields);
-  }
-
-  private void applyOptions(ObjectNode fields, String store) {
-    if (units != null) {
-      fields.put("units", units);
-    }
-    if (storageSize != null) {
-      if (!fields.has("storageSize")) {
-        fields.remove("storages");
-      }
-      fields.put("storageSize", storageSize);
-    }
-    if (continueBackups) {
-      fields.withObjectProperty("backup").put("store", store);
     }
   }
 

@@ -32,14 +32,12 @@ import picocli.CommandLine.Spec;
 /** The shared implementation of {@code upm stop} and {@code upm start}. */
 final class StartStopAction {
   @Spec(Spec.Target.MIXEE)
-  @SuppressWarnings("NullAway.Init") // set by picocli
   private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
 
   @Parameters(paramLabel = "NAME", description = "Name of the UnitSet or Unit.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   /** Stops units one at a time, with the primary last. */

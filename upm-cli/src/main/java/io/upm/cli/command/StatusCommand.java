@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.ProxySpec;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.DurationConverter;
 import io.upm.cli.support.ExitCodes;
@@ -20,14 +21,11 @@ import io.upm.view.status.StatusAssembly;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm status}. */
 @Command(
@@ -36,8 +34,6 @@ import picocli.CommandLine.Spec;
       "Shows a UnitSet or a topology on one screen: units, Services, and problems with what to"
           + " do about them."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       "0:no problems were found",
       "1:there is a problem",
@@ -45,9 +41,8 @@ import picocli.CommandLine.Spec;
       "3:the UnitSet or topology was not found",
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {"  upm status demo", "  upm status demo --namespace shop --wait 5m"})
-public final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand extends BaseCommand {
   /** The output formats. */
   enum Format {
     TEXT,
@@ -58,12 +53,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   private static final JsonMapper JSON = new JsonMapper();
 
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
-
   @Parameters(paramLabel = "NAME", description = "Name of the UnitSet or topology.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Mixin private final Connection connection = new Connection();

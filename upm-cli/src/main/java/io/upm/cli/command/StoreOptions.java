@@ -6,19 +6,17 @@ import io.upm.api.BackupStore;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.UnitSet;
-import io.upm.cli.backup.BackupCatalog;
-import io.upm.cli.backup.BucketReader;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.view.InstalledKinds;
 import io.upm.view.ViewException;
 import io.upm.view.backup.StoredSet;
+import io.upm.view.bucket.BackupCatalog;
+import io.upm.view.bucket.BucketReader;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,10 +117,7 @@ public final class StoreOptions {
           if (secret == null) {
             throw ViewException.notFound("Secret", name, namespace);
           }
-          Objects.requireNonNullElse(secret.getData(), Map.<String, String>of())
-              .forEach((key, value) ->
-                  keys.put(
-                      key, new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8)));
+          keys.putAll(BucketReader.keysIn(secret));
         });
     BackupStoreSpec spec = store.getSpec();
     if (keys.getOrDefault("accessKey", "").isBlank()

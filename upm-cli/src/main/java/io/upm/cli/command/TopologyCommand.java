@@ -1,6 +1,7 @@
 package io.upm.cli.command;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.TopologyText;
@@ -8,12 +9,9 @@ import io.upm.view.Fields;
 import io.upm.view.operation.TopologyFinder;
 import java.io.PrintWriter;
 import java.time.Instant;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm topology}. */
 @Command(
@@ -23,8 +21,6 @@ import picocli.CommandLine.Spec;
           + " UPM is waiting for and what you can do, and the latest failovers,"
           + " switchovers and promotions."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:the topology is not Ready",
@@ -32,17 +28,12 @@ import picocli.CommandLine.Spec;
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {"  upm topology demo"})
-public final class TopologyCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class TopologyCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
 
   @Parameters(paramLabel = "NAME", description = "Name of the UnitSet or topology.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Override

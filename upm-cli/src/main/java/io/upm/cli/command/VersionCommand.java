@@ -33,9 +33,7 @@ import picocli.CommandLine.Spec;
     footer = {"  upm version", "  upm version --client"})
 public final class VersionCommand implements Callable<Integer>, IVersionProvider {
 
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+  @Spec private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
 

@@ -2,6 +2,7 @@ package io.upm.cli.connect;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.cli.command.LocalPlugins;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -14,14 +15,11 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm connect}. */
 @Command(
@@ -31,8 +29,6 @@ import picocli.CommandLine.Spec;
           + " interactive on a terminal, and otherwise reads standard input. Arguments after --"
           + " go to the engine's client."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       "0:done. Once the client has started, the exit code is the client's",
       "1:the database isn't running, or the login can't be read",
@@ -40,20 +36,15 @@ import picocli.CommandLine.Spec;
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {
       "  upm connect demo",
       "  upm connect demo --user app < schema.sql",
       "  upm connect demo --command 'SELECT 1'",
       "  upm connect demo --user app --port 15432 --uri"
     })
-public final class ConnectCommand implements Callable<Integer> {
+public final class ConnectCommand extends BaseCommand {
   private static final int MAX_PORT = 65_535;
   private static final int PROGRAM_NOT_FOUND = 127;
-
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final LocalPlugins plugins = new LocalPlugins();
@@ -62,7 +53,6 @@ public final class ConnectCommand implements Callable<Integer> {
       index = "0",
       paramLabel = "NAME",
       description = "Name of the UnitSet, or of a Unit to connect to instead of the primary.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "Arguments for the client.")

@@ -1,18 +1,16 @@
 package io.upm.cli.hub;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm hub backup}. */
 @Command(
@@ -22,8 +20,6 @@ import picocli.CommandLine.Spec;
           + " running. The file also has the hub's encryption key, so keep it secret. It can be"
           + " restored into either kind of store."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:no backup was written",
@@ -31,12 +27,8 @@ import picocli.CommandLine.Spec;
       HubDataOptions.HELP_NO_HUB,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {"  upm hub backup", "  upm hub backup /backups/hub.db.gz"})
-final class HubBackupCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+final class HubBackupCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final HubDataOptions options = new HubDataOptions();

@@ -14,7 +14,6 @@ final class HubDataOptions {
       converter = DurationConverter.class,
       defaultValue = "10m",
       description = "How long to wait for each Pod that has to start, such as 90s. Default: 10m.")
-  @SuppressWarnings("NullAway.Init") // it has a default
   private Duration timeout;
 
   Duration timeout() {

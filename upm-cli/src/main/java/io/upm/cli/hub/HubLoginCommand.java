@@ -7,6 +7,7 @@ import io.upm.cli.hubclient.HubOptions;
 import io.upm.cli.hubclient.HubRequest;
 import io.upm.cli.hubclient.StoredLogins;
 import io.upm.cli.hubclient.TokenInput;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.InputFiles;
@@ -14,14 +15,11 @@ import io.upm.cli.support.UserTerminal;
 import io.upm.cli.text.Printable;
 import java.net.URI;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm hub login}. */
 @Command(
@@ -31,23 +29,17 @@ import picocli.CommandLine.Spec;
           + " password, or for an API token from the console. It then creates an API token of its"
           + " own, and stores it in ~/.config/upm/hubs.json. The password is not stored."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:the token can't be created or stored",
       ExitCodes.HELP_USAGE,
       "4:the hub is unreachable, or the credentials are wrong"
     },
-    footerHeading = "%nExample:%n",
     footer = {
       "  upm hub login https://upm.example.com",
       "  upm hub login https://upm.example.com --token-stdin < token.txt"
     })
-final class HubLoginCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+final class HubLoginCommand extends BaseCommand {
 
   @Parameters(
       arity = "0..1",

@@ -4,37 +4,29 @@ import io.upm.cli.hubclient.HubClient;
 import io.upm.cli.hubclient.HubFailure;
 import io.upm.cli.hubclient.HubOptions;
 import io.upm.cli.hubclient.StoredLogins;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.UserTerminal;
 import java.net.URI;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm hub logout}. */
 @Command(
     name = "logout",
     description =
         "Revokes the API token that upm hub login has created, and deletes the stored login.",
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       "0:done, or you were not logged in",
       ExitCodes.HELP_USAGE,
       "4:the hub is unreachable, so the login was kept"
     },
-    footerHeading = "%nExample:%n",
     footer = "  upm hub logout")
-final class HubLogoutCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+final class HubLogoutCommand extends BaseCommand {
 
   @Parameters(
       arity = "0..1",

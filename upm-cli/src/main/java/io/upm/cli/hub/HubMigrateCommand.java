@@ -1,6 +1,7 @@
 package io.upm.cli.hub;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -8,11 +9,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code upm hub migrate}. */
 @Command(
@@ -22,8 +20,6 @@ import picocli.CommandLine.Spec;
           + " raised. It waits for MySQL, makes the SQLite file read-only, and copies and verifies"
           + " all rows. The file is kept. An interrupted migration can be repeated."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:the migration has failed, or the hub is not ready within --timeout",
@@ -31,12 +27,8 @@ import picocli.CommandLine.Spec;
       HubDataOptions.HELP_NO_HUB,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {"  upm hub migrate"})
-final class HubMigrateCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+final class HubMigrateCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final HubDataOptions options = new HubDataOptions();

@@ -3,6 +3,7 @@ package io.upm.cli.hub;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.cli.connect.LocalPort;
 import io.upm.cli.hubclient.HubAddress;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -10,13 +11,10 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code upm hub open}. Standard output has only the link, so that scripts can read it. */
 @Command(
@@ -27,8 +25,6 @@ import picocli.CommandLine.Spec;
           + " public URL, a local port is forwarded until the command is interrupted. Without"
           + " --namespace, the hub is searched in all namespaces."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:the hub isn't ready, or the port is in use",
@@ -36,21 +32,16 @@ import picocli.CommandLine.Spec;
       "3:the hub isn't installed",
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {
       "  upm hub open",
       "  upm hub open --port 8080",
       "  upm hub open --address https://upm.example.com --print"
     })
-final class HubOpenCommand implements Callable<Integer> {
+final class HubOpenCommand extends BaseCommand {
   private static final int MAX_PORT = 65_535;
 
   /** The port in a link for which the user has to forward a port. */
   private static final int SUGGESTED_PORT = 8080;
-
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
 

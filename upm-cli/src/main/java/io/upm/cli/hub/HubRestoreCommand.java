@@ -1,6 +1,7 @@
 package io.upm.cli.hub;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
@@ -12,13 +13,10 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm hub restore}. */
 @Command(
@@ -28,8 +26,6 @@ import picocli.CommandLine.Spec;
           + " current data are saved in this folder first. Everybody has to sign in again, and runs"
           + " that were open in the backup are cancelled. Databases are not changed."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:the restore has failed, or the hub is not ready within --timeout",
@@ -37,19 +33,14 @@ import picocli.CommandLine.Spec;
       HubDataOptions.HELP_NO_HUB,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {"  upm hub restore upm-hub-20270301-020000.db.gz"})
-final class HubRestoreCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+final class HubRestoreCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final HubDataOptions options = new HubDataOptions();
   @Mixin private final Confirmation confirmation = new Confirmation();
 
   @Parameters(paramLabel = "FILE", description = "A file from \"upm hub backup\".")
-  @SuppressWarnings("NullAway.Init") // it is required
   private Path file;
 
   @Option(

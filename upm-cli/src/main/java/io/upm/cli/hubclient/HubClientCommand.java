@@ -22,9 +22,7 @@ import picocli.CommandLine.Spec;
     },
     footerHeading = "%nExample:%n")
 public abstract class HubClientCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+  @Spec private CommandSpec spec;
 
   @Mixin private final HubOptions hubOptions = new HubOptions();
 

@@ -22,7 +22,6 @@ public final class HubOptions {
   private static final String CA_VARIABLE = "UPM_HUB_CA_FILE";
 
   @Spec(Spec.Target.MIXEE)
-  @SuppressWarnings("NullAway.Init") // set by picocli
   private CommandSpec command;
 
   @Option(

@@ -12,7 +12,6 @@ import picocli.CommandLine.Spec;
 /** The options for passing a token. Other users can see arguments, so it is never one of them. */
 public final class TokenInput {
   @Spec(Spec.Target.MIXEE)
-  @SuppressWarnings("NullAway.Init") // set by picocli
   private CommandSpec command;
 
   @Option(names = "--token-stdin", description = "Reads the token from standard input.")

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.UnitSet;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.DurationConverter;
@@ -20,15 +21,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm import}. */
 @Command(
@@ -37,8 +35,6 @@ import picocli.CommandLine.Spec;
       "Imports a running server into a UnitSet. With --from it lists what won't be imported, copies the data, and follows the source's changes."
           + " Without options it shows the progress and the lag. The source accepts writes until --cutover."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:it failed, would be unsafe, or was not finished within --timeout",
@@ -46,21 +42,16 @@ import picocli.CommandLine.Spec;
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {
       "  upm import demo --from admin@db.example.com/shop",
       "  upm import demo",
       "  upm import demo --cutover"
     })
-public final class ImportCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class ImportCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
 
   @Parameters(paramLabel = "UNITSET", description = "UnitSet to import into.")
-  @SuppressWarnings("NullAway.Init") // required
   private String name;
 
   @Option(

@@ -34,7 +34,6 @@ public final class PluginInstallCommand implements Callable<Integer> {
   @Mixin private final PluginSubcommand action = new PluginSubcommand();
 
   @Parameters(index = "1", paramLabel = "VERSION", description = "Version to install.")
-  @SuppressWarnings("NullAway.Init") // required
   private String version;
 
   @Option(
@@ -42,7 +41,6 @@ public final class PluginInstallCommand implements Callable<Integer> {
       required = true,
       paramLabel = "SOURCE",
       description = "oci://…, https://… or file:///…, where {version} stands for the version.")
-  @SuppressWarnings("NullAway.Init") // required
   private String source;
 
   @Option(

@@ -2,6 +2,7 @@ package io.upm.cli.plugin;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Plugin;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.PluginText;
@@ -10,26 +11,17 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code upm plugin list}. */
 @Command(
     name = "list",
     description = "Lists the versions of installed plugins, with the active version first.",
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {ExitCodes.HELP_OK, ExitCodes.HELP_USAGE, ExitCodes.HELP_NO_CLUSTER},
-    footerHeading = "%nExample:%n",
     footer = "  upm plugin list")
-public final class PluginListCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class PluginListCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
 

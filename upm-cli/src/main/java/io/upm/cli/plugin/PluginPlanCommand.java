@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Plugin;
 import io.upm.cli.command.Planning;
 import io.upm.cli.command.StatusCommand;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -29,14 +30,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm plugin plan}. */
 @Command(
@@ -46,9 +44,7 @@ import picocli.CommandLine.Spec;
           + " the plugin: changed parameters, defaults and configuration lines, and"
           + " Pods that would be replaced."
     },
-    mixinStandardHelpOptions = true,
     exitCodeOnInvalidInput = ExitCodes.FAILURE,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       "0:nothing would change",
       "1:invalid usage, or the version would be rejected, or would reject a UnitSet",
@@ -56,29 +52,23 @@ import picocli.CommandLine.Spec;
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {
       "  upm plugin plan my-engine 1.1.0",
       "  upm plugin plan my-engine 1.1.0 --plain-http",
       "  upm plugin plan my-engine my-engine-1.1.0.zip"
     })
-public final class PluginPlanCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class PluginPlanCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final RegistryTrust trust = new RegistryTrust();
 
   @Parameters(index = "0", paramLabel = "PLUGIN", description = "The plugin's id.")
-  @SuppressWarnings("NullAway.Init") // required
   private String id;
 
   @Parameters(
       index = "1",
       paramLabel = "VERSION",
       description = "A version to download from the plugin's source, or a zip file.")
-  @SuppressWarnings("NullAway.Init") // required
   private String version;
 
   @Option(
@@ -96,7 +86,6 @@ public final class PluginPlanCommand implements Callable<Integer> {
               + " UPM_PLUGIN_DIRECTORY, or else "
               + Planning.PLUGINS
               + ".")
-  @SuppressWarnings("NullAway.Init") // it has a default
   private Path plugins;
 
   @Option(

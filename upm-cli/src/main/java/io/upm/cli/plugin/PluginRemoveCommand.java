@@ -3,17 +3,15 @@ package io.upm.cli.plugin;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Plugin;
 import io.upm.api.UnitSet;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.view.plugin.PluginUsage;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code upm plugin remove}. */
 @Command(
@@ -24,8 +22,6 @@ import picocli.CommandLine.Spec;
           + " can be stopped and deleted. UPM manages them again when the plugin is"
           + " reinstalled."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:UnitSets use the plugin, and --orphan is not set",
@@ -33,17 +29,12 @@ import picocli.CommandLine.Spec;
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = "  upm plugin remove my-engine --orphan")
-public final class PluginRemoveCommand implements Callable<Integer> {
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+public final class PluginRemoveCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
 
   @Parameters(paramLabel = "PLUGIN", description = "The plugin's id.")
-  @SuppressWarnings("NullAway.Init") // required
   private String id;
 
   @Option(names = "--orphan", description = "Removes the plugin even if UnitSets use it.")

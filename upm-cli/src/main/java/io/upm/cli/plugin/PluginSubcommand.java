@@ -17,14 +17,12 @@ import picocli.CommandLine.Spec;
  */
 final class PluginSubcommand {
   @Spec(Spec.Target.MIXEE)
-  @SuppressWarnings("NullAway.Init") // set by picocli
   private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
 
   @Parameters(index = "0", paramLabel = "PLUGIN", description = "The plugin's id.")
-  @SuppressWarnings("NullAway.Init") // required
   private String id;
 
   String id() {

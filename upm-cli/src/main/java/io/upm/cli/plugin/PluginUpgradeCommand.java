@@ -31,7 +31,6 @@ public final class PluginUpgradeCommand implements Callable<Integer> {
   @Mixin private final PluginSubcommand action = new PluginSubcommand();
 
   @Parameters(index = "1", paramLabel = "VERSION", description = "Version to upgrade to.")
-  @SuppressWarnings("NullAway.Init") // required
   private String version;
 
   @Option(

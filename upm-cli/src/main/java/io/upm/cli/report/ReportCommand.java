@@ -3,6 +3,7 @@ package io.upm.cli.report;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Names;
 import io.upm.api.Unit;
+import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -16,13 +17,10 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code upm report}. */
 @Command(
@@ -33,23 +31,16 @@ import picocli.CommandLine.Spec;
           + " Secrets are reduced to their names and keys. Review the zip before you"
           + " share it."
     },
-    mixinStandardHelpOptions = true,
-    exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
       ExitCodes.HELP_OK,
       "1:the file can't be written",
       ExitCodes.HELP_USAGE,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footerHeading = "%nExample:%n",
     footer = {"  upm report", "  upm report --all-namespaces --file /tmp/upm.zip"})
-public final class ReportCommand implements Callable<Integer> {
+public final class ReportCommand extends BaseCommand {
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
-
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
 

@@ -57,9 +57,7 @@ public final class SelfTestCommand implements Callable<Integer> {
     JSON
   }
 
-  @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
-  private CommandSpec spec;
+  @Spec private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final LocalPlugins plugins = new LocalPlugins();

@@ -7,7 +7,6 @@ import picocli.CommandLine.Spec;
 /** The option that skips the question before an operation that may lose data or end service. */
 public final class Confirmation {
   @Spec(Spec.Target.MIXEE)
-  @SuppressWarnings("NullAway.Init") // set by picocli
   private CommandSpec command;
 
   @Option(

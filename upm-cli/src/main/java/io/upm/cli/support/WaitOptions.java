@@ -22,7 +22,6 @@ public final class WaitOptions {
       description =
           "How long to wait, such as 90s. Default: 10m. The operation continues after"
               + " a timeout.")
-  @SuppressWarnings("NullAway.Init") // it has a default
   private Duration timeout;
 
   public boolean waits() {

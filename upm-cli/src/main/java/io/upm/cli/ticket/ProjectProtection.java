@@ -22,7 +22,6 @@ import picocli.CommandLine.Parameters;
 /** Turns the protection of a project on or off. That change may itself need a ticket. */
 abstract class ProjectProtection extends HubClientCommand {
   @Parameters(paramLabel = "PROJECT", description = "Name of the project.")
-  @SuppressWarnings("NullAway.Init") // required
   private String project;
 
   @Option(

@@ -130,7 +130,6 @@ final class SettingCommands {
     private final TicketSetting kind;
 
     @Parameters(paramLabel = "NAME", description = "Its name.")
-    @SuppressWarnings("NullAway.Init") // required
     private String name;
 
     @Mixin private final Confirmation confirmation = new Confirmation();

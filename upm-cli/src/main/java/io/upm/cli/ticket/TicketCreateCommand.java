@@ -43,7 +43,6 @@ import picocli.CommandLine.Parameters;
     })
 final class TicketCreateCommand extends HubClientCommand {
   @Parameters(paramLabel = "WORKFLOW", description = "Name of the workflow.")
-  @SuppressWarnings("NullAway.Init") // required
   private String workflow;
 
   @Option(

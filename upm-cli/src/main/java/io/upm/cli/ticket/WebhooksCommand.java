@@ -60,7 +60,6 @@ final class WebhooksCommand extends SettingCommands.Listing {
       footer = "  upm ticket webhooks test chat")
   static final class SendTest extends HubClientCommand {
     @Parameters(paramLabel = "NAME", description = "Name of the webhook.")
-    @SuppressWarnings("NullAway.Init") // required
     private String name;
 
     @Override

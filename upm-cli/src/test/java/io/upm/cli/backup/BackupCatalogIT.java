@@ -10,6 +10,8 @@ import io.upm.testkit.engine.S3Server;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredBackup.Content;
 import io.upm.view.backup.StoredSet;
+import io.upm.view.bucket.BackupCatalog;
+import io.upm.view.bucket.BucketReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

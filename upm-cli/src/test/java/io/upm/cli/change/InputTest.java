@@ -3,11 +3,12 @@ package io.upm.cli.change;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.cli.support.Assignments;
 import io.upm.cli.support.Quantities;
-import io.upm.spi.engine.Limits;
+import io.upm.view.planner.KnownEngine;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,12 +69,11 @@ class InputTest {
             "-p",
             "flag=on");
     var facts =
-        new EngineFacts(
-            Optional.empty(),
-            Map.of("sync", 2),
-            Optional.of(new Limits(1L << 30, 100)),
-            true,
-            List.of());
+        Optional.of(
+            KnownEngine.of(
+                Serialization.unmarshal(
+                    "spec: {modes: [{name: sync, minimumUnits: 2}], defaults: {memory: 1024Mi, cpu: 100m}}",
+                    JsonNode.class)));
 
     assertThat(Manifest.unitSet("db", options.databaseSpec("toy", facts)).yaml(Optional.empty()))
         .isEqualTo(

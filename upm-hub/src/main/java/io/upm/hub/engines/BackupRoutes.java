@@ -17,7 +17,6 @@ import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.TrialStatus;
 import io.upm.api.Unit;
-import io.upm.api.UnitSetStatus;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
@@ -25,20 +24,18 @@ import io.upm.hub.api.HubJson;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ClusterWrite;
+import io.upm.hub.fleet.KubernetesErrors;
 import io.upm.hub.fleet.PlannedChange;
-import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.RecoveryWindow;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
 import io.upm.view.operation.Patches;
+import io.upm.view.planner.BackupPlanner;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -49,8 +46,6 @@ import org.jspecify.annotations.Nullable;
 record BackupRoutes(RequestedSet.Finder sets) {
   private static final String BACKUPS = ClusterRoutes.UNIT_SET + "/backups";
   private static final String SCHEDULES = ClusterRoutes.UNIT_SET + "/backup-schedules";
-  static final DateTimeFormatter SECOND =
-      DateTimeFormatter.ofPattern("yyMMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final List<String> POLICY_TEXTS =
       List.of("store", "schedule", "timeZone", "keepFor", "action", "logSchedule", "fullEvery");
   private static final List<String> POLICY_FLAGS = List.of("archiveLogs", "verify");
@@ -220,61 +215,32 @@ record BackupRoutes(RequestedSet.Finder sets) {
   private PlannedChange create(ApiCall call) {
     RequestFields fields = call.fields("store", "action", "parameters", "verify", "keep");
     RequestedSet set = sets.of(call);
-    if (set.spec().hibernate()
-        || "Stopped"
-            .equals(
-                Optional.ofNullable(set.set().getStatus()).map(UnitSetStatus::state).orElse(""))) {
-      throw ApiProblem.conflict(
-          "%s is stopped or hibernated, and a backup needs a running unit. Start it first."
-              .formatted(set.name()));
-    }
+    var planner =
+        new BackupPlanner(
+            set.set(),
+            set.cluster()
+                .find(BackupSchedule.class, set.project(), Names.backupSchedule(set.name())),
+            () -> set.knownEngine().orElseThrow());
     List<String> actions =
         backupActions(set.requireEngine()).stream().map(EngineSpec.Action::name).toList();
     if (actions.isEmpty()) {
       throw ApiProblem.conflict("%s has no backups.".formatted(set.requireEngine().displayName()));
     }
-    Optional<SetBackupSpec> policy = Optional.ofNullable(set.spec().backup());
-    Optional<String> scheduledAction =
-        policy.map(SetBackupSpec::action).or(() -> set.mode().map(EngineSpec.Mode::backupAction));
-    String action =
-        fields
-            .choice("action", actions)
-            .or(() -> scheduledAction)
-            .orElseThrow(() ->
-                ApiProblem.invalid(
-                    "action",
-                    "This mode has no default. Use one of %s."
-                        .formatted(String.join(", ", actions))));
     String store = store(set, fields);
     ObjectNode parameters = fields.object("parameters").tree();
     boolean keep = fields.flag("keep").orElse(false);
     boolean verify = fields.flag("verify").orElse(false);
 
-    ObjectNode manifest =
-        ResourcePath.of(Backup.class)
-            .manifest(set.project(), set.name() + "-" + SECOND.format(Instant.now()));
-    ObjectNode spec =
-        manifest
-            .putObject("spec")
-            .put("unitSet", set.name())
-            .put("type", set.spec().type())
-            .put("action", action)
-            .put("store", store);
-    if (!parameters.isEmpty()) {
-      spec.set("parameters", parameters);
-    }
-    if (verify) {
-      spec.putObject("verify");
-    }
-    // A backup of another kind, such as that of one database, must not replace a scheduled one.
-    if (!keep
-        && parameters.isEmpty()
-        && scheduledAction.equals(Optional.of(action))
-        && policy.filter(one -> one.store().equals(store)).isPresent()) {
-      manifest
-          .withObject("/metadata/labels")
-          .put(Names.LABEL_BACKUP_SCHEDULE, Names.backupSchedule(set.name()));
-    }
+    var request =
+        new BackupPlanner.Request(
+            BackupPlanner.defaultName(set.name(), Instant.now()),
+            store,
+            fields.choice("action", actions),
+            parameters,
+            keep,
+            verify);
+    ObjectNode manifest = KubernetesErrors.forField("action", () -> planner.plan(request));
+    String action = manifest.at("/spec/action").asText();
     ShellCommand command =
         ShellCommand.upm("backup", set.name(), "--store", store, "--action", action)
             .flag("--verify", verify)

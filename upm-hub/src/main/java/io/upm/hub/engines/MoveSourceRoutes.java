@@ -23,6 +23,7 @@ import io.upm.view.Snapshot;
 import io.upm.view.operation.ActionCall;
 import io.upm.view.operation.MoveMark;
 import io.upm.view.operation.Patches;
+import io.upm.view.planner.BackupPlanner;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -161,7 +162,7 @@ record MoveSourceRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
             .orElseThrow(() -> ApiProblem.conflict("This mode has no default backup action."));
     ObjectNode manifest =
         ResourcePath.of(Backup.class)
-            .manifest(set.project(), set.name() + "-" + BackupRoutes.SECOND.format(Instant.now()));
+            .manifest(set.project(), BackupPlanner.defaultName(set.name(), Instant.now()));
     manifest
         .putObject("spec")
         .put("unit", source.primary().getMetadata().getName())

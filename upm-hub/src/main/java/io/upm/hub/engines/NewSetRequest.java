@@ -19,6 +19,8 @@ import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.operation.QuantityText;
+import io.upm.view.planner.CreatePlanner;
+import io.upm.view.planner.KnownEngine;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,7 +32,6 @@ import java.util.stream.Stream;
 final class NewSetRequest {
   static final int MAX_NAME_LENGTH = 50;
   static final int MAX_UNITS = 999;
-  private static final String DEFAULT_STORAGE_SIZE = "10Gi";
 
   /** The fields that {@code upm create} has no option for. */
   private static final List<String> ONLY_IN_MANIFESTS =
@@ -103,8 +104,7 @@ final class NewSetRequest {
   }
 
   PlannedChange plan() {
-    addSize();
-    addResources();
+    addChoices();
     addPlacement();
     if (fields.has("backup")) {
       RequestFields backup = fields.object("backup");
@@ -125,11 +125,8 @@ final class NewSetRequest {
     addDatabase(change);
     FIELD_OF_MANIFEST.forEach(change::blame);
     missingStorageClass().ifPresent(change::warn);
-    List<String> claims = UnitSetRoutes.claimsOf(cluster, project, name);
-    if (!claims.isEmpty()) {
-      change.warn(
-          "It starts with the existing data in the PVCs %s.".formatted(String.join(", ", claims)));
-    }
+    CreatePlanner.existingData(name, spec, UnitSetRoutes.claimsOf(cluster, project, name))
+        .ifPresent(change::warn);
     return change.describe(
         "Create the %s database %s in project %s."
             .formatted(
@@ -168,59 +165,39 @@ final class NewSetRequest {
         .flatMap(chosen -> editions.stream().filter(one -> one.name().equals(chosen)).findFirst());
   }
 
-  private void addSize() {
-    spec.put("type", engine.type());
-    edition().ifPresent(value -> spec.put("edition", value));
+  private void addChoices() {
     Optional<String> version = fields.version("version");
     if (version.isEmpty() && engine.defaults() == null && declaredEdition().isEmpty()) {
       throw fields.missing("version");
     }
-    version.ifPresent(value -> spec.put("version", value));
-    Optional<String> mode =
-        fields.choice("mode", engine.modes().stream().map(EngineSpec.Mode::name).toList());
-    int units =
-        fields
-            .integer("units", 1, MAX_UNITS)
-            .or(() ->
-                engine.modes().stream()
-                    .filter(one -> mode.equals(Optional.of(one.name())))
-                    .findFirst()
-                    .map(EngineSpec.Mode::minimumUnits))
-            .orElse(1);
-    String size = size(fields, "storageSize").orElse(DEFAULT_STORAGE_SIZE);
-    spec.put("units", units).put("storageSize", size);
-    fields.text("storageClass").ifPresent(value -> spec.put("storageClassName", value));
-    mode.ifPresent(value -> spec.putObject("topology").put("mode", value));
+    var tuning =
+        new CreatePlanner.Tuning(
+            size(fields, "memory"), cpu(fields, "cpu"), fields.textMap("parameters"));
+    var request =
+        new CreatePlanner.Request(
+            engine.type(),
+            edition(),
+            version,
+            fields.choice("mode", engine.modes().stream().map(EngineSpec.Mode::name).toList()),
+            fields.integer("units", 1, MAX_UNITS),
+            size(fields, "storageSize"),
+            fields.text("storageClass"),
+            /* image= */ Optional.empty(),
+            tuning);
+    spec.setAll(CreatePlanner.spec(request, Optional.of(new KnownEngine(engine, editions))));
     command
         .option("--edition", edition())
         .option("--version", version)
-        .option("--mode", mode)
-        .add("--units", String.valueOf(units), "--storage-size", size)
-        .option("--storage-class", fields.text("storageClass"));
-  }
-
-  /** The field {@code resources} replaces all defaults, so the omitted one is written too. */
-  private void addResources() {
-    Optional<String> memory = size(fields, "memory");
-    Optional<String> cpu = cpu(fields, "cpu");
-    Optional<EngineSpec.Defaults> defaults = Optional.ofNullable(engine.defaults());
-    if (memory.isPresent() || cpu.isPresent()) {
-      cpu.or(() -> defaults.map(EngineSpec.Defaults::cpu))
-          .ifPresent(value -> spec.withObject("/resources/requests").put("cpu", value));
-      memory
-          .or(() -> defaults.map(EngineSpec.Defaults::memory))
-          .ifPresent(value -> {
-            spec.withObject("/resources/requests").put("memory", value);
-            spec.withObject("/resources/limits").put("memory", value);
-          });
-    }
-    command.option("--memory", memory).option("--cpu", cpu);
-    fields
-        .textMap("parameters")
-        .forEach((key, value) -> {
-          spec.withObjectProperty("parameters").put(key, value);
-          command.add("-p", key + "=" + value);
-        });
+        .option("--mode", request.mode())
+        .add(
+            "--units",
+            spec.path("units").asText(),
+            "--storage-size",
+            spec.path("storageSize").asText())
+        .option("--storage-class", request.storageClass())
+        .option("--memory", tuning.memory())
+        .option("--cpu", tuning.cpu());
+    tuning.parameters().forEach((key, value) -> command.add("-p", key + "=" + value));
   }
 
   private void addPlacement() {
@@ -247,7 +224,6 @@ final class NewSetRequest {
                 .put("type", type));
   }
 
-  /** A Database object outlives its UnitSet, and applies to the next one of that name. */
   private void addDatabase(PlannedChange change) {
     Optional<String> database = fields.text("database");
     if (database.isEmpty()) {
@@ -269,10 +245,9 @@ final class NewSetRequest {
         .or(() -> database.filter(_ -> support.owner()))
         .ifPresent(owner -> manifest.withObjectProperty("spec").put("owner", owner));
     command.option("--database", database).option("--owner", fields.text("owner"));
-    if (cluster
-        .find(Database.class, project, manifest.at("/metadata/name").asText())
-        .filter(existing -> existing.getSpec().unitSet().equals(name))
-        .isEmpty()) {
+    if (CreatePlanner.needsDatabase(
+        manifest.path("spec"),
+        cluster.find(Database.class, project, manifest.at("/metadata/name").asText()))) {
       change.write(ClusterWrite.create(Database.class, manifest));
     }
   }

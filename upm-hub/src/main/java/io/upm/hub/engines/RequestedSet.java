@@ -18,6 +18,7 @@ import io.upm.hub.fleet.EngineCatalog;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.operation.SetEdit;
+import io.upm.view.planner.KnownEngine;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -79,10 +80,7 @@ record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engines) {
   /** Returns the set's mode. Without one, the engine's first applies. */
   Optional<EngineSpec.Mode> mode() {
     String name = Optional.ofNullable(spec().topology()).map(SetTopologySpec::mode).orElse("");
-    return engine().stream()
-        .flatMap(engine -> engine.modes().stream())
-        .filter(mode -> name.isEmpty() || mode.name().equals(name))
-        .findFirst();
+    return knownEngine().flatMap(engine -> engine.mode(name));
   }
 
   boolean may(HubPermission permission) {
@@ -133,5 +131,9 @@ record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engines) {
 
   boolean hasUnit(@Nullable String unit) {
     return unit != null && unit.matches(Pattern.quote(name()) + "-\\d{1,3}");
+  }
+
+  Optional<KnownEngine> knownEngine() {
+    return engines.describe(cluster, spec().type(), spec().pluginVersion());
   }
 }

@@ -5,8 +5,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.Backup;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
-import io.upm.api.EngineEdition;
-import io.upm.api.EngineSpec;
 import io.upm.api.GrpcCall;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
@@ -21,13 +19,14 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
-import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.action.BackupDescriptor;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
-import io.upm.view.backup.RestoreManifest;
 import io.upm.view.backup.SetDefinition;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
+import io.upm.view.planner.CreatePlanner;
+import io.upm.view.planner.RestorePlanner;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Instant;
@@ -57,6 +56,7 @@ final class RestoreRequest {
         call.fields(
             "name",
             "from",
+            "store",
             "backup",
             "until",
             "units",
@@ -81,17 +81,22 @@ final class RestoreRequest {
   }
 
   PlannedChange plan() {
-    SetBackups backups = SetBackups.read(cluster, engines, project, from);
     if (!UnitSetRoutes.claimsOf(cluster, project, name).isEmpty()) {
       throw ApiProblem.invalid(
           "name",
           "%s has volumes already, and a restore never overwrites data. Use another name."
               .formatted(name));
     }
+    if (fields.text("store").isPresent()) {
+      return planFromBucket(BackupRoutes.existingStore(cluster, project, fields));
+    }
+    SetBackups backups = SetBackups.read(cluster, engines, project, from);
     StoredSet stored = backups.storedSet();
     if (stored.backups().stream().noneMatch(StoredBackup::startsSet)) {
       throw ApiProblem.invalid(
-          "from", "%s has no finished backup in project %s.".formatted(from, project));
+          "from",
+          "%s has no finished backup in project %s. To restore from a bucket, name its store."
+              .formatted(from, project));
     }
     Optional<String> store =
         backups
@@ -134,26 +139,49 @@ final class RestoreRequest {
     }
   }
 
+  private RestoreChoice choose(StoredSet stored) {
+    return KubernetesErrors.forField(
+        until.isEmpty() ? "backup" : "until",
+        () -> RestoreChoice.of(stored, backup, until, Instant.now()));
+  }
+
+  /** After the loss of a namespace, only the bucket knows the backups. */
+  private PlannedChange planFromBucket(String store) {
+    String path = from.contains("/") ? from : project + "/" + from;
+    StoredSet stored =
+        new StoreBucket(cluster, project, store)
+            .read(path).stream()
+                .filter(set -> set.path().equals(path))
+                .findFirst()
+                .orElseThrow(() ->
+                    ApiProblem.invalid(
+                        "from", "The bucket of %s has no backup of %s.".formatted(store, path)));
+    RestoreChoice choice = choose(stored);
+    var planner =
+        new RestorePlanner(
+            stored,
+            choice,
+            SetDefinition.parse(choice.base().position().get(BackupDescriptor.DEFINITION)));
+    return describe(
+            planner,
+            manifest(planner, store),
+            fields.flag("copyDeclared").orElse(planner.replacesLostSet(name)))
+        .varies("spec.restoreFrom.parameters.source")
+        .warn(
+            "It gets what the bucket has. If %s still runs, its newest changes may not be archived yet."
+                .formatted(path));
+  }
+
   private PlannedChange plan(SetBackups backups, StoredSet stored) {
-    RestoreChoice choice =
-        KubernetesErrors.forField(
-            until.isEmpty() ? "backup" : "until",
-            () -> RestoreChoice.of(stored, backup, until, Instant.now()));
-    Optional<String> store =
+    RestoreChoice choice = choose(stored);
+    String store =
         backups.objects().stream()
             .filter(one -> one.getMetadata().getName().equals(choice.base().id()))
             .findFirst()
-            .map(one -> one.getSpec().store());
-    RestoreManifest.requireNoObstacle(choice.base());
-    Optional<SetDefinition> definition = findDefinition(backups, choice.base());
-    ObjectNode metadata = HubJson.object().put("name", name).put("namespace", project);
-    ObjectNode manifest =
-        RestoreManifest.build(
-            metadata,
-            withEditionOf(choice.base(), givenFields(definition, store)),
-            store.orElse(""),
-            stored,
-            choice);
+            .map(one -> one.getSpec().store())
+            .orElse("");
+    var planner = new RestorePlanner(stored, choice, findDefinition(backups, choice.base()));
+    ObjectNode manifest = manifest(planner, store);
     // The Backup knows its store or its Secret, and the runtime knows the action that restores it.
     ObjectNode restoreFrom =
         manifest
@@ -163,6 +191,38 @@ final class RestoreRequest {
     if (!choice.until().isEmpty()) {
       restoreFrom.putObject("parameters").put("until", choice.until());
     }
+    return describe(planner, manifest, copiesDeclared());
+  }
+
+  private ObjectNode manifest(RestorePlanner planner, String store) {
+    boolean continueBackups = fields.flag("continueBackups").orElse(false);
+    if (continueBackups && store.isEmpty()) {
+      throw ApiProblem.invalid(
+          "continueBackups",
+          "The backup was taken without a backup store. Schedule backups after the restore.");
+    }
+    ObjectNode given =
+        planner.inheritedFields(
+            name,
+            engines.describe(cluster, planner.choice().base().type(), /* pluginVersion= */ ""));
+    var tuning =
+        new CreatePlanner.Tuning(
+            NewSetRequest.size(fields, "memory"),
+            /* cpu= */ Optional.empty(),
+            fields.textMap("parameters"));
+    return planner.plan(
+        new RestorePlanner.Request(
+            HubJson.object().put("name", name).put("namespace", project),
+            store,
+            fields.integer("units", 1, NewSetRequest.MAX_UNITS),
+            NewSetRequest.size(fields, "storageSize"),
+            continueBackups),
+        tuning.addTo(given, /* engine= */ Optional.empty()));
+  }
+
+  private PlannedChange describe(
+      RestorePlanner planner, ObjectNode manifest, boolean withDeclared) {
+    RestoreChoice choice = planner.choice();
     PlannedChange change =
         new PlannedChange(cluster, "unitset.restore", project, name)
             .write(ClusterWrite.create(UnitSet.class, manifest))
@@ -179,11 +239,12 @@ final class RestoreRequest {
                 backup.isEmpty() && Stream.of("memory", "parameters").noneMatch(fields::has)
                     ? command()
                     : ShellCommand.applyManifest());
-    definition.flatMap(SetDefinition::omissions).ifPresent(change::warn);
-    if (copiesDeclared()) {
-      addDeclared(change, definition);
+    planner.definition().flatMap(SetDefinition::omissions).ifPresent(change::warn);
+    if (withDeclared) {
+      addDeclared(change, planner);
     }
-    stored
+    planner
+        .source()
         .lastOfPreviousGeneration(choice.base())
         .filter(_ -> backup.isEmpty())
         .ifPresent(previous ->
@@ -219,14 +280,9 @@ final class RestoreRequest {
                         call.getMetadata().getAnnotations().get(Names.ANNOTATION_DEFINITION))));
   }
 
-  private void addDeclared(PlannedChange change, Optional<SetDefinition> definition) {
+  private void addDeclared(PlannedChange change, RestorePlanner planner) {
     for (ObjectNode manifest :
-        definition
-            .orElseThrow(() ->
-                ApiProblem.invalid(
-                    "copyDeclared",
-                    "The original is deleted, and this backup doesn't list its databases and users. Add them after the restore."))
-            .declaredFor(project, name)) {
+        KubernetesErrors.forField("copyDeclared", () -> planner.declared(project, name))) {
       Class<? extends HasMetadata> type =
           manifest.path("kind").asText().equals("Database") ? Database.class : DatabaseUser.class;
       if (cluster.find(type, project, manifest.at("/metadata/name").asText()).isEmpty()) {
@@ -235,63 +291,9 @@ final class RestoreRequest {
     }
   }
 
-  /** A qualified version names its edition itself. Any other is in the first matching series. */
-  private ObjectNode withEditionOf(StoredBackup base, ObjectNode given) {
-    Optional<EngineSpec> engine = engines.find(cluster, base.type(), "");
-    Optional<EngineVersion> version = EngineVersion.tryParse(base.version());
-    if (engine.isEmpty() || version.isEmpty()) {
-      return given;
-    }
-    List<EngineEdition> editions = engines.editions(cluster, engine.get());
-    Optional<String> ofBackup =
-        engine.get().series().stream()
-            .filter(series ->
-                version.get().atLeast(series.since()) && version.get().before(series.until()))
-            .limit(1)
-            .flatMap(
-                series -> editions.stream().filter(one -> one.series().contains(series.name())))
-            .map(EngineEdition::name)
-            .findFirst();
-    return RestoreManifest.withEdition(
-        given, editions.stream().map(EngineEdition::name).toList(), ofBackup);
-  }
-
-  private ObjectNode givenFields(Optional<SetDefinition> definition, Optional<String> store) {
-    ObjectNode given = definition.map(one -> one.specFor(name)).orElseGet(HubJson::object);
-
-    fields
-        .textMap("parameters")
-        .forEach((key, value) -> given.withObjectProperty("parameters").put(key, value));
-    NewSetRequest.size(fields, "memory")
-        .ifPresent(memory -> {
-          given.withObject("/resources/requests").put("memory", memory);
-          given.withObject("/resources/limits").put("memory", memory);
-        });
-    fields
-        .integer("units", 1, NewSetRequest.MAX_UNITS)
-        .ifPresent(units -> given.put("units", units));
-    NewSetRequest.size(fields, "storageSize")
-        .ifPresent(size -> {
-          if (!given.has("storageSize")) {
-            given.remove("storages");
-          }
-          given.put("storageSize", size);
-        });
-    if (fields.flag("continueBackups").orElse(false)) {
-      given
-          .putObject("backup")
-          .put(
-              "store",
-              store.orElseThrow(() ->
-                  ApiProblem.invalid(
-                      "continueBackups",
-                      "The backup was taken without a backup store. Schedule backups after the restore.")));
-    }
-    return given;
-  }
-
   private ShellCommand command() {
     return ShellCommand.upm("restore", name, "--from", from)
+        .option("--store", fields.text("store"))
         .option("--until", fields.text("until"))
         .option("--units", fields.text("units"))
         .option("--storage-size", NewSetRequest.size(fields, "storageSize"))

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.upm.api.ClaimRetentionSpec;
 import io.upm.api.Names;
 import io.upm.api.ProxySpec;
 import io.upm.api.UnitSet;
@@ -179,51 +178,31 @@ record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
               "This removes spec.proxy from %s, and disconnects the proxy's clients. The database keeps its data."
                   .formatted(database.get()));
     }
-    requireNoImport(set);
     List<String> claims = claimsOf(set.cluster(), set.project(), set.name());
     Snapshot snapshot = statuses.snapshot(set.cluster(), set.project(), set.name());
     UndrainedSet.check(set.cluster().client(), snapshot, deleteVolumes).ifPresent(change::warn);
-    SetDeletion deletion = SetDeletion.of(snapshot, claims, deleteVolumes);
+    // The request of anyone but an owner must get as far as its audited refusal.
+    SetDeletion deletion =
+        SetDeletion.of(
+            snapshot,
+            claims,
+            deleteVolumes,
+            secret ->
+                set.may(HubPermission.OWN)
+                    ? set.cluster().find(Secret.class, set.project(), secret)
+                    : Optional.empty());
     deletion.deleted().forEach(line -> change.warn("Deleted: " + line));
     deletion.kept().forEach(line -> change.warn("Kept: " + line));
     change.write(ClusterWrite.delete(set.set()));
-    if (deleteVolumes) {
-      // Kubernetes keeps each PVC until its Pod has stopped.
-      claims.forEach(claim ->
-          change.write(ClusterWrite.delete(PersistentVolumeClaim.class, set.project(), claim)));
-      Optional.ofNullable(set.spec().secret())
-          .filter(_ -> set.set().getSpec().secret() == null)
-          .filter(secret -> !isCreatedByUser(set, secret.name()))
-          .ifPresent(generated ->
-              change.write(ClusterWrite.delete(Secret.class, set.project(), generated.name())));
-    }
-    return deleteVolumes
-            || claims.isEmpty()
-            || ClaimRetentionSpec.orDefault(set.spec().persistentVolumeClaimRetentionPolicy())
-                .deletesWithSet()
-        ? change.losesData(set.name())
-        : change;
-  }
-
-  /**
-   * Only owners may read Secrets. The request of anyone else must get as far as its audited
-   * refusal.
-   */
-  private static boolean isCreatedByUser(RequestedSet set, String secret) {
-    return set.may(HubPermission.OWN)
-        && set.cluster()
-            .find(Secret.class, set.project(), secret)
-            .filter(found -> !found.getMetadata().getLabels().containsKey(Names.LABEL_GENERATED))
-            .isPresent();
-  }
-
-  /** The source of an import keeps its logs until the import is finished or aborted. */
-  private static void requireNoImport(RequestedSet set) {
-    if (set.may(HubPermission.OWN) && set.isImporting()) {
-      throw ApiProblem.conflict(
-          "%1$s is importing a database, whose server would keep its logs for it forever. First run: upm import %1$s --abort -n %2$s"
-              .formatted(set.name(), set.project()));
-    }
+    deletion
+        .pvcs()
+        .forEach(pvc ->
+            change.write(ClusterWrite.delete(PersistentVolumeClaim.class, set.project(), pvc)));
+    deletion
+        .passwords()
+        .ifPresent(
+            secret -> change.write(ClusterWrite.delete(Secret.class, set.project(), secret)));
+    return deletion.losesData() ? change.losesData(set.name()) : change;
   }
 
   static List<String> claimsOf(UserCluster cluster, String project, String set) {

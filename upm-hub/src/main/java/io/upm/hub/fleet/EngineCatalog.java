@@ -1,12 +1,10 @@
 package io.upm.hub.fleet;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.EngineEdition;
 import io.upm.api.EngineResource;
 import io.upm.api.EngineSpec;
-import io.upm.hub.api.HubJson;
 import io.upm.link.FeedItem;
+import io.upm.view.planner.KnownEngine;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,9 +14,7 @@ import java.util.Optional;
 public final class EngineCatalog {
   private static final int CACHED_ENGINES = 24;
 
-  private record CachedEngine(EngineSpec spec, List<EngineEdition> editions) {}
-
-  private final LinkedHashMap<String, CachedEngine> cache =
+  private final LinkedHashMap<String, KnownEngine> cache =
       new LinkedHashMap<>(CACHED_ENGINES, 0.75f, /* accessOrder= */ true);
 
   /**
@@ -27,18 +23,18 @@ public final class EngineCatalog {
    * @param pluginVersion empty for the active one
    */
   public Optional<EngineSpec> find(UserCluster cluster, String type, String pluginVersion) {
-    return findCached(cluster, type, pluginVersion).map(CachedEngine::spec);
+    return describe(cluster, type, pluginVersion).map(KnownEngine::spec);
   }
 
   /** Returns the editions of an engine that have their own versions. */
   public List<EngineEdition> editions(UserCluster cluster, EngineSpec engine) {
-    return findCached(cluster, engine.type(), engine.plugin().version())
-        .map(CachedEngine::editions)
+    return describe(cluster, engine.type(), engine.plugin().version())
+        .map(KnownEngine::editions)
         .orElse(List.of());
   }
 
-  private Optional<CachedEngine> findCached(
-      UserCluster cluster, String type, String pluginVersion) {
+  /** Like {@link #find}, with the editions. */
+  public Optional<KnownEngine> describe(UserCluster cluster, String type, String pluginVersion) {
     return cluster.cluster().engines().entrySet().stream()
         .filter(entry -> entry.getValue().type().equalsIgnoreCase(type))
         .filter(entry ->
@@ -58,12 +54,12 @@ public final class EngineCatalog {
             entry -> read(cluster, entry.getKey(), entry.getValue()))
         .stream()
         .flatMap(Optional::stream)
-        .map(CachedEngine::spec)
+        .map(KnownEngine::spec)
         .sorted(Comparator.comparing(EngineSpec::type))
         .toList();
   }
 
-  private Optional<CachedEngine> read(
+  private Optional<KnownEngine> read(
       UserCluster cluster, String name, FeedItem.EngineSummary summary) {
     String key = String.join("/", cluster.name(), name, summary.resourceVersion());
     synchronized (cache) {
@@ -71,13 +67,10 @@ public final class EngineCatalog {
         return Optional.of(cache.get(key));
       }
     }
-    Optional<CachedEngine> engine =
+    Optional<KnownEngine> engine =
         cluster
             .findJson(ResourcePath.of(EngineResource.class).object("", name))
-            .map(json ->
-                new CachedEngine(
-                    HubJson.MAPPER.convertValue(json.path("spec"), EngineSpec.class),
-                    editionsOf(json)));
+            .map(KnownEngine::of);
     synchronized (cache) {
       engine.ifPresent(found -> cache.put(key, found));
       if (cache.size() > CACHED_ENGINES) {
@@ -85,15 +78,5 @@ public final class EngineCatalog {
       }
     }
     return engine;
-  }
-
-  private static List<EngineEdition> editionsOf(JsonNode engine) {
-    String json = engine.at("/metadata/annotations").path(EngineEdition.ANNOTATION).asText("[]");
-    try {
-      return List.of(HubJson.MAPPER.readValue(json, EngineEdition[].class));
-    } catch (JsonProcessingException e) {
-      // The runtime restores an annotation that someone has edited.
-      return List.of();
-    }
   }
 }

@@ -2,6 +2,7 @@ package io.upm.hub.tickets;
 
 import io.upm.api.http.ProxyRules;
 import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.OutboundAddresses;
 import io.upm.hub.store.HubDatabase;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -106,7 +107,7 @@ final class WebhookSender implements AutoCloseable {
     String host = request.uri().getHost();
     // The JVM caches this answer, so the client connects to an address that was checked.
     // A proxy resolves the name again, so it needs its own rule against these addresses.
-    if (Stream.of(resolver.resolve(host)).anyMatch(WebhookUrls::isRefused)) {
+    if (Stream.of(resolver.resolve(host)).anyMatch(OutboundAddresses::isRefused)) {
       return Optional.of(WebhookUrls.describeRefusal(host));
     }
     int status = client().send(request, HttpResponse.BodyHandlers.discarding()).statusCode();

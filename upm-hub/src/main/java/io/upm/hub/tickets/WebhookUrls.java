@@ -1,22 +1,18 @@
 package io.upm.hub.tickets;
 
 import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.OutboundAddresses;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 
 /** Decides where webhooks may post. It resolves no names, and opens no connection. */
 final class WebhookUrls {
   private static final int MAX_LENGTH = 2000;
   private static final int MAX_HOST_LENGTH = 253;
   private static final int MAX_PORT = 65_535;
-
-  /** The metadata services of clouds that are outside of the link-local ranges. */
-  private static final Set<InetAddress> METADATA_SERVICES =
-      Set.of(InetAddress.ofLiteral("fd00:ec2::254"), InetAddress.ofLiteral("100.100.100.200"));
 
   private WebhookUrls() {}
 
@@ -36,7 +32,7 @@ final class WebhookUrls {
         || url.getUserInfo() != null) {
       throw notHttp();
     }
-    if (literalOf(url.getHost()).filter(WebhookUrls::isRefused).isPresent()) {
+    if (literalOf(url.getHost()).filter(OutboundAddresses::isRefused).isPresent()) {
       throw ApiProblem.invalid("url", describeRefusal(url.getHost()));
     }
     return url;
@@ -44,14 +40,6 @@ final class WebhookUrls {
 
   static String originOf(URI url) {
     return (url.getScheme() + "://" + url.getRawAuthority()).toLowerCase(Locale.ROOT);
-  }
-
-  /** A link-local address can reach the node's cloud credentials. */
-  static boolean isRefused(InetAddress address) {
-    return address.isLinkLocalAddress()
-        || address.isAnyLocalAddress()
-        || address.isMulticastAddress()
-        || METADATA_SERVICES.contains(address);
   }
 
   static String describeRefusal(String host) {

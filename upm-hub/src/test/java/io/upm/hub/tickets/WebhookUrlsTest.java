@@ -3,6 +3,7 @@ package io.upm.hub.tickets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.upm.hub.api.OutboundAddresses;
 import java.net.InetAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class WebhookUrlsTest {
           .as(host)
           .hasMessageContaining("link-local");
     }
-    assertThat(WebhookUrls.isRefused(InetAddress.ofLiteral("10.1.2.3"))).isFalse();
+    assertThat(OutboundAddresses.isRefused(InetAddress.ofLiteral("10.1.2.3"))).isFalse();
   }
 
   @Test

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The content of an Engine object. It refers to no class of the plugin. */
-record PublishedEngine(EngineSpec spec, List<EngineEdition> editions) {
+public record PublishedEngine(EngineSpec spec, List<EngineEdition> editions) {
   /** Asks the plugin for its descriptors. */
-  static PublishedEngine of(LoadedVersion version) {
+  public static PublishedEngine of(LoadedVersion version) {
     return new PublishedEngine(
         EngineSpecs.of(version),
         version

@@ -1,7 +1,9 @@
 package io.upm.view.operation;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.ClaimRetentionSpec;
+import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.ProxySpec;
 import io.upm.api.SecretSpec;
@@ -12,10 +14,23 @@ import io.upm.view.Snapshot;
 import io.upm.view.ViewException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What the deletion of a UnitSet removes and what it keeps. It does no I/O. */
-public record SetDeletion(List<String> deleted, List<String> kept) {
+/**
+ * Plans the deletion of a UnitSet: what it removes and what it keeps. It does no I/O.
+ *
+ * @param pvcs those that the client deletes after the set; Kubernetes keeps each until its Pod has
+ *     stopped
+ * @param passwords the Secret that the client deletes last
+ */
+public record SetDeletion(
+    List<String> deleted,
+    List<String> kept,
+    List<String> pvcs,
+    Optional<String> passwords,
+    boolean losesData) {
   public SetDeletion {
     deleted = List.copyOf(deleted);
     kept = List.copyOf(kept);
@@ -24,11 +39,25 @@ public record SetDeletion(List<String> deleted, List<String> kept) {
   /**
    * @param claims the names of the set's PVCs, including those of units that were scaled in
    * @param deleteVolumes whether the user asked to delete them
+   * @param secrets finds a Secret of the set's namespace, if the user may read it
    */
-  public static SetDeletion of(Snapshot snapshot, List<String> claims, boolean deleteVolumes) {
+  public static SetDeletion of(
+      Snapshot snapshot,
+      List<String> claims,
+      boolean deleteVolumes,
+      Function<String, Optional<Secret>> secrets) {
     UnitSet set = snapshot.set().orElseThrow();
     String name = set.getMetadata().getName();
     UnitSetSpec spec = set.effectiveSpec();
+    if (secrets
+        .apply(Names.importSecret(name))
+        .filter(found -> found.hasOwnerReferenceFor(set))
+        .isPresent()) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "UnitSet %1$s is importing a database, whose server would keep its logs for it forever. First run: upm import %1$s --abort -n %2$s"
+              .formatted(name, set.getMetadata().getNamespace()));
+    }
     if (spec.refusesDeletion()) {
       throw new ViewException(
           ViewException.Kind.REFUSED,
@@ -84,7 +113,24 @@ public record SetDeletion(List<String> deleted, List<String> kept) {
         .filter(objects -> !objects.isEmpty())
         .map(SetDeletion::describe)
         .forEach(kept::add);
-    return new SetDeletion(deleted, kept);
+    return new SetDeletion(
+        deleted,
+        kept,
+        deleteVolumes ? claims : List.of(),
+        deleteVolumes ? generatedPasswords(set, secrets) : Optional.empty(),
+        losesVolumes || claims.isEmpty());
+  }
+
+  /** A user may have created a Secret of the default name, with other keys. */
+  private static Optional<String> generatedPasswords(
+      UnitSet set, Function<String, Optional<Secret>> secrets) {
+    return Optional.ofNullable(set.effectiveSpec().secret())
+        .filter(_ -> set.getSpec().secret() == null)
+        .map(SecretSpec::name)
+        .filter(name ->
+            secrets.apply(name).stream()
+                .allMatch(
+                    found -> found.getMetadata().getLabels().containsKey(Names.LABEL_GENERATED)));
   }
 
   /** Returns the command that sets a field of the set's spec to false. */

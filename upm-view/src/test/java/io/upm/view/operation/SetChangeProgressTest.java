@@ -14,6 +14,7 @@ import io.upm.view.ViewException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SetChangeProgressTest {
@@ -76,13 +77,17 @@ class SetChangeProgressTest {
   void aDeletionSaysWhetherTheDataIsKept() {
     List<String> claims = List.of("orders-0-data");
 
-    SetDeletion keeping = SetDeletion.of(Snapshots.attached(), claims, /* deleteVolumes= */ false);
+    SetDeletion keeping =
+        SetDeletion.of(
+            Snapshots.attached(), claims, /* deleteVolumes= */ false, _ -> Optional.empty());
     assertThat(keeping.kept())
         .anyMatch(line -> line.contains("orders-0-data"))
         .anyMatch(line -> line.contains("DatabaseUser"));
     assertThat(keeping.deleted()).noneMatch(line -> line.contains("DATA"));
 
-    SetDeletion losing = SetDeletion.of(Snapshots.attached(), claims, /* deleteVolumes= */ true);
+    SetDeletion losing =
+        SetDeletion.of(
+            Snapshots.attached(), claims, /* deleteVolumes= */ true, _ -> Optional.empty());
     assertThat(losing.deleted()).contains("ALL DATA, in the PVCs orders-0-data.");
   }
 

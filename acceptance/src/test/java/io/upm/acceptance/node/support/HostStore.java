@@ -2,8 +2,8 @@ package io.upm.acceptance.node.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.cli.backup.AzureSigner;
 import io.upm.testkit.scenario.BackupBucket;
+import io.upm.view.bucket.AzureSigner;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,9 +1,9 @@
-package io.upm.cli.backup;
+package io.upm.view.bucket;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.upm.cli.support.CliException;
 import io.upm.spi.store.BackupManifest;
+import io.upm.view.ViewException;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
 import java.io.IOException;
@@ -100,7 +100,7 @@ public final class BackupCatalog {
       }
       return backups;
     } catch (CompletionException e) {
-      throw e.getCause() instanceof CliException failure ? failure : e;
+      throw e.getCause() instanceof ViewException failure ? failure : e;
     } finally {
       threads.shutdownNow();
     }

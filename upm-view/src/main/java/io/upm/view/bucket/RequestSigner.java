@@ -1,4 +1,4 @@
-package io.upm.cli.backup;
+package io.upm.view.bucket;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

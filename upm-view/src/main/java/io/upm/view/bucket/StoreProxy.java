@@ -1,10 +1,9 @@
-package io.upm.cli.backup;
+package io.upm.view.bucket;
 
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.http.HttpProxy;
 import io.upm.api.http.ProxyRules;
-import io.upm.cli.support.CliException;
-import io.upm.cli.support.ExitCodes;
+import io.upm.view.ViewException;
 import java.net.URI;
 import java.util.Map;
 import java.util.Objects;
@@ -36,7 +35,7 @@ final class StoreProxy {
                           "the proxy for this command (HTTPS_PROXY, or else the BackupStore's spec.proxy)",
                           url.strip())));
     } catch (IllegalArgumentException e) {
-      throw new CliException(ExitCodes.USAGE, String.valueOf(e.getMessage()));
+      throw new ViewException(ViewException.Kind.INVALID, String.valueOf(e.getMessage()));
     }
   }
 }

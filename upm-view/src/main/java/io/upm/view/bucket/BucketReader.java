@@ -1,10 +1,10 @@
-package io.upm.cli.backup;
+package io.upm.view.bucket;
 
+import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.http.CaBundle;
 import io.upm.api.http.HttpProxy;
-import io.upm.cli.support.CliException;
-import io.upm.cli.support.ExitCodes;
+import io.upm.view.ViewException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -12,11 +12,15 @@ import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -32,9 +36,9 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * Lists and deletes folders, and reads small objects in a BackupStore's bucket. The tool does that
+ * Lists and deletes folders, and reads small objects in a BackupStore's bucket. A client does that
  * by itself, because after a disaster no database is left whose agent could. All failures are
- * thrown as {@link CliException}.
+ * thrown as {@link ViewException}.
  */
 public final class BucketReader implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
@@ -209,7 +213,7 @@ public final class BucketReader implements AutoCloseable {
   }
 
   /** Returns an object, or empty if it doesn't exist. */
-  Optional<byte[]> read(String key) {
+  public Optional<byte[]> read(String key) {
     HttpResponse<byte[]> response = send("GET", pathOf(key));
     return switch (response.statusCode()) {
       case OK -> Optional.of(response.body());
@@ -259,7 +263,7 @@ public final class BucketReader implements AutoCloseable {
   }
 
   /** Returns the bucket's URL, which ends with a slash. It is the one that the agents use. */
-  static String bucketUrl(String endpoint, String bucket, String region) {
+  public static String bucketUrl(String endpoint, String bucket, String region) {
     if (endpoint.isEmpty()) {
       return "https://s3.%s.amazonaws.com%s/%s/"
           .formatted(region, region.startsWith("cn-") ? ".cn" : "", bucket);
@@ -288,12 +292,12 @@ public final class BucketReader implements AutoCloseable {
     } catch (URISyntaxException e) {
       // The message below has the value.
     }
-    throw new CliException(
-        ExitCodes.USAGE,
+    throw new ViewException(
+        ViewException.Kind.INVALID,
         "the endpoint \"%s\" is not a URL such as https://s3.example.com".formatted(endpoint));
   }
 
-  private static CliException unreachable(URI uri, IOException cause) {
+  private static ViewException unreachable(URI uri, IOException cause) {
     String server = uri.getScheme() + "://" + uri.getRawAuthority();
     return failure(
         cause instanceof SSLException
@@ -304,7 +308,7 @@ public final class BucketReader implements AutoCloseable {
                 .formatted(server));
   }
 
-  private CliException refusal(String key, HttpResponse<byte[]> response) {
+  private ViewException refusal(String key, HttpResponse<byte[]> response) {
     String code =
         parse(response.body())
             .flatMap(xml -> texts(xml, "Code").stream().findFirst())
@@ -328,8 +332,8 @@ public final class BucketReader implements AutoCloseable {
                 advice));
   }
 
-  private static CliException failure(String message) {
-    return new CliException(ExitCodes.FAILURE, message);
+  private static ViewException failure(String message) {
+    return new ViewException(ViewException.Kind.REFUSED, message);
   }
 
   private static Optional<Document> parse(byte[] xml) {
@@ -363,5 +367,14 @@ public final class BucketReader implements AutoCloseable {
   @Override
   public void close() {
     http.shutdownNow();
+  }
+
+  /** Decodes a store's Secret. */
+  public static Map<String, String> keysIn(Secret secret) {
+    var keys = new HashMap<String, String>();
+    Objects.requireNonNullElse(secret.getData(), Map.<String, String>of())
+        .forEach((key, value) ->
+            keys.put(key, new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8)));
+    return keys;
   }
 }

@@ -1,7 +1,6 @@
-package io.upm.cli.backup;
+package io.upm.view.bucket;
 
-import io.upm.cli.support.CliException;
-import io.upm.cli.support.ExitCodes;
+import io.upm.view.ViewException;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -54,8 +53,8 @@ public record AzureSigner(String account, String key) {
       mac.init(new SecretKeySpec(Base64.getDecoder().decode(key), mac.getAlgorithm()));
       return Base64.getEncoder().encodeToString(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw new CliException(
-          ExitCodes.FAILURE,
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
           "the secretKey of the store's Secret must be the storage account's key, in base64 as Azure shows it");
     }
   }

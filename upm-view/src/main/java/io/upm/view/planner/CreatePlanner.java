@@ -1,0 +1,111 @@
+package io.upm.view.planner;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.upm.api.Database;
+import io.upm.api.EngineSpec;
+import io.upm.api.Names;
+import io.upm.view.ViewException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Plans a new UnitSet and its first database. Omitted choices stay out of the manifests. */
+public final class CreatePlanner {
+  public static final String DEFAULT_STORAGE_SIZE = "10Gi";
+
+  private CreatePlanner() {}
+
+  /** The user's choices, as validated values. */
+  public record Request(
+      String type,
+      Optional<String> edition,
+      Optional<String> version,
+      Optional<String> mode,
+      Optional<Integer> units,
+      Optional<String> storageSize,
+      Optional<String> storageClass,
+      Optional<String> image,
+      Tuning tuning) {}
+
+  /** The choices that a proxy has too. */
+  public record Tuning(
+      Optional<String> memory, Optional<String> cpu, Map<String, String> parameters) {
+    /** The field {@code resources} replaces all defaults, so the omitted one is written too. */
+    public ObjectNode addTo(ObjectNode spec, Optional<KnownEngine> engine) {
+      Optional<EngineSpec.Defaults> defaults = engine.map(known -> known.spec().defaults());
+      if (memory.isPresent() || cpu.isPresent()) {
+        cpu.or(() -> defaults.map(EngineSpec.Defaults::cpu).filter(Tuning::isPositive))
+            .ifPresent(value -> spec.withObject("/resources/requests").put("cpu", value));
+        memory
+            .or(() -> defaults.map(EngineSpec.Defaults::memory).filter(Tuning::isPositive))
+            .or(() -> engine.map(known -> known.spec().minimumMemory()))
+            .ifPresent(value -> {
+              spec.withObject("/resources/requests").put("memory", value);
+              spec.withObject("/resources/limits").put("memory", value);
+            });
+      }
+      parameters.forEach((name, value) -> spec.withObjectProperty("parameters").put(name, value));
+      return spec;
+    }
+
+    private static boolean isPositive(String wholeQuantity) {
+      return !wholeQuantity.startsWith("0");
+    }
+  }
+
+  /** Returns the UnitSet's spec. Without the engine, only the cluster checks it. */
+  public static ObjectNode spec(Request request, Optional<KnownEngine> engine) {
+    ObjectNode spec = JsonNodeFactory.instance.objectNode().put("type", request.type());
+    request.edition().ifPresent(value -> spec.put("edition", value));
+    request.version().ifPresent(value -> spec.put("version", value));
+    Optional<EngineSpec.Mode> mode = engine.flatMap(known -> request.mode().flatMap(known::mode));
+    spec.put("units", request.units().or(() -> mode.map(EngineSpec.Mode::minimumUnits)).orElse(1));
+    spec.put("storageSize", request.storageSize().orElse(DEFAULT_STORAGE_SIZE));
+    request.storageClass().ifPresent(value -> spec.put("storageClassName", value));
+    request.image().ifPresent(value -> spec.put("image", value));
+    request.mode().ifPresent(value -> spec.putObject("topology").put("mode", value));
+    return request.tuning().addTo(spec, engine);
+  }
+
+  /**
+   * Whether the Database must be created. One outlives its UnitSet, and applies to the next set of
+   * that name.
+   *
+   * @throws ViewException if the retained one isn't the requested one
+   */
+  public static boolean needsDatabase(JsonNode requestedSpec, Optional<Database> retained) {
+    if (retained.isEmpty()) {
+      return true;
+    }
+    ObjectMeta metadata = retained.get().getMetadata();
+    JsonNode existing = new JsonMapper().valueToTree(retained.get().getSpec());
+    for (Map.Entry<String, JsonNode> field : requestedSpec.properties()) {
+      if (!field.getValue().equals(existing.path(field.getKey()))) {
+        throw new ViewException(
+            ViewException.Kind.REFUSED,
+            "Database %s exists already, and its %s is \"%s\", not %s. Request the same, or choose another name."
+                .formatted(
+                    metadata.getName(),
+                    field.getKey(),
+                    existing.path(field.getKey()).asText(),
+                    field.getValue()));
+      }
+    }
+    return false;
+  }
+
+  /** Warns if the units will find the PVCs of a deleted set. */
+  public static Optional<String> existingData(String set, JsonNode spec, List<String> pvcs) {
+    return pvcs.stream()
+        .filter(pvc ->
+            IntStream.range(0, spec.path("units").asInt(1))
+                .anyMatch(ordinal -> pvc.startsWith(Names.unit(set, ordinal) + "-")))
+        .reduce((first, next) -> first + ", " + next)
+        .map("It uses the existing data in the PVCs %s."::formatted);
+  }
+}
