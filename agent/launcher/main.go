@@ -19,6 +19,7 @@ const usage = `usage:
   launcher signal --record FILE -- NAME
                                       sends TERM, INT, QUIT or KILL to the process of the record,
                                       and to no other one that got its id later
+  launcher activity                   prints the engine's sessions as JSON
 UPM_RUN_DIR (default /run/upm) holds exits/<pid>: how a detached program ended, 128 and more for a signal.
 `
 
@@ -37,6 +38,9 @@ func dispatch(arguments []string) (int, error) {
 			return 1, err
 		}
 		return supervise(runDirectory(), trees)
+	}
+	if arguments[0] == "activity" {
+		return printActivity(runDirectory())
 	}
 	record, command, err := parse(arguments[1:])
 	if err != nil {

@@ -1,4 +1,5 @@
 package io.upm.cli;
+import io.upm.cli.connect.TopCommand;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -59,6 +60,7 @@ import picocli.CommandLine.Command;
       CreateCommand.class,
       ConnectCommand.class,
       StatusCommand.class,
+      TopCommand.class,
       GetCommand.class,
       LogsCommand.class,
       PlanCommand.class,

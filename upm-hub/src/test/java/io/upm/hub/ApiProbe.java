@@ -129,7 +129,7 @@ record ApiProbe(
             "/database-users",
             "/backups",
             "/backup-schedules",
-            "/units/" + name + "-0/metrics")) {
+            "/units/" + name + "-0/activity", "/units/" + name + "-0/metrics")) {
       probes.add(read(Right.VIEW, set + part, get));
     }
     probes.addAll(

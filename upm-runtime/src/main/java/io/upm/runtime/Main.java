@@ -1,4 +1,5 @@
 package io.upm.runtime;
+import io.upm.runtime.agent.AgentActivity;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -227,11 +228,12 @@ public final class Main {
     deadLeaderDetector.watchLeader(leader);
   }
 
-  private record Webhook(WebhookServer server, ServingCertificate certificate)
+  private record Webhook(WebhookServer server, ServingCertificate certificate, AgentActivity activity)
       implements AutoCloseable {
     @Override
     public void close() {
       server.close();
+ activity.close();
     }
   }
 
@@ -257,12 +259,13 @@ public final class Main {
             SetLookup.using(client));
     var server = new WebhookServer(config.webhookPort(), certificate.context(), validator);
     server.reviewEvictions(topologies::refuseEviction);
+    var activity = new AgentActivity(client, authority, clock);
     var plans =
         new PlanRequests(
-            client, plugins, installed, config.workDirectory().resolveSibling("upm-plans"));
+            client, plugins, installed, config.workDirectory().resolveSibling("upm-plans"), activity::read);
     server.addHandler(
         PlanEndpoint.PATH, new PlanEndpoint(client, clock, plans, PlanEndpoint.PlanLimits.DEFAULT));
-    return new Webhook(server, certificate);
+    return new Webhook(server, certificate, activity);
   }
 
   /**

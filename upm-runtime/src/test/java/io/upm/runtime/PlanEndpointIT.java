@@ -151,7 +151,7 @@ class PlanEndpointIT {
     assertThat(plan.files().getFirst().lines()).contains("+ pool=7", "+ admin_password=<redacted>");
     assertThat(plan.toString()).doesNotContain("123456789");
     assertThat(scene.serving()).contains("1.0.0");
-    assertThat(root.resolve("plans")).isEmptyDirectory();
+    assertThat(root.resolve("plans"), (_, _) -> "{}").isEmptyDirectory();
     assertThat(loaders).isPositive();
     await()
         .atMost(LIMIT)

@@ -1,4 +1,7 @@
 package io.upm.agent;
+import io.upm.agent.scrape.ActivityReader;
+import io.upm.agent.scrape.ActivitySocket;
+import io.upm.agent.scrape.ContainerUsage;
 
 import io.upm.agent.account.InitialSecret;
 import io.upm.agent.account.PasswordRotator;
@@ -83,6 +86,8 @@ public final class Agent implements AutoCloseable {
   private final Optional<AgentSelfUpgrade> selfUpgrade;
   private final HeapTrimmer heap = new HeapTrimmer();
   private final VolumeScraper volumes = new VolumeScraper(this::volumes);
+  private final ActivityReader activity = new ActivityReader(this::runningEngine);
+  private final Thread activitySocket = Thread.ofVirtual().name("activity-socket").unstarted(this::serveActivity);
   private final Thread housekeeper =
       Thread.ofVirtual().name("housekeeper").unstarted(this::runHousekeeping);
   private volatile @Nullable RpcServer rpc;
@@ -201,12 +206,17 @@ public final class Agent implements AutoCloseable {
                     volumes.scrape(),
                     version,
                     certificateExpiry(),
-                    CertificateExpiry.readAll(volumes())));
+                    CertificateExpiry.readAll(volumes()), new ContainerUsage(Path.of("/sys/fs/cgroup")).read()));
     startRpcServer();
     slot.recover(documents.current().map(InstanceDocument::plugin));
     logs.start();
     housekeeper.start();
+    activitySocket.start();
   }
+
+  private void serveActivity() {
+ ActivitySocket.serve(activity, settings.files().run(), settings.files().launcher());
+}
 
   private long certificateExpiry() {
     RpcServer server = rpc;
@@ -271,6 +281,7 @@ public final class Agent implements AutoCloseable {
   @Override
   public void close() {
     housekeeper.interrupt();
+    activitySocket.interrupt();
     logs.close();
     RpcServer server = rpc;
     if (server != null) {
@@ -327,7 +338,7 @@ public final class Agent implements AutoCloseable {
     try {
       var services =
           new RpcServer.Services(
-              documents, supervisor, board, store, slot, operations, mover, settings.tree());
+              documents, supervisor, board, store, slot, operations, mover, activity, settings.tree());
       rpc = RpcServer.start(services, settings.files().tls(), settings.grpcPort(), version);
       if (selfUpgrade.isPresent()) {
         selfUpgrade.get().markServing();

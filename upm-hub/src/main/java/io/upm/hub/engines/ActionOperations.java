@@ -1,4 +1,5 @@
 package io.upm.hub.engines;
+import io.upm.spi.activity.EngineActivity;
 
 import io.upm.api.EngineSpec;
 import io.upm.api.GrpcCall;
@@ -105,6 +106,7 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
                     + (entry.getValue().isValueNode()
                         ? entry.getValue().asText()
                         : entry.getValue().toString())));
+    Optional<String> session = Optional.of(request.parameters().path(EngineActivity.SESSION).asText().split("@", 2)[0]).filter(_ -> EngineActivity.SESSION_ACTIONS.contains(action.name()));
     PlannedChange change =
         set.change("operation." + action.name())
             .write(ClusterWrite.create(call))
@@ -113,7 +115,7 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
             .blame("spec.parameters.", "parameters.parameters.")
             .blame("spec.secretRef", "parameters.secret")
             .describe(
-                "Run %s on %s.".formatted(action.name(), unitName),
+                "Run %s%s on %s.".formatted(action.name(), session.map(" for session %s"::formatted).orElse(""), unitName),
                 store.isPresent()
                     ? ShellCommand.kubectl("create", "-f", "manifest.yaml")
                     : command

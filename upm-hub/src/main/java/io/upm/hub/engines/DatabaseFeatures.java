@@ -38,6 +38,7 @@ public final class DatabaseFeatures implements AutoCloseable {
         call -> new RestoreRequest(sets.fleet().of(call), sets.engines(), call).plan());
     new MoveSourceRoutes(sets, statuses).addTo(routes);
     new MoveTargetRoutes(sets, statuses).addTo(routes);
+    new ActivityRoutes(sets).addTo(routes);
     new LogRoutes(sets).addTo(routes);
     new MetricRoutes(sets, agents, prometheus).addTo(routes);
   }

@@ -1,4 +1,6 @@
 package io.upm.hub.engines;
+import io.upm.view.plan.Redaction;
+import io.upm.api.UnitSetStatus;
 
 import static io.upm.view.operation.SetEdit.parameterKey;
 
@@ -88,6 +90,7 @@ record ParameterRoutes(RequestedSet.Finder sets) {
         .flatMap(ParameterRoutes::sync)
         .flatMap(sync -> Stream.concat(sync.pendingRestart().stream(), sync.drifted().stream()))
         .forEach(name -> names.putIfAbsent(parameterKey(name), name));
+    Map<String, String> running = runningValues(set);
     return ApiReply.ok(
         new ParameterList(
             names.values().stream()
@@ -95,7 +98,7 @@ record ParameterRoutes(RequestedSet.Finder sets) {
                     item(
                         name,
                         definitions.get(parameterKey(name)),
-                        desired.get(parameterKey(name)),
+                        desired.get(parameterKey(name)), running.get(parameterKey(name)),
                         units))
                 .toList(),
             catalog.stream().anyMatch(one -> one.name().contains("*"))));
@@ -108,8 +111,7 @@ record ParameterRoutes(RequestedSet.Finder sets) {
   private static ParameterItem item(
       String name,
       EngineSpec.@Nullable Parameter definition,
-      @Nullable String desired,
-      List<Unit> units) {
+      @Nullable String desired, @Nullable String running, List<Unit> units) {
     List<String> pending = unitsListing(name, units, UnitStatus.ConfigSyncStatus::pendingRestart);
     List<String> drifted = unitsListing(name, units, UnitStatus.ConfigSyncStatus::drifted);
     String effective =
@@ -125,7 +127,7 @@ record ParameterRoutes(RequestedSet.Finder sets) {
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElse(null);
-    return new ParameterItem(name, definition, desired, effective, pending, drifted);
+    return new ParameterItem(name, definition, desired, running == null || !pending.isEmpty() || !drifted.isEmpty() ? effective : running, pending, drifted);
   }
 
   private static boolean hasApplied(Unit unit) {
@@ -231,5 +233,14 @@ record ParameterRoutes(RequestedSet.Finder sets) {
               .formatted(String.join(", ", needRestart)));
     }
     return change;
+  }
+
+  /** Returns the values of the primary, or else of the first unit. */
+  private static Map<String, String> runningValues(RequestedSet set) {
+    String unit = Optional.ofNullable(set.set().getStatus()).map(UnitSetStatus::primary).filter(set::hasUnit).orElse(Names.unit(set.name(), 0));
+    var redaction = new Redaction(List.of());
+    var values = new HashMap<String, String>();
+    ActivityRoutes.runningParameters(set, unit).forEachEntry((name, value) -> values.put(parameterKey(name), redaction.text(value.asText())));
+    return values;
   }
 }

@@ -1,4 +1,7 @@
 package io.upm.hub.recorded;
+import io.upm.spi.activity.EngineActivity;
+import io.upm.spi.activity.ActivityTable;
+import com.fasterxml.jackson.databind.JsonNode;
 
 import io.upm.hub.api.HubJson;
 import io.upm.link.ClusterGateway;
@@ -49,7 +52,7 @@ final class RecordedGateway implements ClusterGateway {
     Matcher log = LOG.matcher(request.path());
     return switch (request.kind()) {
       case PLAN ->
-          GatewayResponse.of(200, plans.of(RecordedFiles.parseJson(request.body())).toString());
+          GatewayResponse.of(200, answer(RecordedFiles.parseJson(request.body())).toString());
       case METRICS -> metrics(request.path());
       default -> log.matches() ? log(request, log) : real.send(request);
     };
@@ -151,5 +154,17 @@ final class RecordedGateway implements ClusterGateway {
     public void close() {
       closed.countDown();
     }
+  }
+
+  /** The activity is made up: an idle transaction blocks an update. */
+  private JsonNode answer(JsonNode request) {
+    if (!request.has("activity")) {
+      return plans.of(request);
+    }
+    String update = "UPDATE item SET name = " + (request.at("/activity/subject").asText().equals("tablesWithLiterals") ? "'<b>tea'" : "?");
+    var sessions = new ActivityTable("Sessions", List.of("ID", "User", "State", "Seconds", "Statement"),
+        List.of(new ActivityTable.Row(List.of("82", "shop", "active", "41", update), List.of("77"), "82@1", EngineActivity.SESSION_ACTIONS),
+            new ActivityTable.Row(List.of("77", "shop", "idle in transaction", "360", update), List.of(), "77@1", List.of(EngineActivity.TERMINATE))), "");
+    return HubJson.MAPPER.valueToTree(Map.of("tables", List.of(sessions), "parameters", Map.of("archive_timeout", "1min")));
   }
 }

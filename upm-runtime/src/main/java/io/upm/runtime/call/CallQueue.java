@@ -1,4 +1,5 @@
 package io.upm.runtime.call;
+import io.upm.spi.activity.EngineActivity;
 
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.upm.api.GrpcCall;
@@ -59,7 +60,11 @@ final class CallQueue {
                     .toList()));
   }
 
-  private Optional<GrpcCall> findBlockingCall(GrpcCall call, List<GrpcCall> open) {
+  private Optional<GrpcCall> findBlockingCall(GrpcCall call, List<GrpcCall> all) {
+    if (endsSession(call)) {
+      return Optional.empty();
+    }
+    List<GrpcCall> open = all.stream().filter(other -> !endsSession(other)).toList();
     Optional<GrpcCall> running =
         open.stream()
             .filter(other -> OLDEST_FIRST.compare(other, call) != 0 && isRunning(other))
@@ -108,5 +113,10 @@ final class CallQueue {
     return new UnitKey(
         call.getMetadata().getNamespace(),
         call.getSpec() == null ? "" : call.getSpec().targetUnit());
+  }
+
+  /** Such a call doesn't queue, because the session may block the running call. */
+  private static boolean endsSession(GrpcCall call) {
+    return call.getSpec() != null && EngineActivity.SESSION_ACTIONS.contains(call.getSpec().action());
   }
 }

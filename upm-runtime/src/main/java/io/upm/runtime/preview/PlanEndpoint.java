@@ -36,7 +36,6 @@ public final class PlanEndpoint implements HttpHandler {
   public static final String PATH = "/plan";
 
   private static final Logger LOG = LoggerFactory.getLogger(PlanEndpoint.class);
-  private static final JsonMapper JSON = new JsonMapper();
 
   /** The API server's own limit for a request. */
   private static final int MAX_BODY_MIB = 3;
@@ -70,7 +69,7 @@ public final class PlanEndpoint implements HttpHandler {
   public void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       try {
-        respond(exchange, HTTP_OK, "application/json", JSON.writeValueAsString(serve(exchange)));
+        respond(exchange, HTTP_OK, "application/json", serve(exchange));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       } catch (RefusedRequestException | RuntimeException e) {
@@ -81,7 +80,7 @@ public final class PlanEndpoint implements HttpHandler {
     }
   }
 
-  private PlanView serve(HttpExchange exchange)
+  private String serve(HttpExchange exchange)
       throws RefusedRequestException, InterruptedException {
     if (!exchange.getRequestURI().getPath().equals(PATH)) {
       throw new RefusedRequestException(HTTP_NOT_FOUND, "Use POST %s.".formatted(PATH));
@@ -96,7 +95,7 @@ public final class PlanEndpoint implements HttpHandler {
           RefusedRequestException.TOO_MANY_REQUESTS,
           "The runtime is busy with other plans. Try again.");
     }
-    var result = new CompletableFuture<PlanView>();
+    var result = new CompletableFuture<String>();
     Thread worker = Thread.ofVirtual().name("plan").start(() -> plan(exchange, result));
     try {
       return result.get(limits.timeout().toMillis(), TimeUnit.MILLISECONDS);
@@ -112,14 +111,14 @@ public final class PlanEndpoint implements HttpHandler {
   }
 
   /** Releases the permit only at its real end, so work that outlasts its timeout still counts. */
-  private void plan(HttpExchange exchange, CompletableFuture<PlanView> result) {
+  private void plan(HttpExchange exchange, CompletableFuture<String> result) {
     try {
       byte[] body = exchange.getRequestBody().readNBytes((MAX_BODY_MIB << 20) + 1);
       if (body.length > MAX_BODY_MIB << 20) {
         throw new RefusedRequestException(
             HTTP_ENTITY_TOO_LARGE, "The body is larger than %d MiB.".formatted(MAX_BODY_MIB));
       }
-      result.complete(requests.plan(body));
+      result.complete(requests.answer(body));
     } catch (RefusedRequestException | IOException | InterruptedException | RuntimeException e) {
       result.completeExceptionally(e);
     } finally {

@@ -1,4 +1,5 @@
 package io.upm.spi.instance;
+import io.upm.spi.activity.EngineActivity;
 
 import io.upm.spi.PluginException;
 import io.upm.spi.metric.EngineMetrics;
@@ -159,4 +160,9 @@ public interface EngineLifecycle extends AutoCloseable {
   /** Releases what the lifecycle holds open, such as the probe's connection. */
   @Override
   default void close() {}
+
+  /** Returns the reader of the engine's sessions and statements; empty if the plugin has none. */
+  default Optional<EngineActivity> activity() {
+    return Optional.empty();
+  }
 }

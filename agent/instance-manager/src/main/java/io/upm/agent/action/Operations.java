@@ -1,4 +1,5 @@
 package io.upm.agent.action;
+import io.upm.spi.activity.EngineActivity;
 
 import io.upm.agent.plugin.ActivePlugin;
 import io.upm.agent.plugin.PluginSlot;
@@ -33,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs actions in the database's Pod, one at a time and at most once. The start of an operation is
+ * Runs actions in the database's Pod, at most once. All but those that end a session run one at a time. The start of an operation is
  * persisted before it does anything. If the agent dies during an operation, it counts as failed,
  * and the caller must start a new one. Thread-safe.
  */
@@ -154,7 +155,7 @@ public final class Operations {
       throw new IllegalStateException("the agent is about to be replaced");
     }
     Optional<OperationReport> running = runningOperation();
-    if (running.isPresent()) {
+    if (running.isPresent() && runsAlone(order.action())) {
       OperationReport report = running.get();
       throw new IllegalStateException(
           "operation %s (%s) is still running"
@@ -173,6 +174,16 @@ public final class Operations {
   public synchronized boolean closeIfIdle() {
     closed = runningOperation().isEmpty();
     return closed;
+  }
+
+  private static boolean runsAlone(String action) {
+    return !EngineActivity.SESSION_ACTIONS.contains(action);
+  }
+
+  private void releaseEngine(String action) {
+    if (runsAlone(action)) {
+      engine.leave();
+    }
   }
 
   private Optional<OperationReport> runningOperation() {
@@ -194,7 +205,7 @@ public final class Operations {
     ActionDescriptor<?> descriptor;
     try {
       descriptor = await(ready);
-      if (!order.stopsEngineFor(descriptor)) {
+      if (!order.stopsEngineFor(descriptor) && runsAlone(order.action())) {
         engine.enter(descriptor.engine());
       }
       // Until the operation ends, this flag says whether it may be retried if the agent dies.
@@ -202,7 +213,7 @@ public final class Operations {
       try {
         files.write(operation.report());
       } catch (IOException e) {
-        engine.leave();
+        releaseEngine(order.action());
         throw e;
       }
     } catch (IOException | RuntimeException e) {
@@ -213,7 +224,9 @@ public final class Operations {
       operation.setWorker(worker);
     }
     known.put(order.id(), operation);
-    current = operation;
+    if (runsAlone(order.action())) {
+ current = operation;
+}
     LOG.info("operation {} started: {}", order.id(), order.action());
     proceed.complete(null);
     return operation;
@@ -343,7 +356,7 @@ public final class Operations {
     } catch (IOException e) {
       LOG.error("cannot persist the result of operation {}", last.getOperation(), e);
     }
-    engine.leave();
+    releaseEngine(last.getAction());
     LOG.info("operation {} {}: {}", last.getOperation(), phase, last.getMessage());
     operation.change(builder -> last.toBuilder());
   }

@@ -1,4 +1,5 @@
 package io.upm.agent.http;
+import io.upm.spi.metric.MetricSample;
 
 import io.upm.agent.report.Phase;
 import io.upm.agent.report.Status;
@@ -55,6 +56,7 @@ public final class Metrics {
    * @param certificateExpiry when its certificate expires, in seconds since the epoch; 0 without
    *     one
    * @param engineCertificates the certificates that are mounted for the engine
+   * @param container the container's CPU time and memory
    */
   public record Snapshot(
       Status status,
@@ -62,7 +64,7 @@ public final class Metrics {
       List<VolumeUsage> volumes,
       String version,
       long certificateExpiry,
-      List<CertificateExpiry> engineCertificates) {}
+      List<CertificateExpiry> engineCertificates, List<MetricSample> container) {}
 
   static String text(Snapshot facts) {
     var text = new Exposition();
@@ -92,6 +94,7 @@ public final class Metrics {
             plugin.map(PluginKey::version).orElse("")));
     facts.volumes().forEach(use -> text.sample(SIZE.sample(use.sizeBytes(), use.name())));
     facts.volumes().forEach(use -> text.sample(AVAILABLE.sample(use.availableBytes(), use.name())));
+    facts.container().forEach(text::sample);
     facts.engine().ifPresent(scrape -> scrape(text, scrape));
     return text.toString();
   }

@@ -1,4 +1,5 @@
 package io.upm.agent.rpc;
+import io.upm.agent.scrape.ActivityReader;
 
 import io.grpc.BindableService;
 import io.grpc.Server;
@@ -50,6 +51,7 @@ public final class RpcServer implements AutoCloseable {
    * @param slot the active plugin
    * @param operations runs actions
    * @param mover accesses object stores
+   * @param activity reads the engine's sessions
    * @param tree the installation that the agent runs from; empty if it cannot upgrade itself
    */
   public record Services(
@@ -59,7 +61,7 @@ public final class RpcServer implements AutoCloseable {
       PluginStore store,
       PluginSlot slot,
       Operations operations,
-      Mover mover,
+      Mover mover, ActivityReader activity,
       Optional<AgentInstallation> tree) {}
 
   private RpcServer(TlsFiles tls, Server server) {
@@ -91,7 +93,7 @@ public final class RpcServer implements AutoCloseable {
                 new AgentReports(version, services.tree())),
             new PluginEndpoint(services.store(), services.slot()),
             new ActionEndpoint(services.operations()),
-            new StoreEndpoint(services.mover())),
+            new ActivityEndpoint(services.activity()), new StoreEndpoint(services.mover())),
         certificates,
         port);
   }

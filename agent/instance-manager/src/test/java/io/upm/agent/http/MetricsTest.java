@@ -45,7 +45,7 @@ class MetricsTest {
 
     String text =
         Metrics.text(
-            new Metrics.Snapshot(Status.NONE, Optional.of(scrape), List.of(), "1.0", 0, List.of()));
+            new Metrics.Snapshot(Status.NONE, Optional.of(scrape), List.of(), "1.0", 0, List.of(), List.of()));
 
     assertThat(text)
         .contains("\nupm_engine_scrape_success 1\n")
@@ -66,7 +66,7 @@ class MetricsTest {
     assertThat(
             Metrics.text(
                 new Metrics.Snapshot(
-                    Status.NONE, Optional.of(scrape), List.of(), "1.0", 0, List.of())))
+                    Status.NONE, Optional.of(scrape), List.of(), "1.0", 0, List.of(), List.of())))
         .contains("\nupm_engine_scrape_success 0\n")
         .endsWith("\nupm_engine_scrape_duration_seconds 4\n");
     assertThat(Metrics.text(facts(Status.NONE))).doesNotContain("scrape");
@@ -79,7 +79,7 @@ class MetricsTest {
 
     assertThat(
             Metrics.text(
-                new Metrics.Snapshot(Status.NONE, Optional.empty(), volumes, "1.0", 0, List.of())))
+                new Metrics.Snapshot(Status.NONE, Optional.empty(), volumes, "1.0", 0, List.of(), List.of())))
         .contains("upm_volume_size_bytes{volume=\"data\"} 1099511627776\n")
         .contains("upm_volume_size_bytes{volume=\"log\"} 10\n# HELP upm_volume_available_bytes ")
         .endsWith("upm_volume_available_bytes{volume=\"log\"} 9\n");
@@ -97,7 +97,7 @@ class MetricsTest {
 
     String text =
         Metrics.text(
-            new Metrics.Snapshot(Status.NONE, Optional.empty(), List.of(), "1.0", 0, expiries));
+            new Metrics.Snapshot(Status.NONE, Optional.empty(), List.of(), "1.0", 0, expiries, List.of()));
 
     String name = "upm_engine_certificate_expiry_timestamp_seconds";
     assertThat(text.lines().filter(line -> line.startsWith(name)))
@@ -109,7 +109,7 @@ class MetricsTest {
 
   private static Metrics.Snapshot facts(Status status) {
     return new Metrics.Snapshot(
-        status, Optional.empty(), List.of(), "0.1.0", 1_800_000_000, List.of());
+        status, Optional.empty(), List.of(), "0.1.0", 1_800_000_000, List.of(), List.of());
   }
 
   private static Status lag(String seconds) {

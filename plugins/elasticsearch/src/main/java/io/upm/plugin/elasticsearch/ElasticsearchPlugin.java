@@ -1,4 +1,6 @@
 package io.upm.plugin.elasticsearch;
+import io.upm.plugin.kit.activity.SessionAction;
+import io.upm.plugin.elasticsearch.activity.ElasticsearchSessionSignals;
 
 import io.upm.plugin.elasticsearch.action.AdmitNode;
 import io.upm.plugin.elasticsearch.action.RecoverNode;
@@ -134,7 +136,7 @@ public final class ElasticsearchPlugin implements EnginePlugin {
   public List<AgentAction<?>> actions(AgentContext context) {
     return List.of(
         new TakeSnapshot(context.clock()),
-        new DiscardSnapshot(),
+SessionAction.cancel(ElasticsearchSessionSignals::cancel),        new DiscardSnapshot(),
         new RestoreCluster(),
         new RestoreIndices(),
         new CheckIndices(),

@@ -1,4 +1,6 @@
 package io.upm.plugin.mysql;
+import io.upm.plugin.kit.activity.SessionAction;
+import io.upm.plugin.mysql.activity.MysqlSessionSignals;
 
 import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.kit.importing.ImportActions;
@@ -170,7 +172,7 @@ public final class MysqlPlugin implements EnginePlugin {
     return ImportActions.addTo(
         List.of(
             new MysqlSetVariable(),
-            new GtidPurge(),
+SessionAction.cancel(MysqlSessionSignals::cancel),SessionAction.terminate(MysqlSessionSignals::terminate),            new GtidPurge(),
             new LoadTimeZones(),
             new LogicalBackup(context.clock()),
             new PhysicalBackup(context.clock()),

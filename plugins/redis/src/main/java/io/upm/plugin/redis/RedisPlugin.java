@@ -1,4 +1,6 @@
 package io.upm.plugin.redis;
+import io.upm.plugin.redis.activity.RedisSessionSignals;
+import io.upm.plugin.kit.activity.SessionAction;
 
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.VerifyBackup;
@@ -149,7 +151,7 @@ public final class RedisPlugin implements EnginePlugin {
   public List<AgentAction<?>> actions(AgentContext context) {
     return List.of(
         new RedisSetVariable(),
-        new RedisSnapshot(),
+SessionAction.terminate(RedisSessionSignals::terminate),        new RedisSnapshot(),
         new ApplyAclUser(),
         new DropAclUser(),
         new RedisBackup(context.clock()),

@@ -1,4 +1,6 @@
 package io.upm.plugin.elasticsearch.engine;
+import io.upm.spi.activity.EngineActivity;
+import io.upm.plugin.elasticsearch.activity.ElasticsearchActivity;
 
 import io.upm.plugin.elasticsearch.account.AdminPassword;
 import io.upm.plugin.elasticsearch.action.RecoverNode;
@@ -108,5 +110,10 @@ public final class ElasticsearchLifecycle implements EngineLifecycle {
   @Override
   public void close() {
     probe.close();
+  }
+
+  @Override
+  public Optional<EngineActivity> activity() {
+    return Optional.of(new ElasticsearchActivity());
   }
 }

@@ -1,4 +1,6 @@
 package io.upm.plugin.kafka.engine;
+import io.upm.spi.activity.EngineActivity;
+import io.upm.plugin.kafka.metric.KafkaActivity;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.account.NodeLogins;
@@ -353,5 +355,10 @@ public final class KafkaLifecycle implements EngineLifecycle {
 
   private static boolean isStandalone(Instance instance) {
     return !KafkaEngine.CLUSTERED.contains(instance.mode());
+  }
+
+  @Override
+  public Optional<EngineActivity> activity() {
+    return Optional.of(new KafkaActivity(context.accounts()));
   }
 }

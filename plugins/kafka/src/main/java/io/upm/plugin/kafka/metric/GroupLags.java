@@ -30,7 +30,25 @@ record GroupLags(LocalNode node, Duration timeout) {
    * partial sum would understate the lag.
    */
   Map<List<String>, Long> read() {
+    try {
+      return readAt(node.instance().identity().host());
+    } catch (PluginException e) {
+      return Map.of();
+    }
+  }
+
+  /** Returns the lags of the groups of all live brokers. */
+  Map<List<String>, Long> readCluster() {
     try (KafkaConnection wire = connect(node.instance().identity().host())) {
+      MetadataResponseData cluster = wire.send(new MetadataRequest.Builder(List.<String>of(), false).build().data());
+      var lags = new HashMap<List<String>, Long>();
+      cluster.brokers().forEach(broker -> lags.putAll(readAt(broker.host())));
+      return lags;
+    }
+  }
+
+  private Map<List<String>, Long> readAt(String coordinator) {
+    try (KafkaConnection wire = connect(coordinator)) {
       ListGroupsResponseData groups = wire.send(new ListGroupsRequestData());
       if (groups.groups().isEmpty()) {
         return Map.of();
@@ -74,9 +92,7 @@ record GroupLags(LocalNode node, Duration timeout) {
                             }
                           })));
       return lags;
-    } catch (PluginException e) {
-      return Map.of();
-    }
+}
   }
 
   private Map<TopicPartition, Long> endOffsets(KafkaConnection wire, List<String> topics) {

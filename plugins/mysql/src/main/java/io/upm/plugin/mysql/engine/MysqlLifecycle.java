@@ -1,4 +1,6 @@
 package io.upm.plugin.mysql.engine;
+import io.upm.spi.activity.EngineActivity;
+import io.upm.plugin.mysql.activity.MysqlActivity;
 
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.PeriodicAdvice;
@@ -239,5 +241,10 @@ public final class MysqlLifecycle implements EngineLifecycle {
     superuser.close();
     probe.close();
     metrics.close();
+  }
+
+  @Override
+  public Optional<EngineActivity> activity() {
+    return Optional.of(new MysqlActivity(accounts));
   }
 }

@@ -1,4 +1,6 @@
 package io.upm.plugin.postgresql.engine;
+import io.upm.spi.activity.EngineActivity;
+import io.upm.plugin.postgresql.activity.PostgresActivity;
 
 import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.kit.PeriodicAdvice;
@@ -169,5 +171,10 @@ public final class PostgresLifecycle implements EngineLifecycle {
     summarizer.close();
     metrics.close();
     probe.close();
+  }
+
+  @Override
+  public Optional<EngineActivity> activity() {
+    return Optional.of(new PostgresActivity(context.accounts()));
   }
 }

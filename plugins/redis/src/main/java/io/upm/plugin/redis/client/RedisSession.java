@@ -129,6 +129,11 @@ public final class RedisSession implements AutoCloseable {
     return pairs;
   }
 
+  /** Runs a command whose reply is an array of texts, numbers and further arrays. */
+  public List<?> list(String... words) throws RedisFailure {
+    return reply(words) instanceof List<?> items ? items : List.of();
+  }
+
   /** Runs a command whose reply is a list of records, each with names and values. */
   public List<Map<String, String>> records(String... words) throws RedisFailure {
     var records = new ArrayList<Map<String, String>>();

@@ -1,4 +1,6 @@
 package io.upm.plugin.redis.engine;
+import io.upm.spi.activity.EngineActivity;
+import io.upm.plugin.redis.activity.RedisActivity;
 
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
@@ -212,5 +214,10 @@ public final class RedisLifecycle implements EngineLifecycle {
     metrics.close();
     roleChanges.close();
     loginCheck.close();
+  }
+
+  @Override
+  public Optional<EngineActivity> activity() {
+    return Optional.of(new RedisActivity(accounts));
   }
 }

@@ -1,0 +1,77 @@
+package io.upm.plugin.postgresql.activity;
+import java.sql.SQLException;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.spi.activity.ActivityTable;
+import java.time.Duration;
+import io.upm.spi.activity.EngineActivity;
+import io.upm.plugin.kit.activity.SqlDialect;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Accounts;
+import java.util.Map;
+
+import java.util.List;
+
+/** Reads pg_stat_activity, pg_stat_statements and pg_settings. */
+public record PostgresActivity(Accounts accounts) implements EngineActivity {
+  /** pg_blocking_pids locks the lock manager, so it is called only for sessions that wait for a lock. */
+  private static final String SESSIONS =
+      """
+      WITH sessions AS MATERIALIZED (
+        SELECT *, CASE WHEN wait_event_type = 'Lock' THEN pg_blocking_pids(pid) END AS pids FROM pg_stat_activity
+        WHERE backend_type IN ('client backend', 'autovacuum worker') AND pid <> pg_backend_pid()
+          AND NOT (application_name = '%s' AND state = 'idle'))
+      SELECT pid AS id, usename AS "user", datname AS database, concat_ws(' ', host(client_addr), application_name) AS client,
+        concat_ws(', ', state, CASE WHEN state = 'active' THEN wait_event_type || ':' || wait_event END) AS state,
+        greatest(0, extract(epoch FROM now() - coalesce(xact_start, state_change)))::bigint AS seconds,
+        left(query, 2000) AS statement, array_to_string(pids, ',') AS blockers, %s AS start,
+        CASE WHEN %s THEN concat_ws(',', CASE WHEN state = 'active' THEN '%s' END, '%s') END AS actions
+      FROM sessions
+      ORDER BY pid IN (SELECT unnest(pids) FROM sessions) DESC, xact_start, pid LIMIT %d
+      """.formatted(PostgresSession.APPLICATION, PostgresSessionSignals.START, PostgresSessionSignals.INTERRUPTIBLE, CANCEL, TERMINATE, ActivityTable.MAX_ROWS + 1);
+
+  private static final String STATEMENTS =
+      """
+      SELECT datname AS database, round(total_exec_time::numeric / 1000, 1) AS "total seconds", calls,
+        round(mean_exec_time::numeric, 2) AS "mean ms", rows, left(query, 2000) AS statement
+      FROM %s.pg_stat_statements LEFT JOIN pg_database ON oid = dbid ORDER BY total_exec_time DESC LIMIT 20
+      """;
+
+  @Override
+  public List<ActivityTable> tables(Instance instance, Literals literals, Duration timeout) {
+    try (PostgresSession session = PostgresSession.openLocal(instance, accounts, timeout)) {
+      return List.of(
+          SqlDialect.STANDARD.table("Sessions", List.of("ID", "User", "Database", "Client", "State", "Seconds", "Statement"), session.rows(SESSIONS), literals, /* note= */ ""),
+          statements(session, literals));
+    } catch (SQLException e) {
+      throw PostgresFailure.queryFailed(e);
+    }
+  }
+
+  /** A failure here must not hide the sessions. */
+  private static ActivityTable statements(PostgresSession session, Literals literals) {
+    List<Map<String, String>> rows = List.of();
+    String note = "";
+    try {
+      String schema = session.value("SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'pg_stat_statements'");
+      if (schema.isEmpty()) {
+        note = "Add pg_stat_statements to the parameter shared_preload_libraries, restart, and run CREATE EXTENSION pg_stat_statements in the database postgres.";
+      } else {
+        rows = session.rows(STATEMENTS.formatted(schema));
+      }
+    } catch (SQLException e) {
+      note = "The statements can't be read: " + PostgresFailure.message(e);
+    }
+    return SqlDialect.STANDARD.table("Top statements", List.of("Database", "Total seconds", "Calls", "Mean ms", "Rows", "Statement"), rows, literals, note);
+  }
+
+  /** What this session has set for itself isn't the server's value. */
+  @Override
+  public Map<String, String> parameters(Instance instance, Duration timeout) {
+    try (PostgresSession session = PostgresSession.openLocal(instance, accounts, timeout)) {
+      return session.pairs("SELECT name, current_setting(name) FROM pg_settings WHERE name !~ '(conninfo|command)$' AND source NOT IN ('client', 'session', 'user', 'database', 'database user')");
+    } catch (SQLException e) {
+      throw PostgresFailure.queryFailed(e);
+    }
+  }
+}
