@@ -99,7 +99,7 @@ rules:
     verbs: [create, patch, update, delete]
   - apiGroups: [""]
     resources: [secrets]
-    verbs: [create, delete]
+    verbs: [create, patch, delete]
   - apiGroups: [""]
     resources: [pods, persistentvolumeclaims]
     verbs: [delete]

@@ -5,6 +5,7 @@ import { CheckField, SelectField, TextField } from '../shared/Field';
 import { optional, useForm } from '../shared/form';
 import { FormDialog } from '../shared/FormDialog';
 import { LabelsField } from '../shared/Labels';
+import { RISK_KINDS } from '../shared/risks';
 import { weekdayName, WEEKDAYS } from '../shared/timeWindow';
 import { useGroups } from '../users/queries';
 import { ApplyCommand, ChecksField, useNameProblem } from './controls';
@@ -120,6 +121,12 @@ export function RuleDialog({ rule, taken, onClose }: { rule?: ApprovalRule; take
           <LabelsField {...bind('projectLabels')} label={t('rules.projectLabels')} help={t('rules.labelsHelp')} />
         </div>
         <div className="upm-checks">
+          <ChecksField
+            {...bind('risks')}
+            label={t('rules.risks')}
+            help={t('rules.risksHelp')}
+            options={RISK_KINDS.map((value) => ({ value, label: t(`risk.${value}`) }))}
+          />
           <CheckField {...bind('mayLoseData')} label={t('rules.mayLoseData')} />
           <CheckField {...bind('replacesPods')} label={t('rules.replacesPods')} />
         </div>

@@ -31,6 +31,10 @@ function Conditions({ rule }: { rule: ApprovalRule }) {
     list(t('nav.projects'), rule.projects),
     list(t('rules.projectLabels'), labelTexts(rule.projectLabels)),
     list(t('rules.actions'), rule.actions),
+    list(
+      t('rules.risks'),
+      rule.risks?.map((kind) => t(`risk.${kind}`)),
+    ),
     rule.mayLoseData && t('rules.mayLoseData'),
     rule.replacesPods && t('rules.replacesPods'),
     rule.during && t('rules.requestedDuring', { window: windowText(rule.during) }),

@@ -7,6 +7,7 @@ import { PageHeader } from '../shared/PageHeader';
 import { databasePath } from '../shared/paths';
 import { useApi } from '../shared/queries';
 import { Loading, QueryState } from '../shared/QueryState';
+import { BlockedSessions } from './activity/BlockedSessions';
 import { DatabaseContext, useDatabase, useOwnEngine, type PageDialog } from './context';
 import './database.css';
 import { DatabaseHeader } from './DatabaseHeader';
@@ -14,6 +15,7 @@ import { DatabaseHeader } from './DatabaseHeader';
 /** The keys are the last segment of a tab's URL. The summary has none. */
 const TABS = new Map<string, ComponentType>([
   ['summary', lazy(() => import('./summary/SummaryTab'))],
+  ['activity', lazy(() => import('./activity/ActivityTab'))],
   ['events', lazy(() => import('./events/EventsTab'))],
   ['logs', lazy(() => import('./logs/LogsTab'))],
   ['metrics', lazy(() => import('./metrics/MetricsTab'))],
@@ -48,6 +50,7 @@ function Database({ path, tab }: { path: UnitSetRef; tab: string }) {
           <DatabaseContext value={{ path, detail, open: setDialog }}>
             <DatabaseHeader tabTitle={t(`tab.${tab}`)} />
             <TabBar current={tab} />
+            {tab === 'summary' && <BlockedSessions />}
             {[...TABS].map(
               ([id, Tab]) =>
                 id === tab && (
@@ -69,6 +72,7 @@ function TabBar({ current }: { current: string }) {
   const { path, detail } = useDatabase();
   const engine = useOwnEngine().data;
   const lacking: Record<string, boolean | undefined> = {
+    activity: engine?.proxyFor !== undefined,
     access: engine && !engine.databases && !engine.users,
     backups: engine && (engine.proxyFor !== undefined || engine.actions.length === 0),
   };

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { deleteBackupStore } from '../api';
 import { ActionButton } from '../shared/ActionButton';
+import { Alert } from '../shared/Alert';
 import { BackupStoreDialog } from '../shared/BackupStoreDialog';
 import { ChangeDialog } from '../shared/ChangeDialog';
 import { DataTable } from '../shared/DataTable';
@@ -9,6 +10,7 @@ import { NONE } from '../shared/format';
 import { useBackupStores } from '../shared/queries';
 import { QueryState } from '../shared/QueryState';
 import { Section } from '../shared/Section';
+import { BucketRestoreDialog, StoreKeysDialog } from './storeDialogs';
 
 export interface ProjectSectionProps {
   path: { cluster: string; project: string };
@@ -18,6 +20,8 @@ export interface ProjectSectionProps {
 export function BackupStores({ path, cannotOwn }: ProjectSectionProps) {
   const { t } = useTranslation();
   const [creating, setCreating] = useState(false);
+  const [restoring, setRestoring] = useState<string>();
+  const [rekeying, setRekeying] = useState<string>();
   const [deleting, setDeleting] = useState<string>();
   return (
     <Section
@@ -38,7 +42,15 @@ export function BackupStores({ path, cannotOwn }: ProjectSectionProps) {
             rows={items}
             rowKey={(store) => store.name}
             columns={[
-              { title: t('common.name'), cell: (store) => store.name },
+              {
+                title: t('common.name'),
+                cell: (store) => (
+                  <>
+                    {store.name}
+                    {store.problem && <Alert variant="warning" isInline isPlain component="p" title={store.problem} />}
+                  </>
+                ),
+              },
               { title: t('store.bucket'), cell: (store) => [store.bucket, store.prefix].filter(Boolean).join('/') },
               { title: t('store.endpoint'), cell: (store) => store.endpoint ?? 'Amazon S3' },
               { title: t('store.region'), cell: (store) => store.region ?? NONE },
@@ -47,15 +59,33 @@ export function BackupStores({ path, cannotOwn }: ProjectSectionProps) {
                 title: t('common.actions'),
                 kind: 'actions',
                 cell: (store) => (
-                  <ActionButton
-                    variant="link"
-                    size="sm"
-                    isDanger
-                    disabledReason={cannotOwn}
-                    onClick={() => setDeleting(store.name)}
-                  >
-                    {t('common.delete')}
-                  </ActionButton>
+                  <>
+                    <ActionButton
+                      variant="link"
+                      size="sm"
+                      disabledReason={cannotOwn}
+                      onClick={() => setRestoring(store.name)}
+                    >
+                      {t('store.restore')}
+                    </ActionButton>
+                    <ActionButton
+                      variant="link"
+                      size="sm"
+                      disabledReason={cannotOwn}
+                      onClick={() => setRekeying(store.name)}
+                    >
+                      {t('store.replaceKeys')}
+                    </ActionButton>
+                    <ActionButton
+                      variant="link"
+                      size="sm"
+                      isDanger
+                      disabledReason={cannotOwn}
+                      onClick={() => setDeleting(store.name)}
+                    >
+                      {t('common.delete')}
+                    </ActionButton>
+                  </>
                 ),
               },
             ]}
@@ -63,6 +93,8 @@ export function BackupStores({ path, cannotOwn }: ProjectSectionProps) {
         )}
       </QueryState>
       {creating && <BackupStoreDialog {...path} onClose={() => setCreating(false)} />}
+      {restoring && <BucketRestoreDialog path={path} store={restoring} onClose={() => setRestoring(undefined)} />}
+      {rekeying && <StoreKeysDialog path={path} store={rekeying} onClose={() => setRekeying(undefined)} />}
       {deleting && (
         <ChangeDialog
           title={t('store.delete', { name: deleting })}

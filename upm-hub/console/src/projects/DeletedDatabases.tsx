@@ -119,7 +119,7 @@ export function DeletedDatabases({ path, cannotOwn }: ProjectSectionProps) {
     </ActionButton>
   );
   return (
-    <Section title={t('deleted.title')}>
+    <Section title={t('deleted.title')} description={t('deleted.lostProject')}>
       <QueryState query={deleted} empty={<p className="upm-subtle">{t('deleted.none')}</p>}>
         {({ items }) => (
           <DataTable

@@ -78,6 +78,9 @@ function ProjectView({ project }: { project: Project }) {
         actions={actions}
       />
       <UnreachableClusters clusters={clusters.filter(({ name }) => name === project.cluster)} />
+      {project.protected && !project.limitEmergencies && (
+        <Alert variant="warning" isInline component="p" title={t('projects.unlimitedEmergencies')} />
+      )}
       {!project.ready && project.message && <Alert variant="warning" isInline component="p" title={project.message} />}
       <Section
         title={t('nav.databases')}

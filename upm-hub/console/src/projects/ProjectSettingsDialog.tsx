@@ -8,24 +8,37 @@ import { LabelsField } from '../shared/Labels';
 
 export function ProjectSettingsDialog({ project, onClose }: { project: Project; onClose: () => void }) {
   const { t } = useTranslation();
-  const [original] = useState({ protected: project.protected ?? false, labels: Object.entries(project.labels ?? {}) });
+  const [original] = useState({
+    protected: project.protected ?? false,
+    limitEmergencies: !project.protected || (project.limitEmergencies ?? false),
+    labels: Object.entries(project.labels ?? {}),
+  });
   const { values, bind } = useForm(original);
   // Only what the user changed is sent, so that a colleague's change of the other setting is kept.
   const body = {
     protected: values.protected === original.protected ? undefined : values.protected,
+    limitEmergencies:
+      values.protected && values.limitEmergencies !== original.limitEmergencies ? values.limitEmergencies : undefined,
     labels: values.labels === original.labels ? undefined : (toMap(values.labels) ?? {}),
   };
   return (
     <ChangeDialog
       title={t('projects.settingsOf', { name: project.name })}
       submitLabel={t('common.save')}
-      incomplete={body.protected === undefined && !body.labels && t('projects.unchanged')}
+      incomplete={Object.values(body).every((value) => value === undefined) && t('projects.unchanged')}
       request={(options) =>
         changeProject({ path: { cluster: project.cluster, project: project.name }, body, ...options })
       }
       onClose={onClose}
     >
       <CheckField {...bind('protected')} label={t('projects.protect')} help={t('projects.protectHelp')} />
+      {values.protected && (
+        <CheckField
+          {...bind('limitEmergencies')}
+          label={t('projects.limitEmergencies')}
+          help={t('projects.limitEmergenciesHelp')}
+        />
+      )}
       <LabelsField {...bind('labels')} help={t('projects.labelsHelp')} />
     </ChangeDialog>
   );

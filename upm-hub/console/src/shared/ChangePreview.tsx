@@ -1,11 +1,12 @@
 import { Label, type LabelProps } from '@patternfly/react-core';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Change, ObjectPlan, UnitPlan } from '../api';
+import type { Change, ObjectPlan, RiskKind, UnitPlan } from '../api';
 import { Alert } from './Alert';
 import { CodeBlock, Diff, SameCommand } from './CommandLine';
 import { DataTable } from './DataTable';
 import { NONE } from './format';
+import { RISK_KINDS } from './risks';
 
 const FATE_COLORS: Record<UnitPlan['fate'], LabelProps['color']> = {
   MADE: 'green',
@@ -87,6 +88,8 @@ type PlannedChange = Omit<Change, 'state'>;
 export function ChangeRisks({ change }: { change: PlannedChange }) {
   const { t } = useTranslation();
   const problems = change.plan.flatMap((object) => object.problems);
+  const messagesOf = (kind: RiskKind) =>
+    (change.risks ?? []).filter((risk) => risk.kind === kind).map(({ message }) => message);
   const paragraphs = (texts: string[]) =>
     texts.map((text, index) => (
       <p key={index} className="upm-message">
@@ -101,6 +104,13 @@ export function ChangeRisks({ change }: { change: PlannedChange }) {
         </Alert>
       )}
       {change.mayLoseData && <Alert variant="danger" isInline component="p" title={t('change.mayLoseData')} />}
+      {RISK_KINDS.filter((kind) => messagesOf(kind).length > 0 && !(kind === 'losesData' && change.mayLoseData)).map(
+        (kind) => (
+          <Alert key={kind} variant="warning" isInline component="p" title={t(`risk.${kind}`)}>
+            {paragraphs(messagesOf(kind))}
+          </Alert>
+        ),
+      )}
       {change.warnings.length > 0 && (
         <Alert variant="warning" isInline component="p" title={t('change.warnings')}>
           {paragraphs(change.warnings)}

@@ -1020,6 +1020,42 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Metrics'}
         default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/units/{unit}/activity:
+    get:
+      operationId: getActivity
+      tags: [Databases]
+      summary: Returns a unit's sessions and statements. Viewers get them without literals.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/unit'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Activity'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/database-users/{id}/password:
+    post:
+      operationId: rotatePassword
+      tags: [Databases]
+      summary: Replaces a user's generated password.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/projects/{project}/unitsets/{name}/databases:
     get:
       operationId: listDatabases
@@ -1500,6 +1536,45 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/Changed'}
         '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/backup-stores/{id}/keys:
+    put:
+      operationId: replaceStoreKeys
+      tags: [Backups]
+      summary: Replaces a store's access keys.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/StoreKeys'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/backup-stores/{id}/content:
+    get:
+      operationId: listStoredSets
+      tags: [Backups]
+      summary: Lists the databases that have backups in a store's bucket.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/id'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StoredSetList'}
         default: {$ref: '#/components/responses/Problem'}
   /workflows:
     get:
@@ -2037,6 +2112,7 @@ components:
         warnings:
           type: array
           items: {type: string}
+        risks: {type: array, items: {$ref: '#/components/schemas/Risk'}}
         mayLoseData: {type: boolean}
         confirmation: {type: string, description: 'If present, the change is made only with this text in the parameter confirm.'}
         managedBy: {type: string, description: The GitOps tool that manages the object. The hub then refuses the change; commit the manifest instead.}
@@ -2046,6 +2122,69 @@ components:
         created: {$ref: '#/components/schemas/ObjectReference'}
         approval: {$ref: '#/components/schemas/ApprovalNeeds'}
         ticket: {type: integer, description: The number of the ticket that was created for it.}
+    RiskKind:
+      type: string
+      description: What a change can do.
+      enum: [interruptsClients, losesData, reducesRecovery, widensAccess]
+    Risk:
+      type: object
+      description: A risk that follows from the difference between the old and the new state.
+      required: [kind, message]
+      properties:
+        kind: {$ref: '#/components/schemas/RiskKind'}
+        message: {type: string}
+    Activity:
+      type: object
+      description: What a unit's engine is doing.
+      required: [unit, tables, problem]
+      properties:
+        unit: {type: string}
+        tables: {type: array, items: {$ref: '#/components/schemas/ActivityTable'}}
+        problem: {type: string, description: Why there are no tables. It is empty if there are.}
+    ActivityTable:
+      type: object
+      description: A table from the engine's plugin. Each waiting row follows a row that blocks it.
+      required: [title, columns, rows, note]
+      properties:
+        title: {type: string}
+        columns: {type: array, items: {type: string}}
+        rows: {type: array, items: {$ref: '#/components/schemas/ActivityRow'}}
+        note: {type: string}
+    ActivityRow:
+      type: object
+      description: A session, a statement or the like.
+      required: [cells, blockedBy, depth, blocks, session, actions]
+      properties:
+        cells: {type: array, items: {type: string}}
+        blockedBy: {type: array, items: {type: string}, description: The first cells of the rows that it waits for.}
+        depth: {type: integer, description: Its level in the tree of who blocks whom.}
+        blocks: {type: integer, description: How many rows wait for it directly.}
+        session: {type: string, description: The parameter session of its actions.}
+        actions: {type: array, items: {type: string}, description: The plugin's actions that can interrupt it.}
+    StoreKeys:
+      type: object
+      description: The access keys of a bucket.
+      required: [accessKey, secretKey]
+      properties:
+        accessKey: {type: string}
+        secretKey: {type: string, format: password}
+      additionalProperties: false
+    StoredSetList:
+      type: object
+      description: The databases that have backups in a bucket.
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/StoredSet'}}
+    StoredSet:
+      type: object
+      description: A database that has backups in a bucket.
+      required: [path, engine, backups, newest, pointInTime]
+      properties:
+        path: {type: string, description: 'NAMESPACE/SET, for the field from of a restore.'}
+        engine: {type: string}
+        backups: {type: integer}
+        newest: {type: string, format: date-time}
+        pointInTime: {type: boolean}
     ObjectReference:
       type: object
       description: A Kubernetes object.
@@ -2409,6 +2548,7 @@ components:
         name: {type: string}
         declared: {type: boolean, description: Whether it has a Project object.}
         protected: {type: boolean, description: Whether the cluster refuses changes that don't come from an approved ticket.}
+        limitEmergencies: {type: boolean, description: Whether irreversible changes are refused as emergencies. A new protection turns it on.}
         labels: {$ref: '#/components/schemas/Labels'}
         ready: {type: boolean}
         message: {type: string}
@@ -3304,6 +3444,7 @@ components:
         endpoint: {type: string}
         region: {type: string}
         encrypted: {type: boolean}
+        problem: {type: string, description: Why the last test from a database's Pod has failed.}
     BackupStoreList:
       type: object
       description: A list.
@@ -3334,6 +3475,7 @@ components:
       properties:
         name: {type: string}
         from: {type: string, description: The UnitSet that was backed up. It may have been deleted.}
+        store: {type: string, description: 'A BackupStore whose bucket is read instead of the Backup objects. from may then be NAMESPACE/SET.'}
         backup: {type: string}
         until: {type: string, description: 'A time with its zone, or latest.'}
         units: {type: integer}
@@ -3577,6 +3719,7 @@ components:
       description: The fields to change. labels replaces the labels that users have set.
       properties:
         protected: {type: boolean}
+        limitEmergencies: {type: boolean, description: Whether irreversible changes are refused as emergencies. A new protection turns it on.}
         labels: {$ref: '#/components/schemas/Labels'}
       additionalProperties: false
     Workflow:
@@ -3642,6 +3785,7 @@ components:
         command: {type: string}
         manifest: {type: string}
         warnings: {type: array, items: {type: string}}
+        risks: {type: array, items: {$ref: '#/components/schemas/Risk'}}
         mayLoseData: {type: boolean}
         replacesPods: {type: boolean}
         previewed: {type: boolean, description: 'False if it depends on an earlier step, so that only its request is known.'}
@@ -3696,6 +3840,7 @@ components:
         actions: {type: array, items: {type: string}, description: 'Actions as in the audit log, such as unitset.delete or operation.*.'}
         mayLoseData: {type: boolean, description: 'If true, only changes that may lose data match.'}
         replacesPods: {type: boolean, description: 'If true, only changes that replace Pods match.'}
+        risks: {type: array, items: {$ref: '#/components/schemas/RiskKind'}, description: Only changes with one of these risks match.}
         during: {$ref: '#/components/schemas/TimeWindow'}
         approvals: {type: integer, description: 'How many users must approve, from 0 to 10.'}
         group: {type: string, description: 'The group of the approvers. Without one, the owners of the project approve.'}
@@ -3716,6 +3861,7 @@ components:
         actions: {type: array, items: {type: string}, description: 'Actions as in the audit log, such as unitset.delete or operation.*.'}
         mayLoseData: {type: boolean, description: 'If true, only changes that may lose data match.'}
         replacesPods: {type: boolean, description: 'If true, only changes that replace Pods match.'}
+        risks: {type: array, items: {$ref: '#/components/schemas/RiskKind'}, description: Only changes with one of these risks match.}
         during: {$ref: '#/components/schemas/TimeWindow'}
         approvals: {type: integer, description: 'How many users must approve, from 0 to 10.'}
         group: {type: string, description: 'The group of the approvers. Without one, the owners of the project approve.'}

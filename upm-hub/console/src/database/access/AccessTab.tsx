@@ -5,12 +5,14 @@ import {
   getConnection,
   listDatabases,
   listDatabaseUsers,
+  rotatePassword,
   type Database,
   type DatabaseUser,
   type Engine,
   type Provisioning,
 } from '../../api';
 import { ActionButton } from '../../shared/ActionButton';
+import { ChangeDialog } from '../../shared/ChangeDialog';
 import { DataTable } from '../../shared/DataTable';
 import { NONE } from '../../shared/format';
 import { keys } from '../../shared/keys';
@@ -116,6 +118,7 @@ function Users({ engine, provisioning }: Props) {
   const databases = useDeclaredDatabases(engine.databases !== undefined).data?.items ?? [];
   const [editing, setEditing] = useState<{ user?: DatabaseUser }>();
   const [removing, setRemoving] = useState<DatabaseUser>();
+  const [rotating, setRotating] = useState<DatabaseUser>();
   const ownedBy = ({ ownerOf }: DatabaseUser) => databases.find(({ name }) => name === ownerOf)?.inEngine ?? ownerOf;
   const actions = (user: DatabaseUser) => {
     const locked = denial || (user.ownerOf !== undefined && t('access.ownerLocked', { database: ownedBy(user) }));
@@ -128,6 +131,15 @@ function Users({ engine, provisioning }: Props) {
             denial={login?.revealable === false && t('connection.notRevealable')}
           />
         )}
+        <ActionButton
+          variant="link"
+          size="sm"
+          aria-label={t('access.rotateOf', { name: user.inEngine })}
+          disabledReason={denial}
+          onClick={() => setRotating(user)}
+        >
+          {t('access.rotate')}
+        </ActionButton>
         {(provisioning.grants || provisioning.options) && (
           <ActionButton
             variant="link"
@@ -201,6 +213,14 @@ function Users({ engine, provisioning }: Props) {
           user={editing.user}
           databases={databases.map(({ inEngine }) => inEngine)}
           onClose={() => setEditing(undefined)}
+        />
+      )}
+      {rotating && (
+        <ChangeDialog
+          title={t('access.rotateOf', { name: rotating.inEngine })}
+          submitLabel={t('access.rotate')}
+          request={(options) => rotatePassword({ path: { ...path, id: rotating.name }, ...options })}
+          onClose={() => setRotating(undefined)}
         />
       )}
       {removing && <RemoveDialog kind="DatabaseUser" object={removing} onClose={() => setRemoving(undefined)} />}

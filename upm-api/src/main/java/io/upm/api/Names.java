@@ -42,6 +42,12 @@ public final class Names {
   /** A timestamp on a Database or DatabaseUser. Changing it makes UPM check the engine again. */
   public static final String ANNOTATION_APPLY = "upm.io/apply-at";
 
+  /**
+   * On a DatabaseUser, each new value replaces the generated password. Its Secret records the last
+   * one.
+   */
+  public static final String ANNOTATION_ROTATE_PASSWORD = "upm.io/rotate-password";
+
   /** On a GrpcCall: the Backup that it takes or deletes. */
   public static final String LABEL_BACKUP = "upm.io/backup";
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** The scheduled backups and the log archiving of a UnitSet. */
@@ -48,6 +49,8 @@ public record SetBackupSpec(
   /** The value of logSchedule with which the agents archive logs by themselves. */
   public static final String CONTINUOUS = "continuous";
 
+  public static final String DEFAULT_KEEP_FOR = "14d";
+
   /** Returns the defaults for a store. */
   public static SetBackupSpec in(String store) {
     return new SetBackupSpec(store, null, null, null, null, null, null, null, null);
@@ -55,5 +58,10 @@ public record SetBackupSpec(
 
   public boolean archivesLogs() {
     return !Boolean.FALSE.equals(archiveLogs);
+  }
+
+  /** Returns a period such as {@code 30 D} as {@code 30d}. */
+  public static String normalPeriod(String text) {
+    return text.replace(" ", "").toLowerCase(Locale.ROOT);
   }
 }

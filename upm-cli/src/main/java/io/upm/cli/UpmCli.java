@@ -1,5 +1,4 @@
 package io.upm.cli;
-import io.upm.cli.connect.TopCommand;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -34,6 +33,7 @@ import io.upm.cli.command.TopologyCommand;
 import io.upm.cli.command.UnfenceCommand;
 import io.upm.cli.command.VersionCommand;
 import io.upm.cli.connect.ConnectCommand;
+import io.upm.cli.connect.TopCommand;
 import io.upm.cli.hub.HubCommand;
 import io.upm.cli.importing.ImportCommand;
 import io.upm.cli.report.ReportCommand;

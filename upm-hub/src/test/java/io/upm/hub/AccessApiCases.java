@@ -37,6 +37,8 @@ abstract class AccessApiCases extends OnRecordedHub {
         .filteredOn(operation ->
             operation.method().equals("GET")
                 || !operation.path().matches("/clusters(/\\{cluster}(/join-token)?)?"))
+        // This needs a bucket, which SameWritesIT has.
+        .filteredOn(operation -> !operation.path().endsWith("/content"))
         // These need a move in progress, which MoveApiIT has.
         .filteredOn(operation -> !operation.path().contains("/move"))
         .allMatch(operation ->

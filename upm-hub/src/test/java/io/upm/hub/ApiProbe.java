@@ -129,7 +129,8 @@ record ApiProbe(
             "/database-users",
             "/backups",
             "/backup-schedules",
-            "/units/" + name + "-0/activity", "/units/" + name + "-0/metrics")) {
+            "/units/" + name + "-0/activity",
+            "/units/" + name + "-0/metrics")) {
       probes.add(read(Right.VIEW, set + part, get));
     }
     probes.addAll(
@@ -213,6 +214,16 @@ record ApiProbe(
     String topology = "PATCH shop/postgresreplications/orders";
     String reader = ORDERS + "/database-users/orders-reader";
     return List.of(
+        write(
+            Right.DEVELOP,
+            "POST " + reader + "/password",
+            "{}",
+            "PATCH shop/databaseusers/orders-reader"),
+        write(
+            Right.OWN,
+            "PUT " + SHOP + "/backup-stores/s3/keys",
+            "{'accessKey':'key','secretKey':'recorded-secret'}",
+            "PATCH shop/secrets/any"),
         write(Right.OPERATE, operate, "{'operation':'switchover'}", topology),
         write(
             Right.OPERATE,

@@ -1,5 +1,4 @@
 package io.upm.runtime;
-import io.upm.runtime.agent.AgentActivity;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -16,6 +15,7 @@ import io.upm.runtime.admission.ServingCertificate;
 import io.upm.runtime.admission.SetLookup;
 import io.upm.runtime.admission.WebhookRegistration;
 import io.upm.runtime.admission.WebhookServer;
+import io.upm.runtime.agent.AgentActivity;
 import io.upm.runtime.agent.GrpcAgents;
 import io.upm.runtime.backup.BackupReconciler;
 import io.upm.runtime.backup.ScheduleReconciler;
@@ -228,12 +228,13 @@ public final class Main {
     deadLeaderDetector.watchLeader(leader);
   }
 
-  private record Webhook(WebhookServer server, ServingCertificate certificate, AgentActivity activity)
+  private record Webhook(
+      WebhookServer server, ServingCertificate certificate, AgentActivity activity)
       implements AutoCloseable {
     @Override
     public void close() {
       server.close();
- activity.close();
+      activity.close();
     }
   }
 
@@ -262,7 +263,11 @@ public final class Main {
     var activity = new AgentActivity(client, authority, clock);
     var plans =
         new PlanRequests(
-            client, plugins, installed, config.workDirectory().resolveSibling("upm-plans"), activity::read);
+            client,
+            plugins,
+            installed,
+            config.workDirectory().resolveSibling("upm-plans"),
+            activity::read);
     server.addHandler(
         PlanEndpoint.PATH, new PlanEndpoint(client, clock, plans, PlanEndpoint.PlanLimits.DEFAULT));
     return new Webhook(server, certificate, activity);

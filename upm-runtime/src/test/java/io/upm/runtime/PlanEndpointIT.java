@@ -151,7 +151,7 @@ class PlanEndpointIT {
     assertThat(plan.files().getFirst().lines()).contains("+ pool=7", "+ admin_password=<redacted>");
     assertThat(plan.toString()).doesNotContain("123456789");
     assertThat(scene.serving()).contains("1.0.0");
-    assertThat(root.resolve("plans"), (_, _) -> "{}").isEmptyDirectory();
+    assertThat(root.resolve("plans")).isEmptyDirectory();
     assertThat(loaders).isPositive();
     await()
         .atMost(LIMIT)
@@ -281,7 +281,8 @@ class PlanEndpointIT {
                 (_, _) -> Optional.empty(),
                 Set::of));
     var requests =
-        new PlanRequests(client, runtime.plugins(), runtime.installed(), root.resolve("plans"));
+        new PlanRequests(
+            client, runtime.plugins(), runtime.installed(), root.resolve("plans"), (_, _) -> "{}");
     started.addHandler(PlanEndpoint.PATH, new PlanEndpoint(client, () -> now, requests, limits));
     started.start();
     server = started;

@@ -1,7 +1,4 @@
 package io.upm.agent;
-import io.upm.agent.scrape.ActivityReader;
-import io.upm.agent.scrape.ActivitySocket;
-import io.upm.agent.scrape.ContainerUsage;
 
 import io.upm.agent.account.InitialSecret;
 import io.upm.agent.account.PasswordRotator;
@@ -28,7 +25,10 @@ import io.upm.agent.process.LimitedProcessRunner;
 import io.upm.agent.protocol.v1.ContainerReport;
 import io.upm.agent.report.StatusHolder;
 import io.upm.agent.rpc.RpcServer;
+import io.upm.agent.scrape.ActivityReader;
+import io.upm.agent.scrape.ActivitySocket;
 import io.upm.agent.scrape.CertificateExpiry;
+import io.upm.agent.scrape.ContainerUsage;
 import io.upm.agent.scrape.EngineScraper;
 import io.upm.agent.scrape.FullVolumes;
 import io.upm.agent.scrape.VolumeLevels;
@@ -87,7 +87,8 @@ public final class Agent implements AutoCloseable {
   private final HeapTrimmer heap = new HeapTrimmer();
   private final VolumeScraper volumes = new VolumeScraper(this::volumes);
   private final ActivityReader activity = new ActivityReader(this::runningEngine);
-  private final Thread activitySocket = Thread.ofVirtual().name("activity-socket").unstarted(this::serveActivity);
+  private final Thread activitySocket =
+      Thread.ofVirtual().name("activity-socket").unstarted(this::serveActivity);
   private final Thread housekeeper =
       Thread.ofVirtual().name("housekeeper").unstarted(this::runHousekeeping);
   private volatile @Nullable RpcServer rpc;
@@ -206,7 +207,8 @@ public final class Agent implements AutoCloseable {
                     volumes.scrape(),
                     version,
                     certificateExpiry(),
-                    CertificateExpiry.readAll(volumes()), new ContainerUsage(Path.of("/sys/fs/cgroup")).read()));
+                    CertificateExpiry.readAll(volumes()),
+                    new ContainerUsage(Path.of("/sys/fs/cgroup")).read()));
     startRpcServer();
     slot.recover(documents.current().map(InstanceDocument::plugin));
     logs.start();
@@ -215,8 +217,8 @@ public final class Agent implements AutoCloseable {
   }
 
   private void serveActivity() {
- ActivitySocket.serve(activity, settings.files().run(), settings.files().launcher());
-}
+    ActivitySocket.serve(activity, settings.files().run(), settings.files().launcher());
+  }
 
   private long certificateExpiry() {
     RpcServer server = rpc;
@@ -338,7 +340,15 @@ public final class Agent implements AutoCloseable {
     try {
       var services =
           new RpcServer.Services(
-              documents, supervisor, board, store, slot, operations, mover, activity, settings.tree());
+              documents,
+              supervisor,
+              board,
+              store,
+              slot,
+              operations,
+              mover,
+              activity,
+              settings.tree());
       rpc = RpcServer.start(services, settings.files().tls(), settings.grpcPort(), version);
       if (selfUpgrade.isPresent()) {
         selfUpgrade.get().markServing();

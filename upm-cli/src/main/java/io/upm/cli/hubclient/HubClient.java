@@ -43,6 +43,8 @@ public final class HubClient implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
   private static final int MAX_ATTEMPTS = 3;
+  private static final int MAX_POLLS = 120;
+  private static final Duration POLL_PAUSE = Duration.ofSeconds(1);
   private static final int MAX_REPLY_BYTES = 32 << 20;
   private static final String SESSION_COOKIE = "upm_session=";
 
@@ -115,10 +117,14 @@ public final class HubClient implements AutoCloseable {
       try {
         return parse(exchange(built));
       } catch (HubFailure e) {
-        if (!e.isUnanswered()) {
+        if (e.isStillRunning() && attempt < MAX_POLLS) {
+          pause(POLL_PAUSE);
+          continue;
+        }
+        if (!e.isUnanswered() && !e.isStillRunning()) {
           throw e;
         }
-        if (attempt == MAX_ATTEMPTS || !request.isRepeatable()) {
+        if (attempt >= MAX_ATTEMPTS || !request.isRepeatable()) {
           throw request.isWrite()
               ? e.withAdvice("Before you repeat the command, check whether the change was made.")
               : e;

@@ -40,7 +40,10 @@ public final class HubFailure extends CliException {
         message.append(" %s: %s".formatted(error.path("field").asText(), detail));
       }
     }
-    boolean temporary = status == 429 || status == 503;
+    boolean temporary =
+        status == 429
+            || status == 503
+            || (status == 409 && problem.at("/errors/0/field").asText().equals("Idempotency-Key"));
     int exitCode =
         switch (status) {
           case 400, 413, 414, 422, 431 -> ExitCodes.USAGE;
@@ -67,5 +70,10 @@ public final class HubFailure extends CliException {
 
   boolean isUnanswered() {
     return status == NO_ANSWER && temporary;
+  }
+
+  /** Whether the hub still works on an earlier attempt of the same request. */
+  boolean isStillRunning() {
+    return status == 409 && temporary;
   }
 }

@@ -36,6 +36,7 @@ public final class RunPlanText {
   public static String change(JsonNode change, StatusText.Options options) {
     var text = new RunPlanText(options);
     text.addWrapped("", field(change, "summary"));
+    change.path("risks").forEach(risk -> text.addWrapped("Risk: ", field(risk, "message")));
     HubText.strings(change.path("warnings")).forEach(one -> text.addWrapped("Warning: ", one));
     return withNeeds(text.lines, change, options);
   }
@@ -88,6 +89,7 @@ public final class RunPlanText {
     if (change.path("replacesPods").asBoolean()) {
       lines.add(indent + "It replaces Pods.");
     }
+    change.path("risks").forEach(risk -> addWrapped(indent + "Risk: ", field(risk, "message")));
     HubText.strings(change.path("warnings")).forEach(one -> addWrapped(indent + "Warning: ", one));
     boolean previewed = change.path("previewed").asBoolean();
     if (!previewed) {

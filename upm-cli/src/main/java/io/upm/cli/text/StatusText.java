@@ -15,6 +15,7 @@ import io.upm.view.StatusView.VolumeRow;
 import io.upm.view.advice.Hint;
 import io.upm.view.advice.ProblemFinder;
 import io.upm.view.advice.RepeatedProblems;
+import io.upm.view.status.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -93,9 +94,14 @@ public final class StatusText {
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(", "));
     return List.of(
-        "%s %s in namespace %s: %s (%s)"
+        "%s %s in namespace %s is %s: %s (%s)"
             .formatted(
-                subject.kind(), style.bold(subject.name()), subject.namespace(), state, details));
+                subject.kind(),
+                style.bold(subject.name()),
+                subject.namespace(),
+                Severity.of(view).name().toLowerCase(Locale.ROOT),
+                state,
+                details));
   }
 
   private static String version(Subject subject) {

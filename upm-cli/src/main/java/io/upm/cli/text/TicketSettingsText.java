@@ -141,6 +141,9 @@ public final class TicketSettingsText {
     if (rule.path("mayLoseData").asBoolean()) {
       conditions.add("changes that may lose data");
     }
+    if (!rule.path("risks").isEmpty()) {
+      conditions.add("the risk " + String.join(" or ", HubText.strings(rule.path("risks"))));
+    }
     if (rule.path("replacesPods").asBoolean()) {
       conditions.add("changes that replace Pods");
     }

@@ -14,6 +14,11 @@ public record ApiReply(
   @FunctionalInterface
   public interface Streamed {
     void writeTo(OutputStream output) throws IOException, InterruptedException;
+
+    /** Is asked every few seconds. The stream ends once the user has lost the right to it. */
+    default boolean isStillAllowed() {
+      return true;
+    }
   }
 
   public static ApiReply ok(Object json) {

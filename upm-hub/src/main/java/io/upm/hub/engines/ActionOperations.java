@@ -1,5 +1,4 @@
 package io.upm.hub.engines;
-import io.upm.spi.activity.EngineActivity;
 
 import io.upm.api.EngineSpec;
 import io.upm.api.GrpcCall;
@@ -11,6 +10,7 @@ import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.activity.EngineActivity;
 import io.upm.view.Snapshot;
 import io.upm.view.operation.ActionCall;
 import io.upm.view.operation.Target;
@@ -106,7 +106,9 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
                     + (entry.getValue().isValueNode()
                         ? entry.getValue().asText()
                         : entry.getValue().toString())));
-    Optional<String> session = Optional.of(request.parameters().path(EngineActivity.SESSION).asText().split("@", 2)[0]).filter(_ -> EngineActivity.SESSION_ACTIONS.contains(action.name()));
+    Optional<String> session =
+        Optional.of(request.parameters().path(EngineActivity.SESSION).asText().split("@", 2)[0])
+            .filter(_ -> EngineActivity.SESSION_ACTIONS.contains(action.name()));
     PlannedChange change =
         set.change("operation." + action.name())
             .write(ClusterWrite.create(call))
@@ -115,7 +117,11 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
             .blame("spec.parameters.", "parameters.parameters.")
             .blame("spec.secretRef", "parameters.secret")
             .describe(
-                "Run %s%s on %s.".formatted(action.name(), session.map(" for session %s"::formatted).orElse(""), unitName),
+                "Run %s%s on %s."
+                    .formatted(
+                        action.name(),
+                        session.map(" for session %s"::formatted).orElse(""),
+                        unitName),
                 store.isPresent()
                     ? ShellCommand.kubectl("create", "-f", "manifest.yaml")
                     : command

@@ -1,9 +1,11 @@
 package io.upm.hub.engines;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.BackupStore;
 import io.upm.api.BackupStoreSpec;
+import io.upm.api.Conditions;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
@@ -18,6 +20,10 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.view.backup.StoredBackup;
+import io.upm.view.backup.StoredSet;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,7 +39,11 @@ record BackupStoreRoutes(ClusterFleet fleet) {
       @Nullable String prefix,
       @Nullable String endpoint,
       @Nullable String region,
-      boolean encrypted) {}
+      boolean encrypted,
+      @Nullable String problem) {}
+
+  private record StoredItem(
+      String path, String engine, int backups, Instant newest, boolean pointInTime) {}
 
   void addTo(ClusterRoutes routes) {
     routes.get(
@@ -44,6 +54,8 @@ record BackupStoreRoutes(ClusterFleet fleet) {
                     .map(BackupStoreRoutes::item)
                     .toList()));
     routes.post(STORES, this::create);
+    routes.put(STORES + "/{id}/keys", this::replaceKeys);
+    routes.get(STORES + "/{id}/content", this::content);
     routes.delete(STORES + "/{id}", this::delete);
   }
 
@@ -61,7 +73,13 @@ record BackupStoreRoutes(ClusterFleet fleet) {
         spec.prefix(),
         spec.endpoint(),
         spec.region(),
-        spec.encrypts());
+        spec.encrypts(),
+        Stream.ofNullable(store.getStatus())
+            .flatMap(status -> status.conditions().stream())
+            .filter(condition -> Conditions.FALSE.equals(condition.getStatus()))
+            .findFirst()
+            .map(Condition::getMessage)
+            .orElse(null));
   }
 
   private PlannedChange create(ApiCall call) {
@@ -137,6 +155,54 @@ record BackupStoreRoutes(ClusterFleet fleet) {
           "Set both keys, or neither to use the Pods' role.");
     }
     return keys;
+  }
+
+  private ApiReply content(ApiCall call) {
+    var items = new ArrayList<StoredItem>();
+    for (StoredSet set :
+        new StoreBucket(fleet.of(call), call.path("project"), call.path("id"))
+            .read(/* selector= */ "")) {
+      List<StoredBackup> bases = set.backups().stream().filter(StoredBackup::startsSet).toList();
+      if (!bases.isEmpty()) {
+        items.add(
+            new StoredItem(
+                set.path(),
+                bases.getLast().type(),
+                bases.size(),
+                bases.getLast().time(),
+                set.logArchive() || set.logsUntil().isPresent()));
+      }
+    }
+    return ApiReply.items(items);
+  }
+
+  /** The Secret is changed in place, because another one would replace the Pods that mount it. */
+  private PlannedChange replaceKeys(ApiCall call) {
+    RequestFields fields = call.fields("accessKey", "secretKey");
+    ObjectNode patch = HubJson.object();
+    patch
+        .putObject("stringData")
+        .put("accessKey", fields.requiredText("accessKey"))
+        .put("secretKey", fields.requiredText("secretKey"));
+    patch.putObject("data").putNull("sessionToken");
+    UserCluster cluster = fleet.of(call);
+    String project = call.path("project");
+    String name = call.path("id");
+    String secret =
+        cluster
+            .require(BackupStore.class, project, name)
+            .getSpec()
+            .secretName()
+            .orElseThrow(() ->
+                ApiProblem.conflict(
+                    "%s uses the Pods' identity, and has no keys.".formatted(name)));
+    return new PlannedChange(cluster, "backup-store.change", project, name)
+        .write(ClusterWrite.merge(Secret.class, project, secret, patch))
+        .warn(
+            "Running Pods get the new keys within two minutes. Keep the previous ones valid until then.")
+        .describe(
+            "Replace the access keys of %s.".formatted(name),
+            ShellCommand.kubectl("edit", "secret", secret).in(project));
   }
 
   private PlannedChange delete(ApiCall call) {

@@ -5,11 +5,13 @@ import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.HubJson;
+import io.upm.hub.api.HubPermission;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.link.GatewayResponse;
 import io.upm.view.Fields;
+import io.upm.view.plan.Redaction;
 import io.upm.view.status.LogLine;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +37,22 @@ record LogRoutes(RequestedSet.Finder sets) {
   private static final int MAX_LINES = 5000;
   private static final int MAX_BYTES = 4 << 20;
   private static final Duration MAX_FOLLOW = Duration.ofHours(1);
+
+  private static final Redaction REDACTION = new Redaction(List.of());
+
+  private record FollowedLog(
+      RequestedSet set, GatewayResponse log, Function<String, Stream<LineItem>> parser)
+      implements ApiReply.Streamed {
+    @Override
+    public void writeTo(OutputStream output) throws IOException {
+      copy(log, parser, output);
+    }
+
+    @Override
+    public boolean isStillAllowed() {
+      return set.may(HubPermission.VIEW);
+    }
+  }
 
   private record LineItem(String time, String source, String text) {}
 
@@ -64,7 +83,7 @@ record LogRoutes(RequestedSet.Finder sets) {
         line -> parse(line, since.orElse(Instant.MIN), source).stream();
     GatewayResponse log = open(set.cluster(), path);
     return follow
-        ? ApiReply.streamed("application/x-ndjson", output -> copy(log, parser, output))
+        ? ApiReply.streamed("application/x-ndjson", new FollowedLog(set, log, parser))
         : ApiReply.items(set.cluster().text(log).lines().flatMap(parser).toList());
   }
 
@@ -107,7 +126,7 @@ record LogRoutes(RequestedSet.Finder sets) {
     }
     return Optional.of(LogLine.of(parts.length == 2 ? parts[1] : ""))
         .filter(source)
-        .map(parsed -> new LineItem(parts[0], parsed.source(), parsed.text()));
+        .map(parsed -> new LineItem(parts[0], parsed.source(), REDACTION.text(parsed.text())));
   }
 
   private static Instant time(String text) {

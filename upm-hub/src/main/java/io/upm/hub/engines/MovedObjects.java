@@ -41,7 +41,12 @@ record MovedObjects(
     Optional<String> storageClass) {
   /** These annotations describe the state of the original object. */
   private static final List<String> LOCAL_ANNOTATIONS =
-      List.of("upm.io/", "unit-operator/", "kubectl.kubernetes.io/", "meta.helm.sh/");
+      List.of(
+          Names.ANNOTATION_ROTATE_PASSWORD,
+          "upm.io/",
+          "unit-operator/",
+          "kubectl.kubernetes.io/",
+          "meta.helm.sh/");
 
   /**
    * A test restore has no clients and no replicas, writes nothing to the bucket, and has its own

@@ -1,6 +1,4 @@
 package io.upm.hub.engines;
-import io.upm.view.plan.Redaction;
-import io.upm.api.UnitSetStatus;
 
 import static io.upm.view.operation.SetEdit.parameterKey;
 
@@ -10,6 +8,7 @@ import io.upm.api.EngineSpec;
 import io.upm.api.Names;
 import io.upm.api.Reasons;
 import io.upm.api.Unit;
+import io.upm.api.UnitSetStatus;
 import io.upm.api.UnitStatus;
 import io.upm.api.UpdateStrategySpec;
 import io.upm.hub.api.ApiCall;
@@ -24,6 +23,7 @@ import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.view.Fields;
+import io.upm.view.plan.Redaction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +98,8 @@ record ParameterRoutes(RequestedSet.Finder sets) {
                     item(
                         name,
                         definitions.get(parameterKey(name)),
-                        desired.get(parameterKey(name)), running.get(parameterKey(name)),
+                        desired.get(parameterKey(name)),
+                        running.get(parameterKey(name)),
                         units))
                 .toList(),
             catalog.stream().anyMatch(one -> one.name().contains("*"))));
@@ -111,7 +112,9 @@ record ParameterRoutes(RequestedSet.Finder sets) {
   private static ParameterItem item(
       String name,
       EngineSpec.@Nullable Parameter definition,
-      @Nullable String desired, @Nullable String running, List<Unit> units) {
+      @Nullable String desired,
+      @Nullable String running,
+      List<Unit> units) {
     List<String> pending = unitsListing(name, units, UnitStatus.ConfigSyncStatus::pendingRestart);
     List<String> drifted = unitsListing(name, units, UnitStatus.ConfigSyncStatus::drifted);
     String effective =
@@ -127,7 +130,13 @@ record ParameterRoutes(RequestedSet.Finder sets) {
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElse(null);
-    return new ParameterItem(name, definition, desired, running == null || !pending.isEmpty() || !drifted.isEmpty() ? effective : running, pending, drifted);
+    return new ParameterItem(
+        name,
+        definition,
+        desired,
+        running == null || !pending.isEmpty() || !drifted.isEmpty() ? effective : running,
+        pending,
+        drifted);
   }
 
   private static boolean hasApplied(Unit unit) {
@@ -237,10 +246,16 @@ record ParameterRoutes(RequestedSet.Finder sets) {
 
   /** Returns the values of the primary, or else of the first unit. */
   private static Map<String, String> runningValues(RequestedSet set) {
-    String unit = Optional.ofNullable(set.set().getStatus()).map(UnitSetStatus::primary).filter(set::hasUnit).orElse(Names.unit(set.name(), 0));
+    String unit =
+        Optional.ofNullable(set.set().getStatus())
+            .map(UnitSetStatus::primary)
+            .filter(set::hasUnit)
+            .orElse(Names.unit(set.name(), 0));
     var redaction = new Redaction(List.of());
     var values = new HashMap<String, String>();
-    ActivityRoutes.runningParameters(set, unit).forEachEntry((name, value) -> values.put(parameterKey(name), redaction.text(value.asText())));
+    ActivityRoutes.runningParameters(set, unit)
+        .forEachEntry(
+            (name, value) -> values.put(parameterKey(name), redaction.text(value.asText())));
     return values;
   }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.upm.api.BindingStatus;
 import io.upm.api.ConditionTypes;
@@ -22,6 +23,7 @@ import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.HubJson;
+import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ClusterWrite;
@@ -30,6 +32,7 @@ import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.view.operation.DeclaredName;
 import io.upm.view.operation.Patches;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -82,6 +85,7 @@ record ProvisionRoutes(RequestedSet.Finder sets) {
                     .map(ProvisionRoutes::userItem)
                     .toList()));
     routes.post(USERS, this::createUser);
+    routes.post(USERS + "/{id}/password", this::rotatePassword);
     routes.patch(USERS + "/{id}", this::changeUser);
     routes.delete(USERS + "/{id}", call -> delete(call, DatabaseUser.class, "user"));
   }
@@ -221,6 +225,39 @@ record ProvisionRoutes(RequestedSet.Finder sets) {
     return grants;
   }
 
+  /** The runtime generates the password, so neither the hub nor a ticket ever has it. */
+  private PlannedChange rotatePassword(ApiCall call) {
+    RequestedSet set = sets.of(call);
+    String name = call.path("id");
+    DatabaseUser user = find(set, DatabaseUser.class, name);
+    String secret =
+        Optional.ofNullable(user.getSpec().secretRef())
+            .map(DatabaseUserSpec.PasswordReference::name)
+            .orElse(Names.userPasswordSecret(name));
+    if (user.getSpec().secretRef() != null
+        || (set.may(HubPermission.DEVELOP)
+            && set.cluster()
+                .find(Secret.class, set.project(), secret)
+                .filter(
+                    found -> !found.getMetadata().getLabels().containsKey(Names.LABEL_GENERATED))
+                .isPresent())) {
+      throw ApiProblem.conflict(
+          "UPM didn't generate the password of %s. Change it in Secret %s."
+              .formatted(inEngine(user), secret));
+    }
+    ObjectNode patch = HubJson.object();
+    patch
+        .withObject("/metadata/annotations")
+        .put(Names.ANNOTATION_ROTATE_PASSWORD, Instant.now().toString());
+    return set.change("database-user.rotate-password")
+        .write(ClusterWrite.merge(DatabaseUser.class, set.project(), name, patch))
+        .varies("metadata.annotations")
+        .takingTime()
+        .describe(
+            "Rotate the password of %s in %s.".formatted(inEngine(user), set.name()),
+            ShellCommand.patch("databaseuser", name, patch).in(set.project()));
+  }
+
   private PlannedChange changeUser(ApiCall call) {
     RequestFields fields = call.fields("grants", "options");
     if (!fields.has("grants")) {
@@ -278,13 +315,17 @@ record ProvisionRoutes(RequestedSet.Finder sets) {
             .warn("The %s stays in %s as it is.".formatted(noun, set.name()));
   }
 
+  private static <T extends CustomResource<? extends ProvisionSpec, ProvisionStatus>> T find(
+      RequestedSet set, Class<T> type, String name) {
+    return set.cluster()
+        .find(type, set.project(), name)
+        .filter(one -> one.getSpec().unitSet().equals(set.name()))
+        .orElseThrow(() -> ApiProblem.notFound(HasMetadata.getKind(type), name));
+  }
+
   private static <T extends CustomResource<? extends ProvisionSpec, ProvisionStatus>> T editable(
       RequestedSet set, Class<T> type, String name) {
-    T object =
-        set.cluster()
-            .find(type, set.project(), name)
-            .filter(one -> one.getSpec().unitSet().equals(set.name()))
-            .orElseThrow(() -> ApiProblem.notFound(HasMetadata.getKind(type), name));
+    T object = find(set, type, name);
     Owners.controllerOf(object)
         .ifPresent(owner -> {
           throw ApiProblem.conflict(

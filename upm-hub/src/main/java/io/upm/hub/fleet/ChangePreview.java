@@ -5,17 +5,20 @@ import io.upm.hub.api.HubJson;
 import io.upm.link.GatewayRequest;
 import io.upm.link.GatewayResponse;
 import io.upm.view.plan.FieldChanges;
+import io.upm.view.plan.ObjectRisks;
 import io.upm.view.plan.PlanView;
 import io.upm.view.plan.PlanView.FieldChange;
 import io.upm.view.plan.PlanView.ObjectPlan;
 import io.upm.view.plan.PlanView.Verb;
 import io.upm.view.plan.Redaction;
+import io.upm.view.plan.Risk;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -50,6 +53,15 @@ public final class ChangePreview {
   public record Forecast(List<ObjectPlan> objects, List<String> warnings, boolean complete) {
     public Forecast(List<ObjectPlan> objects, List<String> warnings) {
       this(objects, warnings, /* complete= */ true);
+    }
+
+    public boolean replacesPods() {
+      return objects.stream()
+          .flatMap(object -> object.units().stream())
+          .map(PlanView.UnitPlan::fate)
+          .anyMatch(
+              Set.of(PlanView.Fate.REPLACED, PlanView.Fate.HELD_BACK, PlanView.Fate.REMOVED)
+                  ::contains);
     }
   }
 
@@ -254,5 +266,30 @@ public final class ChangePreview {
 
   private static String noForecast(String cause) {
     return "The effect on Pods is not known, because the runtime gave no plan: " + cause;
+  }
+
+  /**
+   * Returns the risks of the writes, and of what the runtime and the plugin will do because of
+   * them.
+   */
+  public List<Risk> risks(Forecast forecast) {
+    var risks = new ArrayList<Risk>();
+    effects.forEach(effect ->
+        risks.addAll(
+            ObjectRisks.between(
+                effect.write().kind(), effect.write().name(), effect.before(), effect.after())));
+    if (change.mayLoseData()
+        && risks.stream().noneMatch(risk -> risk.kind() == Risk.Kind.LOSES_DATA)) {
+      risks.add(
+          new Risk(Risk.Kind.LOSES_DATA, "Data of %s may be lost.".formatted(change.object())));
+    }
+    if (forecast.replacesPods()
+        || (!forecast.complete()
+            && effects.stream().anyMatch(effect -> !effect.before().isEmpty()))) {
+      risks.add(
+          new Risk(
+              Risk.Kind.INTERRUPTS_CLIENTS, "The clients of each replaced Pod must reconnect."));
+    }
+    return risks.stream().distinct().toList();
   }
 }

@@ -2,6 +2,7 @@ package io.upm.hub.fleet;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.view.plan.PlanView;
+import io.upm.view.plan.Risk;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ public record ChangeReport(
     String command,
     @Nullable String manifest,
     List<String> warnings,
+    List<Risk> risks,
     boolean mayLoseData,
     @Nullable String confirmation,
     @Nullable String managedBy,
@@ -36,6 +38,7 @@ public record ChangeReport(
         change.command(),
         manifest.isEmpty() ? null : manifest,
         Stream.concat(change.warnings().stream(), forecast.warnings().stream()).toList(),
+        preview.risks(forecast),
         change.mayLoseData(),
         change.confirmation().orElse(null),
         preview.managedBy().orElse(null),
@@ -56,6 +59,7 @@ public record ChangeReport(
         command,
         manifest,
         warnings,
+        risks,
         mayLoseData,
         confirmation,
         managedBy,

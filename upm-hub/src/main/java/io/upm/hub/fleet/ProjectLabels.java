@@ -12,6 +12,9 @@ public final class ProjectLabels {
   /** The chart's admission policy selects by it. */
   public static final String PROTECTED = Names.GROUP + "/protected";
 
+  /** Projects that were protected before 0.3.0 lack it. */
+  public static final String LIMITS_EMERGENCIES = Names.GROUP + "/limit-emergencies";
+
   /** On the namespace, such labels would change settings like its Pod Security level. */
   private static final Pattern RESERVED =
       Pattern.compile(
@@ -21,6 +24,11 @@ public final class ProjectLabels {
 
   public static boolean isProtected(Map<String, String> labels) {
     return "true".equals(labels.get(PROTECTED));
+  }
+
+  /** Whether an irreversible change needs its approvals even in an emergency. */
+  public static boolean limitsEmergencies(Map<String, String> labels) {
+    return isProtected(labels) && "true".equals(labels.get(LIMITS_EMERGENCIES));
   }
 
   /** Returns the labels that belong neither to Kubernetes nor to UPM. */

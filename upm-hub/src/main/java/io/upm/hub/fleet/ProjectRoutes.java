@@ -26,6 +26,7 @@ public record ProjectRoutes(ClusterFleet fleet) {
       String name,
       boolean declared,
       @JsonProperty("protected") boolean isProtected,
+      boolean limitEmergencies,
       Map<String, String> labels,
       boolean ready,
       @Nullable String message,
@@ -58,6 +59,7 @@ public record ProjectRoutes(ClusterFleet fleet) {
               name,
               project != null,
               ProjectLabels.isProtected(labels),
+              ProjectLabels.limitsEmergencies(labels),
               ProjectLabels.ofUsers(labels),
               project == null || project.ready(),
               project == null || project.message().isEmpty() ? null : project.message(),
@@ -79,7 +81,7 @@ public record ProjectRoutes(ClusterFleet fleet) {
   }
 
   private PlannedChange change(ApiCall call) {
-    RequestFields fields = call.fields("protected", "labels");
+    RequestFields fields = call.fields("protected", "limitEmergencies", "labels");
     UserCluster cluster = fleet.of(call);
     String name = call.path("project");
     Optional<Project> project = cluster.find(Project.class, "", name);
@@ -117,8 +119,10 @@ public record ProjectRoutes(ClusterFleet fleet) {
   private static Map<String, String> changedLabels(
       Map<String, String> before, RequestFields fields) {
     Optional<Boolean> protect = fields.flag("protected");
-    if (protect.isEmpty() && !fields.has("labels")) {
-      throw ApiProblem.invalid("body", "It changes nothing. Set protected, labels or both.");
+    Optional<Boolean> limit = fields.flag("limitEmergencies");
+    if (protect.isEmpty() && limit.isEmpty() && !fields.has("labels")) {
+      throw ApiProblem.invalid(
+          "body", "It changes nothing. Set protected, limitEmergencies or labels.");
     }
     var after = new TreeMap<>(before);
     if (fields.has("labels")) {
@@ -126,6 +130,13 @@ public record ProjectRoutes(ClusterFleet fleet) {
       after.putAll(ProjectLabels.read(fields, "labels"));
     }
     protect.ifPresent(on -> after.compute(ProjectLabels.PROTECTED, (_, _) -> on ? "true" : null));
+    if (limit.orElse(false) && !ProjectLabels.isProtected(after)) {
+      throw ApiProblem.invalid("limitEmergencies", "It applies only to a protected project.");
+    }
+    limit
+        .or(() -> protect.filter(on -> on != ProjectLabels.isProtected(before)))
+        .ifPresent(
+            on -> after.compute(ProjectLabels.LIMITS_EMERGENCIES, (_, _) -> on ? "true" : null));
     return after;
   }
 
@@ -137,6 +148,10 @@ public record ProjectRoutes(ClusterFleet fleet) {
           ProjectLabels.isProtected(after)
               ? "Protect project %s.".formatted(name)
               : "Remove the protection of project %s.".formatted(name));
+    } else if (ProjectLabels.limitsEmergencies(before) != ProjectLabels.limitsEmergencies(after)) {
+      sentences.add(
+          "%s irreversible emergency changes in project %s."
+              .formatted(ProjectLabels.limitsEmergencies(after) ? "Refuse" : "Allow", name));
     }
     if (sentences.isEmpty()
         || !ProjectLabels.ofUsers(before).equals(ProjectLabels.ofUsers(after))) {

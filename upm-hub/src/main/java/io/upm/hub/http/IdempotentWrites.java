@@ -167,11 +167,15 @@ final class IdempotentWrites {
       throw ApiProblem.invalid(
           HEADER, "This key was used for another request. Use a new key for each change.");
     }
+    if (stored.status() == RUNNING && stored.ownerIsRunning()) {
+      String detail =
+          "The request with this Idempotency-Key is still running. Send it again with the same key.";
+      throw new ApiProblem(
+          ApiProblem.Reason.CONFLICT, detail, List.of(new ApiProblem.FieldError(HEADER, detail)));
+    }
     if (stored.status() == RUNNING) {
       throw ApiProblem.conflict(
-          stored.ownerIsRunning()
-              ? "The request with this Idempotency-Key is still running. Try again."
-              : "The request with this Idempotency-Key was interrupted, because the hub stopped. Check whether the change was made, then use a new key.");
+          "The request with this Idempotency-Key was interrupted, because the hub stopped. Check whether the change was made, then use a new key.");
     }
     try {
       JsonNode body = HubJson.MAPPER.readTree(Objects.requireNonNullElse(stored.body(), ""));

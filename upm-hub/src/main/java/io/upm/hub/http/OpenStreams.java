@@ -1,6 +1,8 @@
 package io.upm.hub.http;
 
 import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.CallAuthenticator;
 import io.upm.hub.api.ChangeFeed;
 import io.upm.hub.api.TooManyRequests;
@@ -16,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Limits the streamed replies that are open, and interrupts those whose client has disconnected,
- * whose session or token has ended, or whose user's groups have changed.
+ * whose session or token has ended, or whose user's groups have changed or role was revoked.
  */
 final class OpenStreams implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OpenStreams.class);
@@ -30,11 +32,13 @@ final class OpenStreams implements AutoCloseable {
   /** A stream, from before its first byte until its handler returns. */
   final class Lease implements AutoCloseable {
     private final ApiCall call;
+    private final ApiReply.Streamed body;
     private final EndPoint connection;
     private final Thread thread = Thread.currentThread();
     private boolean closed;
 
-    private Lease(ApiCall call, EndPoint connection) {
+    private Lease(ApiCall call, ApiReply.Streamed body, EndPoint connection) {
+      this.body = body;
       this.call = call;
       this.connection = connection;
     }
@@ -42,6 +46,16 @@ final class OpenStreams implements AutoCloseable {
     private synchronized void interrupt() {
       if (!closed) {
         thread.interrupt();
+      }
+    }
+
+    private void checkAccess() {
+      try {
+        if (!body.isStillAllowed()) {
+          interrupt();
+        }
+      } catch (ApiProblem unknown) {
+        interrupt();
       }
     }
 
@@ -81,7 +95,7 @@ final class OpenStreams implements AutoCloseable {
     watcher = Thread.ofVirtual().name("open-streams").start(this::watch);
   }
 
-  synchronized Lease open(ApiCall call, EndPoint connection) {
+  synchronized Lease open(ApiCall call, ApiReply.Streamed body, EndPoint connection) {
     String user = call.caller().name();
     if (leases.size() >= MAX_TOTAL
         || leases.stream().filter(lease -> lease.call.caller().name().equals(user)).count()
@@ -91,7 +105,7 @@ final class OpenStreams implements AutoCloseable {
               .formatted(MAX_PER_USER, MAX_TOTAL),
           Duration.ofSeconds(5));
     }
-    var lease = new Lease(call, connection);
+    var lease = new Lease(call, body, connection);
     leases.add(lease);
     return lease;
   }
@@ -107,6 +121,8 @@ final class OpenStreams implements AutoCloseable {
         leases.forEach(Lease::checkConnection);
         if (usersChanged.getAndSet(false) || tick % TICKS_PER_AUTHENTICATION == 0) {
           leases.stream().filter(lease -> !isStillSignedIn(lease.call)).forEach(Lease::interrupt);
+          // A slow cluster must not delay the checks of the other streams.
+          leases.forEach(lease -> Thread.startVirtualThread(lease::checkAccess));
         }
       }
     } catch (InterruptedException e) {

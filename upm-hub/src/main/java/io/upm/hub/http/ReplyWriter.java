@@ -64,7 +64,7 @@ final class ReplyWriter {
             .getConnection()
             .getEndPoint();
     boolean started = false;
-    try (var _ = streams.open(call, connection)) {
+    try (var _ = streams.open(call, body, connection)) {
       writeHead(
           context,
           reply

@@ -3,15 +3,19 @@ package io.upm.hub.tickets;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.RequestFields;
+import io.upm.view.plan.Risk;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Says which changes need which approvals. An empty or absent condition holds for every change.
  *
+ * @param risks a change must have one of them
  * @param during compared with the time of the request
  * @param group null if the owners of the targets approve
  * @param window in which the change may start
@@ -26,6 +30,7 @@ record ApprovalRule(
     List<String> actions,
     boolean mayLoseData,
     boolean replacesPods,
+    @Nullable List<Risk.Kind> risks,
     @Nullable TimeWindow during,
     int approvals,
     @Nullable String group,
@@ -44,6 +49,7 @@ record ApprovalRule(
       List.of(
           "backup-policy.remove",
           "backup-policy.set",
+          "backup-store.change",
           "backup-store.create",
           "backup-store.delete",
           "backup.create",
@@ -51,6 +57,7 @@ record ApprovalRule(
           "database-user.change",
           "database-user.create",
           "database-user.delete",
+          "database-user.rotate-password",
           "database.create",
           "database.delete",
           "move.*",
@@ -83,6 +90,7 @@ record ApprovalRule(
                 "actions",
                 "mayLoseData",
                 "replacesPods",
+                "risks",
                 "during",
                 "approvals",
                 "group",
@@ -99,6 +107,9 @@ record ApprovalRule(
             readActions(fields),
             fields.flag("mayLoseData").orElse(false),
             fields.flag("replacesPods").orElse(false),
+            fields.texts("risks").isEmpty()
+                ? null
+                : fields.texts("risks").stream().map(ApprovalRule::parseRisk).distinct().toList(),
             TimeWindow.read(fields, "during").orElse(null),
             fields
                 .integer("approvals", 0, MAX_APPROVALS)
@@ -141,6 +152,19 @@ record ApprovalRule(
     return names;
   }
 
+  private static Risk.Kind parseRisk(String text) {
+    return Stream.of(Risk.Kind.values())
+        .filter(kind -> kind.text().equalsIgnoreCase(text.replaceAll("[-_ ]", "")))
+        .findFirst()
+        .orElseThrow(() ->
+            ApiProblem.notAllowed(
+                "risks",
+                text,
+                Stream.of(Risk.Kind.values())
+                    .map(Risk.Kind::text)
+                    .collect(Collectors.joining(", ", "any of ", ""))));
+  }
+
   private static String parseGroup(String text) {
     String group = text.toLowerCase(Locale.ROOT);
     if (!group.matches("[a-z0-9][a-z0-9._-]{0,62}|oidc:[ -~]{1,200}")) {
@@ -168,7 +192,8 @@ record ApprovalRule(
   private boolean covers(ChangeFacts change, Instant requested) {
     String action = change.action().toLowerCase(Locale.ROOT);
     return (actions.isEmpty() || actions.stream().anyMatch(pattern -> fits(action, pattern)))
-        && (!mayLoseData || change.mayLoseData())
+        && (!mayLoseData || change.endangersData())
+        && (risks == null || risks.stream().anyMatch(change::has))
         && (!replacesPods || change.replacesPods())
         && (during == null || during.contains(requested));
   }

@@ -33,7 +33,9 @@ record Requirement(
     for (ChangeFacts change : changes) {
       TargetLabels labels = labelsOf.apply(change.target());
       // Otherwise one emergency would free all later changes.
-      boolean mayBeUrgent = !change.relabelsProject();
+      boolean mayBeUrgent =
+          !change.relabelsProject()
+              && !(change.isIrreversible() && ProjectLabels.limitsEmergencies(labels.project()));
       List<Requirement> matched =
           rules.stream()
               .filter(rule -> rule.matches(change, labels, requested))

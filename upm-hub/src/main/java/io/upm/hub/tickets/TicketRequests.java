@@ -16,6 +16,7 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.workflows.RunPlan;
 import io.upm.hub.workflows.RunRequest;
 import io.upm.hub.workflows.Runs;
+import io.upm.view.plan.Risk;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -83,9 +84,12 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history)
     List<ChangeFacts> worst =
         List.of(
             new ChangeFacts(
-                change.action(), target, change.mayLoseData(), /* replacesPods= */ true));
-    // Only the runtime's plan shows whether Pods are replaced, so it is asked for only if that
-    // matters.
+                change.action(),
+                target,
+                change.mayLoseData(),
+                /* replacesPods= */ true,
+                List.of(Risk.Kind.values())));
+    // Only the whole plan shows the risks, so it is made only if they matter.
     List<ChangeFacts> changes =
         access.requirementsOf(mildest, now).equals(access.requirementsOf(worst, now))
             ? mildest

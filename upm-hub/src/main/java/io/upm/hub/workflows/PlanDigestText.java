@@ -10,7 +10,6 @@ import io.upm.view.plan.PlanView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -32,9 +31,6 @@ final class PlanDigestText {
           List.of("spec.targetUnit", "spec.parameters", "metadata"),
           "UnitSet",
           List.of("spec.restoreFrom.backup", "spec.restoreFrom.parameters.until"));
-
-  private static final Set<PlanView.Fate> REPLACING =
-      Set.of(PlanView.Fate.REPLACED, PlanView.Fate.HELD_BACK, PlanView.Fate.REMOVED);
 
   private PlanDigestText() {}
 
@@ -129,12 +125,6 @@ final class PlanDigestText {
       }
     }
     return lines.stream().sorted().toList();
-  }
-
-  static boolean replacesPods(ChangePreview.Forecast forecast) {
-    return forecast.objects().stream()
-        .flatMap(object -> object.units().stream())
-        .anyMatch(unit -> REPLACING.contains(unit.fate()));
   }
 
   /** Returns {@code CLUSTER/PROJECT/OBJECT} without its empty parts. */

@@ -1,7 +1,9 @@
 package io.upm.hub.workflows;
 
 import io.upm.view.plan.PlanView;
+import io.upm.view.plan.Risk;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +37,15 @@ public record RunPlan(
       String command,
       @Nullable String manifest,
       List<String> warnings,
+      List<Risk> risks,
       boolean mayLoseData,
       boolean replacesPods,
       boolean previewed,
-      List<PlanView.ObjectPlan> plan) {}
+      List<PlanView.ObjectPlan> plan) {
+    public Change {
+      // The plans that 0.2.0 has stored have none. The digest doesn't cover them, so that it stays
+      // the same.
+      risks = Objects.requireNonNullElse(risks, List.of());
+    }
+  }
 }

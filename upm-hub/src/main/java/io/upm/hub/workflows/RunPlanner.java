@@ -162,6 +162,7 @@ final class RunPlanner {
             Stream.concat(change.warnings().stream(), forecast.warnings().stream())
                 .map(secrets::text)
                 .toList(),
+            preview.risks(forecast),
             change.mayLoseData(),
             replacesPods(change, forecast),
             /* previewed= */ true,
@@ -211,6 +212,7 @@ final class RunPlanner {
         secrets.text(call.toString()),
         null,
         List.of(),
+        /* risks= */ List.of(),
         effect.mayLoseData(),
         effect.replacesPods(),
         /* previewed= */ false,
@@ -235,7 +237,7 @@ final class RunPlanner {
   /** An unknown effect counts as a replacement. A new UnitSet has no Pods to replace. */
   private static boolean replacesPods(PlannedChange change, ChangePreview.Forecast forecast) {
     return ACTIONS_THAT_END_PODS.contains(change.action())
-        || PlanDigestText.replacesPods(forecast)
+        || forecast.replacesPods()
         || change.writes().stream()
             .anyMatch(write ->
                 write.verb() == ClusterWrite.Verb.DELETE

@@ -1,12 +1,12 @@
 package io.upm.hub.recorded;
-import io.upm.spi.activity.EngineActivity;
-import io.upm.spi.activity.ActivityTable;
-import com.fasterxml.jackson.databind.JsonNode;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.api.HubJson;
 import io.upm.link.ClusterGateway;
 import io.upm.link.GatewayRequest;
 import io.upm.link.GatewayResponse;
+import io.upm.spi.activity.ActivityTable;
+import io.upm.spi.activity.EngineActivity;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -161,10 +161,28 @@ final class RecordedGateway implements ClusterGateway {
     if (!request.has("activity")) {
       return plans.of(request);
     }
-    String update = "UPDATE item SET name = " + (request.at("/activity/subject").asText().equals("tablesWithLiterals") ? "'<b>tea'" : "?");
-    var sessions = new ActivityTable("Sessions", List.of("ID", "User", "State", "Seconds", "Statement"),
-        List.of(new ActivityTable.Row(List.of("82", "shop", "active", "41", update), List.of("77"), "82@1", EngineActivity.SESSION_ACTIONS),
-            new ActivityTable.Row(List.of("77", "shop", "idle in transaction", "360", update), List.of(), "77@1", List.of(EngineActivity.TERMINATE))), "");
-    return HubJson.MAPPER.valueToTree(Map.of("tables", List.of(sessions), "parameters", Map.of("archive_timeout", "1min")));
+    String update =
+        "UPDATE item SET name = "
+            + (request.at("/activity/subject").asText().equals("tablesWithLiterals")
+                ? "'<b>tea'"
+                : "?");
+    var sessions =
+        new ActivityTable(
+            "Sessions",
+            List.of("ID", "User", "State", "Seconds", "Statement"),
+            List.of(
+                new ActivityTable.Row(
+                    List.of("82", "shop", "active", "41", update),
+                    List.of("77"),
+                    "82@1",
+                    EngineActivity.SESSION_ACTIONS),
+                new ActivityTable.Row(
+                    List.of("77", "shop", "idle in transaction", "360", update),
+                    List.of(),
+                    "77@1",
+                    List.of(EngineActivity.TERMINATE))),
+            "");
+    return HubJson.MAPPER.valueToTree(
+        Map.of("tables", List.of(sessions), "parameters", Map.of("archive_timeout", "1min")));
   }
 }

@@ -34,7 +34,7 @@ final class AllowedPaths {
                   "/apis/storage\\.k8s\\.io/v1/storageclasses",
                   BINDINGS + "(/" + NAME + ")?"),
           "POST", anyOf(UPM_OBJECTS, CORE + "/secrets", BINDINGS),
-          "PATCH", anyOf(UPM_OBJECTS + "/" + NAME),
+          "PATCH", anyOf(UPM_OBJECTS + "/" + NAME, CORE + "/secrets/" + NAME),
           "DELETE",
               anyOf(
                   UPM_OBJECTS + "/" + NAME,

@@ -1,22 +1,21 @@
 package io.upm.runtime.agent;
-import java.time.InstantSource;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.time.Duration;
-import io.grpc.ManagedChannel;
-import io.grpc.StatusException;
-import io.upm.runtime.pki.CertificateAuthority;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.api.model.Pod;
 
-import io.upm.agent.protocol.v1.ActivitySubject;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusException;
 import io.upm.agent.protocol.v1.ActivityRequest;
 import io.upm.agent.protocol.v1.ActivityServiceGrpc;
-import io.grpc.Status;
-import java.util.List;
+import io.upm.agent.protocol.v1.ActivitySubject;
+import io.upm.runtime.pki.CertificateAuthority;
+import java.time.Duration;
+import java.time.InstantSource;
 
 /**
- * Reads a unit's activity for the hub. It has connections of its own, because the request may reach a
- * replica of the runtime that isn't the leader.
+ * Reads a unit's activity for the hub. It has connections of its own, because the request may reach
+ * a replica of the runtime that isn't the leader.
  */
 public final class AgentActivity implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -24,7 +23,8 @@ public final class AgentActivity implements AutoCloseable {
   private final KubernetesClient client;
   private final AgentChannels channels;
 
-  public AgentActivity(KubernetesClient client, CertificateAuthority authority, InstantSource clock) {
+  public AgentActivity(
+      KubernetesClient client, CertificateAuthority authority, InstantSource clock) {
     this.client = client;
     this.channels = new AgentChannels(authority, clock, AgentChannels.PORT, () -> {});
   }
@@ -35,11 +35,19 @@ public final class AgentActivity implements AutoCloseable {
     if (pod == null || pod.getStatus().getPodIP() == null) {
       return problem("its Pod isn't running");
     }
-    ManagedChannel channel = channels.open(unit, new AgentTarget(pod.getStatus().getPodIP(), pod.getMetadata().getUid()));
+    ManagedChannel channel =
+        channels.open(
+            unit, new AgentTarget(pod.getStatus().getPodIP(), pod.getMetadata().getUid()));
     try {
-      return ActivityServiceGrpc.newBlockingV2Stub(channel).withDeadlineAfter(TIMEOUT).read(ActivityRequest.newBuilder().setSubject(subject).build()).getJson();
+      return ActivityServiceGrpc.newBlockingV2Stub(channel)
+          .withDeadlineAfter(TIMEOUT)
+          .read(ActivityRequest.newBuilder().setSubject(subject).build())
+          .getJson();
     } catch (StatusException e) {
-      return problem(e.getStatus().getCode() == Status.Code.UNIMPLEMENTED ? "its agent is older than 0.3.0; see its condition AgentCurrent" : "its agent failed: " + AgentErrors.of(e));
+      return problem(
+          e.getStatus().getCode() == Status.Code.UNIMPLEMENTED
+              ? "its agent is older than 0.3.0; see its condition AgentCurrent"
+              : "its agent failed: " + AgentErrors.of(e));
     } finally {
       channel.shutdownNow();
     }

@@ -25,7 +25,6 @@ import io.upm.spi.engine.EngineSeries;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,7 +43,6 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
   static final String VOLUME = "backup-store";
   static final String MOUNT_PATH = BackupStoreSettings.MOUNT_PATH;
 
-  private static final String DEFAULT_KEEP_FOR = "14d";
   private static final String DEFAULT_LOG_SCHEDULE = "*/5 * * * *";
   private static final int RETRIES = 2;
   private static final int TARGET_DIGITS = 16;
@@ -101,15 +99,12 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
   }
 
   String keepFor() {
-    return normalPeriod(Objects.requireNonNullElse(backup.keepFor(), DEFAULT_KEEP_FOR));
+    return SetBackupSpec.normalPeriod(
+        Objects.requireNonNullElse(backup.keepFor(), SetBackupSpec.DEFAULT_KEEP_FOR));
   }
 
   Optional<String> fullEvery() {
-    return Optional.ofNullable(backup.fullEvery()).map(SetBackupPlan::normalPeriod);
-  }
-
-  private static String normalPeriod(String text) {
-    return text.replace(" ", "").toLowerCase(Locale.ROOT);
+    return Optional.ofNullable(backup.fullEvery()).map(SetBackupSpec::normalPeriod);
   }
 
   /** Returns the spec with the variables and the Secret that the agents need to archive logs. */

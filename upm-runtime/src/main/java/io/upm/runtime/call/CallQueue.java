@@ -1,5 +1,4 @@
 package io.upm.runtime.call;
-import io.upm.spi.activity.EngineActivity;
 
 import io.javaoperatorsdk.operator.processing.event.source.IndexerResourceCache;
 import io.upm.api.GrpcCall;
@@ -7,6 +6,7 @@ import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.kube.LegacyOperator;
+import io.upm.spi.activity.EngineActivity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -117,6 +117,7 @@ final class CallQueue {
 
   /** Such a call doesn't queue, because the session may block the running call. */
   private static boolean endsSession(GrpcCall call) {
-    return call.getSpec() != null && EngineActivity.SESSION_ACTIONS.contains(call.getSpec().action());
+    return call.getSpec() != null
+        && EngineActivity.SESSION_ACTIONS.contains(call.getSpec().action());
   }
 }

@@ -5,9 +5,12 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.UnitSet;
+import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.kube.ForeignObjectException;
 import io.upm.runtime.kube.SecretData;
 import io.upm.runtime.validation.AccountUsers;
@@ -15,13 +18,14 @@ import io.upm.spi.engine.EngineDescriptor;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Generates the passwords of UnitSets and DatabaseUsers that name no Secret. A password that exists
- * is never replaced.
+ * is replaced only on request.
  */
 public final class GeneratedPasswords {
   /** Nothing in it needs escaping in a URI, a shell or a configuration file. */
@@ -89,6 +93,7 @@ public final class GeneratedPasswords {
                 secrets.create(
                     GeneratedSecrets.build(user, name, CONTENT, missing(keys, Set.of()))));
     if (GeneratedSecrets.isGenerated(live)) {
+      live = rotateIfRequested(user, live);
       secrets.extend(
           live, missing(keys, SecretData.values(live).keySet()), List.of(Owners.reference(user)));
     }
@@ -121,5 +126,32 @@ public final class GeneratedPasswords {
     return keys.stream()
         .filter(key -> !existing.contains(key))
         .collect(Collectors.toMap(key -> key, _ -> newPassword()));
+  }
+
+  /** Returns the object's {@link Names#ANNOTATION_ROTATE_PASSWORD}, or an empty string. */
+  public static String rotationOf(HasMetadata object) {
+    return Optional.ofNullable(object.getMetadata().getAnnotations())
+        .map(all -> all.get(Names.ANNOTATION_ROTATE_PASSWORD))
+        .orElse("");
+  }
+
+  /** One write has both the password and the request, so that each request takes effect once. */
+  private Secret rotateIfRequested(HasMetadata user, Secret live) {
+    String requested = rotationOf(user);
+    if (requested.isEmpty() || requested.equals(rotationOf(live))) {
+      return live;
+    }
+    var patch =
+        Map.of(
+            "metadata",
+                Map.of(
+                    "resourceVersion",
+                    live.getMetadata().getResourceVersion(),
+                    "annotations",
+                    Map.of(Names.ANNOTATION_ROTATE_PASSWORD, requested)),
+            "data", SecretData.encode(Map.of(Names.KEY_PASSWORD, newPassword())));
+    return client
+        .resource(live)
+        .patch(PatchContext.of(PatchType.JSON_MERGE), CanonicalJson.tree(patch).toString());
   }
 }

@@ -8,7 +8,6 @@ import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_OK;
 import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -80,8 +79,7 @@ public final class PlanEndpoint implements HttpHandler {
     }
   }
 
-  private String serve(HttpExchange exchange)
-      throws RefusedRequestException, InterruptedException {
+  private String serve(HttpExchange exchange) throws RefusedRequestException, InterruptedException {
     if (!exchange.getRequestURI().getPath().equals(PATH)) {
       throw new RefusedRequestException(HTTP_NOT_FOUND, "Use POST %s.".formatted(PATH));
     }

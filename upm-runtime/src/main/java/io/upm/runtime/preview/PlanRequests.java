@@ -1,17 +1,16 @@
 package io.upm.runtime.preview;
-import java.util.function.BiFunction;
-import io.upm.runtime.agent.UnitKey;
 
-import io.upm.agent.protocol.v1.ActivitySubject;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.agent.protocol.v1.ActivitySubject;
 import io.upm.api.Plugin;
 import io.upm.api.UnitSet;
 import io.upm.host.archive.PluginArchive;
+import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.plan.PlanInput;
 import io.upm.runtime.plan.PlanReader;
@@ -28,9 +27,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the plan that a request's body asks for, with the runtime's own plugins. The hub asks for a unit's activity in the same way, because every installed link passes these requests on. */
+/**
+ * Computes the plan that a request's body asks for, with the runtime's own plugins. The hub asks
+ * for a unit's activity in the same way, because every installed link passes these requests on.
+ */
 public final class PlanRequests {
   private static final JsonMapper JSON = new JsonMapper();
   private static final String UNIT_SET = "unitSet";
@@ -46,8 +49,12 @@ public final class PlanRequests {
    * @param work where planned plugin builds are unpacked; used only by this object
    */
   public PlanRequests(
-      KubernetesClient client, PluginDirectory plugins, InstalledPlugins installed, Path work, BiFunction<UnitKey, ActivitySubject, String> activity) {
- this.activity = activity;
+      KubernetesClient client,
+      PluginDirectory plugins,
+      InstalledPlugins installed,
+      Path work,
+      BiFunction<UnitKey, ActivitySubject, String> activity) {
+    this.activity = activity;
     this.client = client;
     this.plugins = plugins;
     this.installed = installed;
@@ -57,13 +64,16 @@ public final class PlanRequests {
   /** Returns the answer as JSON. */
   String answer(byte[] body) throws RefusedRequestException, IOException, InterruptedException {
     JsonNode request = parse(body);
-    return request.has("activity") ? readActivity(request.path("activity")) : JSON.writeValueAsString(plan(request));
+    return request.has("activity")
+        ? readActivity(request.path("activity"))
+        : JSON.writeValueAsString(plan(request));
   }
 
   private String readActivity(JsonNode request) throws RefusedRequestException {
     requireName("activity.namespace", request.path("namespace").textValue());
     requireName("activity.unit", request.path("unit").textValue());
-    return activity.apply(new UnitKey(request.path("namespace").asText(), request.path("unit").asText()),
+    return activity.apply(
+        new UnitKey(request.path("namespace").asText(), request.path("unit").asText()),
         switch (request.path("subject").asText()) {
           case "parameters" -> ActivitySubject.ACTIVITY_PARAMETERS;
           case "tablesWithLiterals" -> ActivitySubject.ACTIVITY_WITH_LITERALS;
@@ -71,7 +81,8 @@ public final class PlanRequests {
         });
   }
 
-  private PlanView plan(JsonNode request) throws RefusedRequestException, IOException, InterruptedException {
+  private PlanView plan(JsonNode request)
+      throws RefusedRequestException, IOException, InterruptedException {
     if (request.size() != 1 || !(request.has(UNIT_SET) || request.has(PLUGIN))) {
       throw badRequest("The body must be {\"unitSet\": OBJECT} or {\"plugin\": OBJECT} in JSON.");
     }

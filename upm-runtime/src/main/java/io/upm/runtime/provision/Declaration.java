@@ -182,7 +182,10 @@ record Declaration(
   /** Returns the annotation with which a user requests another apply, or an empty string. */
   String applyAt() {
     Map<String, String> annotations = meta().getAnnotations();
-    return annotations == null ? "" : annotations.getOrDefault(Names.ANNOTATION_APPLY, "");
+    return annotations == null
+        ? ""
+        : annotations.getOrDefault(Names.ANNOTATION_APPLY, "")
+            + annotations.getOrDefault(Names.ANNOTATION_ROTATE_PASSWORD, "");
   }
 
   /** Returns whether the object has the finalizer that delays its deletion until the drop. */

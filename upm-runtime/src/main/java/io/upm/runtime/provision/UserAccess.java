@@ -50,11 +50,11 @@ final class UserAccess implements ClientAccess {
 
   @Override
   public void prepare(Declaration declared) {
-    Long generation = declared.meta().getGeneration();
-    if (spec(declared).secretRef() == null
-        && generated.find(declared.object(), generation).isEmpty()) {
+    List<Object> inputs =
+        List.of(declared.meta().getGeneration(), GeneratedPasswords.rotationOf(declared.object()));
+    if (spec(declared).secretRef() == null && generated.find(declared.object(), inputs).isEmpty()) {
       passwords.ensureForUser(declared.object());
-      generated.put(declared.object(), generation, true);
+      generated.put(declared.object(), inputs, true);
     }
   }
 

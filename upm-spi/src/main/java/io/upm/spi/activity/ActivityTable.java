@@ -16,7 +16,8 @@ public record ActivityTable(String title, List<String> columns, List<Row> rows, 
     columns = List.copyOf(columns);
     for (Row row : rows) {
       if (row.cells().size() != columns.size()) {
-        throw new IllegalArgumentException("each row of %s needs %d cells".formatted(title, columns.size()));
+        throw new IllegalArgumentException(
+            "each row of %s needs %d cells".formatted(title, columns.size()));
       }
     }
     if (rows.size() > MAX_ROWS) {
@@ -34,9 +35,16 @@ public record ActivityTable(String title, List<String> columns, List<Row> rows, 
    *     because an approval may take days
    * @param actions those of {@link EngineActivity#SESSION_ACTIONS} that are possible now
    */
-  public record Row(List<String> cells, List<String> blockedBy, String session, List<String> actions) {
+  public record Row(
+      List<String> cells, List<String> blockedBy, String session, List<String> actions) {
     public Row {
-      cells = cells.stream().map(cell -> cell.length() > MAX_CELL_LENGTH ? cell.substring(0, MAX_CELL_LENGTH - 1) + "…" : cell).toList();
+      cells =
+          cells.stream()
+              .map(cell ->
+                  cell.length() > MAX_CELL_LENGTH
+                      ? cell.substring(0, MAX_CELL_LENGTH - 1) + "…"
+                      : cell)
+              .toList();
       blockedBy = List.copyOf(blockedBy);
       actions = List.copyOf(actions);
     }

@@ -1,13 +1,14 @@
 package io.upm.spi.activity;
-import java.time.Duration;
+
 import io.upm.spi.instance.Instance;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
-import java.util.List;
-
 /**
- * Reads what a running engine is doing. It is called only while a user watches, and concurrently with
- * all other calls. Both methods throw a {@link io.upm.spi.PluginException} if the engine can't be queried.
+ * Reads what a running engine is doing. It is called only while a user watches, and concurrently
+ * with all other calls. Both methods throw a {@link io.upm.spi.PluginException} if the engine can't
+ * be queried.
  */
 public interface EngineActivity {
   /** The action that cancels a session's statement. */
@@ -17,8 +18,9 @@ public interface EngineActivity {
   String TERMINATE = "terminate-session";
 
   /**
-   * The actions whose parameter {@link #SESSION} is a {@link ActivityTable.Row#session}. They don't wait
-   * for the unit's other actions, because the session may block those. Their engine state must be ANY.
+   * The actions whose parameter {@link #SESSION} is a {@link ActivityTable.Row#session}. They don't
+   * wait for the unit's other actions, because the session may block those. Their engine state must
+   * be ANY.
    */
   List<String> SESSION_ACTIONS = List.of(CANCEL, TERMINATE);
 

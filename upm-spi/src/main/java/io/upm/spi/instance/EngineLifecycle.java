@@ -1,7 +1,7 @@
 package io.upm.spi.instance;
-import io.upm.spi.activity.EngineActivity;
 
 import io.upm.spi.PluginException;
+import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.metric.EngineMetrics;
 import java.time.Duration;
 import java.util.List;

@@ -37,15 +37,38 @@ public final class Redaction {
   private static final Pattern REFERENCE =
       Pattern.compile(".*(?:Name|Path|Ref|Namespace|Policy)", Pattern.CASE_INSENSITIVE);
 
+  /**
+   * A string, which may be cut off. A backslash may or may not escape, so it hides the rest of the
+   * line.
+   */
+  private static final String QUOTED =
+      "(?:(?:E|U&)?(?:(?:'[^'\\\\\\n]*+')++(?!')|'.*)|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"?|\\$\\w*\\$.*)";
+
   /** YES and NO are excluded, because engines log whether a password was used. */
   private static final Pattern ASSIGNMENT =
       Pattern.compile(
-          "([\"']?[\\w.-]*(?:password|passwd|pwd|passphrase|token|secret)[\\w.-]*[\"']?\\s*[=:]\\s*)"
-              + "(?!(?:YES|NO)\\b)(\"[^\"]*\"|'[^']*'|[^\\s,;}\"']+)",
+          "([\"']?(?<![\\w.-])[\\w.-]*(?:password|passwd|pwd|passphrase|token|secret)[\\w.-]*[\"']?\\s*[=:]\\s*)"
+              + "(?!(?:YES|NO)\\b)("
+              + QUOTED
+              + "|[^\\s,;}\"']+)",
           Pattern.CASE_INSENSITIVE);
 
-  private static final Pattern IDENTIFIED =
-      Pattern.compile("(IDENTIFIED\\s+BY\\s+)('[^']*'|\"[^\"]*\")", Pattern.CASE_INSENSITIVE);
+  /** Matches what precedes a password in SQL, and the password. */
+  private static final Pattern STATEMENT =
+      Pattern.compile(
+          "(\\b(?:PASSWORD(?:\\s+FOR\\s+\\S+\\s*=|\\s*\\()?|IDENTIFIED(?:\\s+WITH\\s+\\S+)?\\s+(?:BY|AS))\\s*)"
+              + "(?<=[\\s=(])(?:0x\\p{XDigit}+|"
+              + QUOTED
+              + ")(?:\\s+REPLACE\\s+"
+              + QUOTED
+              + ")?",
+          Pattern.CASE_INSENSITIVE);
+
+  /** Matches commands whose remaining words have a password, unquoted. */
+  private static final Pattern COMMAND =
+      Pattern.compile(
+          "((?:\\b(?i:requirepass|masterauth|primaryauth|ACL\\s+SETUSER\\s+\\S+|addauth\\s+digest)|\\bAUTH2?(?! +(?:failed|<|command)))[ \\t]+"
+              + "|\\s(?:-u|--user)[ =]['\"]?[\\w.@-]+:).+");
 
   private static final Pattern PRIVATE_KEY =
       Pattern.compile(
@@ -53,7 +76,7 @@ public final class Redaction {
 
   /** Matches credentials in a URL. */
   private static final Pattern URL_CREDENTIALS =
-      Pattern.compile("(\\w+://[^\\s:/@]+:)([^\\s/@]+)(@)");
+      Pattern.compile("(\\b\\w+://[^\\s:/@]+:)([^\\s/@]+)(@)");
 
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -81,7 +104,8 @@ public final class Redaction {
   /** Returns the text with secrets masked. */
   public String text(String text) {
     String redacted = PRIVATE_KEY.matcher(text).replaceAll(MASK);
-    redacted = IDENTIFIED.matcher(redacted).replaceAll("$1" + MASK);
+    redacted = STATEMENT.matcher(redacted).replaceAll("$1" + MASK);
+    redacted = COMMAND.matcher(redacted).replaceAll("$1" + MASK);
     redacted = ASSIGNMENT.matcher(redacted).replaceAll("$1" + MASK);
     redacted = URL_CREDENTIALS.matcher(redacted).replaceAll("$1" + MASK + "$3");
     for (String value : values) {

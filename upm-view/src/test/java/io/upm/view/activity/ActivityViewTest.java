@@ -1,18 +1,29 @@
 package io.upm.view.activity;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.spi.activity.ActivityTable;
-import java.util.Map;
-
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class ActivityViewTest {
   @Test
   void putsEachWaiterBelowItsBlockerAndEndsAtADeadlock() {
-    var table = new ActivityTable("Sessions", List.of("ID"), List.of(row("idle"), row("c", "b"), row("b", "a"), row("a"), row("x", "y"), row("y", "x")), "");
+    var table =
+        new ActivityTable(
+            "Sessions",
+            List.of("ID"),
+            List.of(
+                row("idle"), row("c", "b"), row("b", "a"), row("a"), row("x", "y"), row("y", "x")),
+            "");
 
-    assertThat(ActivityView.of("db-0", new JsonMapper().valueToTree(Map.of("tables", List.of(table)))).tables().getFirst().rows())
+    assertThat(
+            ActivityView.of("db-0", new JsonMapper().valueToTree(Map.of("tables", List.of(table))))
+                .tables()
+                .getFirst()
+                .rows())
         .map(row -> " ".repeat(row.depth()) + row.cells().getFirst())
         .containsExactly("a", " b", "  c", "idle", "x", " y");
   }

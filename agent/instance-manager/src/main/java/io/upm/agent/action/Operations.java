@@ -1,5 +1,4 @@
 package io.upm.agent.action;
-import io.upm.spi.activity.EngineActivity;
 
 import io.upm.agent.plugin.ActivePlugin;
 import io.upm.agent.plugin.PluginSlot;
@@ -13,6 +12,7 @@ import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
+import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
@@ -34,9 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs actions in the database's Pod, at most once. All but those that end a session run one at a time. The start of an operation is
- * persisted before it does anything. If the agent dies during an operation, it counts as failed,
- * and the caller must start a new one. Thread-safe.
+ * Runs actions in the database's Pod, at most once. All but those that end a session run one at a
+ * time. The start of an operation is persisted before it does anything. If the agent dies during an
+ * operation, it counts as failed, and the caller must start a new one. Thread-safe.
  */
 public final class Operations {
   private static final Logger LOG = LoggerFactory.getLogger(Operations.class);
@@ -225,8 +225,8 @@ public final class Operations {
     }
     known.put(order.id(), operation);
     if (runsAlone(order.action())) {
- current = operation;
-}
+      current = operation;
+    }
     LOG.info("operation {} started: {}", order.id(), order.action());
     proceed.complete(null);
     return operation;

@@ -1,5 +1,4 @@
 package io.upm.agent.http;
-import io.upm.spi.metric.MetricSample;
 
 import io.upm.agent.report.Phase;
 import io.upm.agent.report.Status;
@@ -8,6 +7,7 @@ import io.upm.agent.scrape.EngineScrape;
 import io.upm.agent.scrape.VolumeUsage;
 import io.upm.host.archive.PluginKey;
 import io.upm.spi.metric.MetricFamily;
+import io.upm.spi.metric.MetricSample;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,7 +64,8 @@ public final class Metrics {
       List<VolumeUsage> volumes,
       String version,
       long certificateExpiry,
-      List<CertificateExpiry> engineCertificates, List<MetricSample> container) {}
+      List<CertificateExpiry> engineCertificates,
+      List<MetricSample> container) {}
 
   static String text(Snapshot facts) {
     var text = new Exposition();

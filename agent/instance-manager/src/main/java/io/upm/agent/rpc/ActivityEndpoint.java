@@ -1,11 +1,10 @@
 package io.upm.agent.rpc;
-import io.grpc.stub.StreamObserver;
-import io.upm.agent.scrape.ActivityReader;
 
-import io.upm.agent.protocol.v1.ActivityResponse;
+import io.grpc.stub.StreamObserver;
 import io.upm.agent.protocol.v1.ActivityRequest;
+import io.upm.agent.protocol.v1.ActivityResponse;
 import io.upm.agent.protocol.v1.ActivityServiceGrpc;
-import java.util.List;
+import io.upm.agent.scrape.ActivityReader;
 
 /** The gRPC service that reads the engine's activity. */
 final class ActivityEndpoint extends ActivityServiceGrpc.ActivityServiceImplBase {
@@ -17,7 +16,8 @@ final class ActivityEndpoint extends ActivityServiceGrpc.ActivityServiceImplBase
 
   @Override
   public void read(ActivityRequest request, StreamObserver<ActivityResponse> observer) {
-    observer.onNext(ActivityResponse.newBuilder().setJson(reader.read(request.getSubject())).build());
+    observer.onNext(
+        ActivityResponse.newBuilder().setJson(reader.read(request.getSubject())).build());
     observer.onCompleted();
   }
 }

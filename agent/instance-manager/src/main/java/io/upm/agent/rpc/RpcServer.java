@@ -1,5 +1,4 @@
 package io.upm.agent.rpc;
-import io.upm.agent.scrape.ActivityReader;
 
 import io.grpc.BindableService;
 import io.grpc.Server;
@@ -9,6 +8,7 @@ import io.upm.agent.document.DocumentStore;
 import io.upm.agent.plugin.PluginSlot;
 import io.upm.agent.plugin.PluginStore;
 import io.upm.agent.report.StatusHolder;
+import io.upm.agent.scrape.ActivityReader;
 import io.upm.agent.store.Mover;
 import io.upm.agent.supervise.Supervisor;
 import io.upm.agent.tree.AgentInstallation;
@@ -61,7 +61,8 @@ public final class RpcServer implements AutoCloseable {
       PluginStore store,
       PluginSlot slot,
       Operations operations,
-      Mover mover, ActivityReader activity,
+      Mover mover,
+      ActivityReader activity,
       Optional<AgentInstallation> tree) {}
 
   private RpcServer(TlsFiles tls, Server server) {
@@ -93,7 +94,8 @@ public final class RpcServer implements AutoCloseable {
                 new AgentReports(version, services.tree())),
             new PluginEndpoint(services.store(), services.slot()),
             new ActionEndpoint(services.operations()),
-            new ActivityEndpoint(services.activity()), new StoreEndpoint(services.mover())),
+            new ActivityEndpoint(services.activity()),
+            new StoreEndpoint(services.mover())),
         certificates,
         port);
   }

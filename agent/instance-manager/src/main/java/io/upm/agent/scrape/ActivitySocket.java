@@ -1,24 +1,23 @@
 package io.upm.agent.scrape;
-import java.nio.file.Files;
-import org.slf4j.Logger;
-import java.net.UnixDomainSocketAddress;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
-import org.slf4j.LoggerFactory;
 
+import io.upm.agent.protocol.v1.ActivitySubject;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.Channels;
-import java.net.StandardProtocolFamily;
-import io.upm.agent.protocol.v1.ActivitySubject;
-import java.util.List;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Gives the engine's activity to {@code upm top}, which runs {@code launcher activity} in this container.
- * Whoever may do that can read the database's passwords too.
+ * Gives the engine's activity to {@code upm top}, which runs {@code launcher activity} in this
+ * container. Whoever may do that can read the database's passwords too.
  */
 public final class ActivitySocket {
   private static final Logger LOG = LoggerFactory.getLogger(ActivitySocket.class);
@@ -49,7 +48,8 @@ public final class ActivitySocket {
 
   private static void answer(SocketChannel client, ActivityReader reader) {
     try (var output = Channels.newOutputStream(client)) {
-      output.write(reader.read(ActivitySubject.ACTIVITY_WITH_LITERALS).getBytes(StandardCharsets.UTF_8));
+      output.write(
+          reader.read(ActivitySubject.ACTIVITY_WITH_LITERALS).getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       LOG.debug("upm top has disconnected", e);
     }

@@ -45,7 +45,8 @@ class MetricsTest {
 
     String text =
         Metrics.text(
-            new Metrics.Snapshot(Status.NONE, Optional.of(scrape), List.of(), "1.0", 0, List.of(), List.of()));
+            new Metrics.Snapshot(
+                Status.NONE, Optional.of(scrape), List.of(), "1.0", 0, List.of(), List.of()));
 
     assertThat(text)
         .contains("\nupm_engine_scrape_success 1\n")
@@ -79,7 +80,8 @@ class MetricsTest {
 
     assertThat(
             Metrics.text(
-                new Metrics.Snapshot(Status.NONE, Optional.empty(), volumes, "1.0", 0, List.of(), List.of())))
+                new Metrics.Snapshot(
+                    Status.NONE, Optional.empty(), volumes, "1.0", 0, List.of(), List.of())))
         .contains("upm_volume_size_bytes{volume=\"data\"} 1099511627776\n")
         .contains("upm_volume_size_bytes{volume=\"log\"} 10\n# HELP upm_volume_available_bytes ")
         .endsWith("upm_volume_available_bytes{volume=\"log\"} 9\n");
@@ -97,7 +99,8 @@ class MetricsTest {
 
     String text =
         Metrics.text(
-            new Metrics.Snapshot(Status.NONE, Optional.empty(), List.of(), "1.0", 0, expiries, List.of()));
+            new Metrics.Snapshot(
+                Status.NONE, Optional.empty(), List.of(), "1.0", 0, expiries, List.of()));
 
     String name = "upm_engine_certificate_expiry_timestamp_seconds";
     assertThat(text.lines().filter(line -> line.startsWith(name)))

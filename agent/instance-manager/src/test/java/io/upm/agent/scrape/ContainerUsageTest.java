@@ -1,13 +1,13 @@
 package io.upm.agent.scrape;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import java.io.IOException;
-import io.upm.spi.metric.MetricSample;
 
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.spi.metric.MetricSample;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ContainerUsageTest {
   @Test
@@ -17,6 +17,8 @@ class ContainerUsageTest {
     Files.writeString(cgroup.resolve("memory.current"), "1000\n");
     Files.writeString(cgroup.resolve("memory.stat"), "active_file 5\ninactive_file 300\n");
 
-    assertThat(new ContainerUsage(cgroup).read()).map(MetricSample::value).containsExactly(1.5, 700.0);
+    assertThat(new ContainerUsage(cgroup).read())
+        .map(MetricSample::value)
+        .containsExactly(1.5, 700.0);
   }
 }

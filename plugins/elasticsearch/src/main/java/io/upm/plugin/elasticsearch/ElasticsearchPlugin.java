@@ -1,9 +1,8 @@
 package io.upm.plugin.elasticsearch;
-import io.upm.plugin.kit.activity.SessionAction;
-import io.upm.plugin.elasticsearch.activity.ElasticsearchSessionSignals;
 
 import io.upm.plugin.elasticsearch.action.AdmitNode;
 import io.upm.plugin.elasticsearch.action.RecoverNode;
+import io.upm.plugin.elasticsearch.activity.ElasticsearchSessionSignals;
 import io.upm.plugin.elasticsearch.backup.CheckIndices;
 import io.upm.plugin.elasticsearch.backup.DiscardSnapshot;
 import io.upm.plugin.elasticsearch.backup.RestoreCluster;
@@ -14,6 +13,7 @@ import io.upm.plugin.elasticsearch.config.ElasticsearchConfig;
 import io.upm.plugin.elasticsearch.engine.ElasticsearchLifecycle;
 import io.upm.plugin.elasticsearch.provision.ApplyElasticsearchUser;
 import io.upm.plugin.elasticsearch.provision.DropElasticsearchUser;
+import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
@@ -136,7 +136,8 @@ public final class ElasticsearchPlugin implements EnginePlugin {
   public List<AgentAction<?>> actions(AgentContext context) {
     return List.of(
         new TakeSnapshot(context.clock()),
-SessionAction.cancel(ElasticsearchSessionSignals::cancel),        new DiscardSnapshot(),
+        SessionAction.cancel(ElasticsearchSessionSignals::cancel),
+        new DiscardSnapshot(),
         new RestoreCluster(),
         new RestoreIndices(),
         new CheckIndices(),

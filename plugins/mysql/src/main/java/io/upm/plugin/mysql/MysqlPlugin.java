@@ -1,7 +1,6 @@
 package io.upm.plugin.mysql;
-import io.upm.plugin.kit.activity.SessionAction;
-import io.upm.plugin.mysql.activity.MysqlSessionSignals;
 
+import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.kit.importing.ImportActions;
 import io.upm.plugin.kit.volume.DiscardReplaced;
@@ -10,6 +9,7 @@ import io.upm.plugin.mysql.action.CutLog;
 import io.upm.plugin.mysql.action.GtidPurge;
 import io.upm.plugin.mysql.action.LoadTimeZones;
 import io.upm.plugin.mysql.action.MysqlSetVariable;
+import io.upm.plugin.mysql.activity.MysqlSessionSignals;
 import io.upm.plugin.mysql.backup.CloneUnit;
 import io.upm.plugin.mysql.backup.FullBackup;
 import io.upm.plugin.mysql.backup.LogicalBackup;
@@ -172,7 +172,9 @@ public final class MysqlPlugin implements EnginePlugin {
     return ImportActions.addTo(
         List.of(
             new MysqlSetVariable(),
-SessionAction.cancel(MysqlSessionSignals::cancel),SessionAction.terminate(MysqlSessionSignals::terminate),            new GtidPurge(),
+            SessionAction.cancel(MysqlSessionSignals::cancel),
+            SessionAction.terminate(MysqlSessionSignals::terminate),
+            new GtidPurge(),
             new LoadTimeZones(),
             new LogicalBackup(context.clock()),
             new PhysicalBackup(context.clock()),

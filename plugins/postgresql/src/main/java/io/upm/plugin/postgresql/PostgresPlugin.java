@@ -1,9 +1,9 @@
 package io.upm.plugin.postgresql;
-import io.upm.plugin.kit.activity.SessionAction;
-import io.upm.plugin.postgresql.activity.PostgresSessionSignals;
 
+import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.importing.ImportActions;
 import io.upm.plugin.kit.volume.DiscardReplaced;
+import io.upm.plugin.postgresql.activity.PostgresSessionSignals;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.archive.BaseBackups;
 import io.upm.plugin.postgresql.archive.DiscardOnceArchived;
@@ -159,7 +159,9 @@ public final class PostgresPlugin implements EnginePlugin {
     return ImportActions.addTo(
         List.of(
             new PostgresSetVariable(),
-SessionAction.cancel(PostgresSessionSignals::cancel),SessionAction.terminate(PostgresSessionSignals::terminate),            new CloneStandby(context.clock()),
+            SessionAction.cancel(PostgresSessionSignals::cancel),
+            SessionAction.terminate(PostgresSessionSignals::terminate),
+            new CloneStandby(context.clock()),
             new RestartAsStandby(),
             new BaseBackup(context.clock()),
             new DatabaseDump(context.clock()),

@@ -1,12 +1,12 @@
 package io.upm.plugin.redis;
-import io.upm.plugin.redis.activity.RedisSessionSignals;
-import io.upm.plugin.kit.activity.SessionAction;
 
+import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.redis.action.RedisSetVariable;
 import io.upm.plugin.redis.action.RedisSnapshot;
+import io.upm.plugin.redis.activity.RedisSessionSignals;
 import io.upm.plugin.redis.backup.ClusterBackup;
 import io.upm.plugin.redis.backup.RedisBackup;
 import io.upm.plugin.redis.backup.RedisRestore;
@@ -151,7 +151,8 @@ public final class RedisPlugin implements EnginePlugin {
   public List<AgentAction<?>> actions(AgentContext context) {
     return List.of(
         new RedisSetVariable(),
-SessionAction.terminate(RedisSessionSignals::terminate),        new RedisSnapshot(),
+        SessionAction.terminate(RedisSessionSignals::terminate),
+        new RedisSnapshot(),
         new ApplyAclUser(),
         new DropAclUser(),
         new RedisBackup(context.clock()),

@@ -1,10 +1,10 @@
 package io.upm.plugin.elasticsearch.activity;
-import io.upm.plugin.kit.activity.SessionAction;
-import io.upm.plugin.elasticsearch.client.LocalServer;
-import io.upm.plugin.elasticsearch.config.JsonValue;
-import io.upm.spi.action.ActionContext;
-import io.upm.plugin.elasticsearch.client.RestApi;
 
+import io.upm.plugin.elasticsearch.client.LocalServer;
+import io.upm.plugin.elasticsearch.client.RestApi;
+import io.upm.plugin.elasticsearch.config.JsonValue;
+import io.upm.plugin.kit.activity.SessionAction;
+import io.upm.spi.action.ActionContext;
 import java.util.List;
 
 /** Cancels tasks. */
@@ -13,7 +13,12 @@ public final class ElasticsearchSessionSignals {
 
   public static boolean cancel(SessionAction.Parameters target, ActionContext context) {
     RestApi api = LocalServer.of(context.instance()).connect();
-    boolean isRunning = tasks(api).stream().anyMatch(task -> idOf(task).equals(target.id()) && target.startedAt(startOf(task)) && isCancellable(task));
+    boolean isRunning =
+        tasks(api).stream()
+            .anyMatch(task ->
+                idOf(task).equals(target.id())
+                    && target.startedAt(startOf(task))
+                    && isCancellable(task));
     if (isRunning) {
       api.send("POST", "/_tasks/%s/_cancel".formatted(target.id())).requireSuccess();
     }
@@ -23,7 +28,9 @@ public final class ElasticsearchSessionSignals {
   /** Returns the cluster's requests, without their child tasks and the permanent ones. */
   static List<JsonValue> tasks(RestApi api) {
     return api.get("/_tasks?detailed=true&group_by=none").items("tasks").stream()
-        .filter(task -> task.text("parent_task_id").isEmpty() && !task.text("action").startsWith("cluster:monitor/"))
+        .filter(task ->
+            task.text("parent_task_id").isEmpty()
+                && !task.text("action").startsWith("cluster:monitor/"))
         .toList();
   }
 

@@ -1,13 +1,13 @@
 package io.upm.plugin.elasticsearch.engine;
-import io.upm.spi.activity.EngineActivity;
-import io.upm.plugin.elasticsearch.activity.ElasticsearchActivity;
 
 import io.upm.plugin.elasticsearch.account.AdminPassword;
 import io.upm.plugin.elasticsearch.action.RecoverNode;
+import io.upm.plugin.elasticsearch.activity.ElasticsearchActivity;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
 import io.upm.plugin.elasticsearch.config.VolumeState;
 import io.upm.plugin.elasticsearch.live.DynamicSettings;
 import io.upm.plugin.elasticsearch.metric.ElasticsearchMetrics;
+import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;

@@ -1,6 +1,4 @@
 package io.upm.plugin.kafka.engine;
-import io.upm.spi.activity.EngineActivity;
-import io.upm.plugin.kafka.metric.KafkaActivity;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.account.NodeLogins;
@@ -8,6 +6,7 @@ import io.upm.plugin.kafka.client.DynamicConfigs;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.NodeProtocol;
+import io.upm.plugin.kafka.metric.KafkaActivity;
 import io.upm.plugin.kafka.metric.KafkaMetrics;
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.CertificateRenewal;
@@ -15,6 +14,7 @@ import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PemStore;
 import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.spi.PluginException;
+import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;

@@ -40,7 +40,8 @@ record GroupLags(LocalNode node, Duration timeout) {
   /** Returns the lags of the groups of all live brokers. */
   Map<List<String>, Long> readCluster() {
     try (KafkaConnection wire = connect(node.instance().identity().host())) {
-      MetadataResponseData cluster = wire.send(new MetadataRequest.Builder(List.<String>of(), false).build().data());
+      MetadataResponseData cluster =
+          wire.send(new MetadataRequest.Builder(List.<String>of(), false).build().data());
       var lags = new HashMap<List<String>, Long>();
       cluster.brokers().forEach(broker -> lags.putAll(readAt(broker.host())));
       return lags;
@@ -92,7 +93,7 @@ record GroupLags(LocalNode node, Duration timeout) {
                             }
                           })));
       return lags;
-}
+    }
   }
 
   private Map<TopicPartition, Long> endOffsets(KafkaConnection wire, List<String> topics) {

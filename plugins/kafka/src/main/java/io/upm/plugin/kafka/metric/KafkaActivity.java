@@ -1,14 +1,14 @@
 package io.upm.plugin.kafka.metric;
+
+import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.spi.PluginException;
 import io.upm.spi.activity.ActivityTable;
-import io.upm.spi.instance.Instance;
-import io.upm.spi.instance.Accounts;
-import java.time.Duration;
 import io.upm.spi.activity.EngineActivity;
-import java.util.Map;
-import io.upm.plugin.kafka.client.LocalNode;
-
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Instance;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** Reads the lag of the cluster's consumer groups, the largest first. */
 public record KafkaActivity(Accounts accounts) implements EngineActivity {
@@ -18,11 +18,20 @@ public record KafkaActivity(Accounts accounts) implements EngineActivity {
     if (!node.isRunningBroker()) {
       throw PluginException.user("it is not a running broker, so choose another unit");
     }
-    return List.of(new ActivityTable("Consumer lag", List.of("Group", "Topic", "Records"),
-        new GroupLags(node, timeout).readCluster().entrySet().stream()
-            .sorted(Map.Entry.<List<String>, Long>comparingByValue().reversed())
-            .map(lag -> ActivityTable.Row.of(List.of(lag.getKey().getFirst(), lag.getKey().getLast(), lag.getValue().toString())))
-            .toList(),
-        /* note= */ ""));
+    return List.of(
+        new ActivityTable(
+            "Consumer lag",
+            List.of("Group", "Topic", "Records"),
+            new GroupLags(node, timeout)
+                .readCluster().entrySet().stream()
+                    .sorted(Map.Entry.<List<String>, Long>comparingByValue().reversed())
+                    .map(lag ->
+                        ActivityTable.Row.of(
+                            List.of(
+                                lag.getKey().getFirst(),
+                                lag.getKey().getLast(),
+                                lag.getValue().toString())))
+                    .toList(),
+            /* note= */ ""));
   }
 }

@@ -1,23 +1,23 @@
 package io.upm.plugin.mysql.activity;
-import java.sql.SQLException;
-import io.upm.spi.activity.ActivityTable;
-import io.upm.plugin.mysql.client.MysqlSession;
-import java.time.Duration;
-import io.upm.spi.activity.EngineActivity;
-import io.upm.plugin.mysql.client.MysqlLogin;
+
 import io.upm.plugin.kit.activity.SqlDialect;
 import io.upm.plugin.mysql.client.MysqlFailure;
-import io.upm.spi.instance.Instance;
+import io.upm.plugin.mysql.client.MysqlLogin;
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.spi.activity.ActivityTable;
+import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.Accounts;
-import java.util.Map;
-
+import io.upm.spi.instance.Instance;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** Reads the process list, and the locks and statement digests of the performance schema. */
 public record MysqlActivity(Accounts accounts) implements EngineActivity {
   /**
-   * MySQL doesn't say which metadata lock blocks another. Two conflict if one excludes writers, and such a
-   * lock holds up ordinary statements while it still waits itself.
+   * MySQL doesn't say which metadata lock blocks another. Two conflict if one excludes writers, and
+   * such a lock holds up ordinary statements while it still waits itself.
    */
   private static final String SESSIONS =
       """
@@ -40,7 +40,13 @@ public record MysqlActivity(Accounts accounts) implements EngineActivity {
       FROM information_schema.processlist p LEFT JOIN information_schema.innodb_trx ON trx_mysql_thread_id = p.id
       WHERE p.id <> CONNECTION_ID() AND %s
       ORDER BY p.id IN (SELECT blocker FROM waits) DESC, p.command = 'Sleep' AND trx_id IS NULL, p.time DESC LIMIT %d
-      """.formatted(MysqlSessionSignals.INTERRUPTIBLE, CANCEL, TERMINATE, MysqlSessionSignals.CLIENTS, ActivityTable.MAX_ROWS + 1);
+      """
+          .formatted(
+              MysqlSessionSignals.INTERRUPTIBLE,
+              CANCEL,
+              TERMINATE,
+              MysqlSessionSignals.CLIENTS,
+              ActivityTable.MAX_ROWS + 1);
 
   private static final String STATEMENTS =
       """
@@ -51,11 +57,25 @@ public record MysqlActivity(Accounts accounts) implements EngineActivity {
 
   @Override
   public List<ActivityTable> tables(Instance instance, Literals literals, Duration timeout) {
-    try (MysqlSession session = MysqlSession.open(MysqlLogin.administrator(instance, accounts), timeout)) {
-      String note = session.global("performance_schema").equals("1") ? "" : "Locks and top statements need the parameter performance_schema, which is off by default below 1Gi of memory.";
+    try (MysqlSession session =
+        MysqlSession.open(MysqlLogin.administrator(instance, accounts), timeout)) {
+      String note =
+          session.global("performance_schema").equals("1")
+              ? ""
+              : "Locks and top statements need the parameter performance_schema, which is off by default below 1Gi of memory.";
       return List.of(
-          SqlDialect.BACKTICKS.table("Sessions", List.of("ID", "User", "Database", "Client", "State", "Seconds", "Statement"), session.rows(SESSIONS, MysqlSessionSignals.serverStart(session)), literals, note),
-          SqlDialect.BACKTICKS.table("Top statements", List.of("Database", "Total seconds", "Calls", "Mean ms", "Rows", "Statement"), session.rows(STATEMENTS), literals, note));
+          SqlDialect.BACKTICKS.table(
+              "Sessions",
+              List.of("ID", "User", "Database", "Client", "State", "Seconds", "Statement"),
+              session.rows(SESSIONS, MysqlSessionSignals.serverStart(session)),
+              literals,
+              note),
+          SqlDialect.BACKTICKS.table(
+              "Top statements",
+              List.of("Database", "Total seconds", "Calls", "Mean ms", "Rows", "Statement"),
+              session.rows(STATEMENTS),
+              literals,
+              note));
     } catch (SQLException e) {
       throw MysqlFailure.queryFailed(e);
     }
@@ -63,8 +83,10 @@ public record MysqlActivity(Accounts accounts) implements EngineActivity {
 
   @Override
   public Map<String, String> parameters(Instance instance, Duration timeout) {
-    try (MysqlSession session = MysqlSession.open(MysqlLogin.administrator(instance, accounts), timeout)) {
-      return session.pairs("SHOW GLOBAL VARIABLES WHERE variable_name NOT REGEXP '(password|pwd|secret_id)$'");
+    try (MysqlSession session =
+        MysqlSession.open(MysqlLogin.administrator(instance, accounts), timeout)) {
+      return session.pairs(
+          "SHOW GLOBAL VARIABLES WHERE variable_name NOT REGEXP '(password|pwd|secret_id)$'");
     } catch (SQLException e) {
       throw MysqlFailure.queryFailed(e);
     }

@@ -1,20 +1,21 @@
 package io.upm.plugin.mysql.activity;
-import java.sql.SQLException;
+
+import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.mysql.client.LocalMysql;
 import io.upm.plugin.mysql.client.MysqlFailure;
-import java.nio.file.Path;
-import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.action.ActionContext;
-
-import java.util.List;
+import java.nio.file.Path;
+import java.sql.SQLException;
 
 /** Cancels statements and ends sessions. */
 public final class MysqlSessionSignals {
-  static final String CLIENTS = "p.user <> 'system user' AND p.command <> 'Daemon' AND p.command NOT LIKE 'Binlog Dump%'";
+  static final String CLIENTS =
+      "p.user <> 'system user' AND p.command <> 'Daemon' AND p.command NOT LIKE 'Binlog Dump%'";
 
   /** A commit that is killed while it waits for a replica may be acknowledged without one. */
-  static final String INTERRUPTIBLE = "COALESCE(p.state, '') NOT LIKE '%semi-sync%' AND COALESCE(p.state, '') NOT LIKE '%handler commit%'";
+  static final String INTERRUPTIBLE =
+      "COALESCE(p.state, '') NOT LIKE '%semi-sync%' AND COALESCE(p.state, '') NOT LIKE '%handler commit%'";
 
   private MysqlSessionSignals() {}
 
@@ -31,10 +32,17 @@ public final class MysqlSessionSignals {
     return String.valueOf(Path.of(session.global("pid_file")).toFile().lastModified());
   }
 
-  private static boolean send(String command, SessionAction.Parameters target, ActionContext context) {
+  private static boolean send(
+      String command, SessionAction.Parameters target, ActionContext context) {
     try (MysqlSession session = LocalMysql.open(context)) {
-      if (!target.id().matches("\\d+") || !target.startedAt(serverStart(session))
-          || session.rows("SELECT id FROM information_schema.processlist p WHERE id = ? AND %s AND %s".formatted(CLIENTS, INTERRUPTIBLE), target.id()).isEmpty()) {
+      if (!target.id().matches("\\d+")
+          || !target.startedAt(serverStart(session))
+          || session
+              .rows(
+                  "SELECT id FROM information_schema.processlist p WHERE id = ? AND %s AND %s"
+                      .formatted(CLIENTS, INTERRUPTIBLE),
+                  target.id())
+              .isEmpty()) {
         return false;
       }
       session.run(command + Long.parseLong(target.id()));

@@ -1,6 +1,4 @@
 package io.upm.plugin.mysql.engine;
-import io.upm.spi.activity.EngineActivity;
-import io.upm.plugin.mysql.activity.MysqlActivity;
 
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.PeriodicAdvice;
@@ -11,6 +9,7 @@ import io.upm.plugin.mysql.MysqlPrograms;
 import io.upm.plugin.mysql.account.LoginWatch;
 import io.upm.plugin.mysql.account.MysqlLivePasswords;
 import io.upm.plugin.mysql.account.SuperuserWatch;
+import io.upm.plugin.mysql.activity.MysqlActivity;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
@@ -20,6 +19,7 @@ import io.upm.plugin.mysql.live.OptionFile;
 import io.upm.plugin.mysql.live.StartupTimeZone;
 import io.upm.plugin.mysql.live.VariableChanges;
 import io.upm.plugin.mysql.metric.MysqlMetrics;
+import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;

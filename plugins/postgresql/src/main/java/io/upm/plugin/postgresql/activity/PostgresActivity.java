@@ -1,20 +1,23 @@
 package io.upm.plugin.postgresql.activity;
-import java.sql.SQLException;
-import io.upm.plugin.postgresql.client.PostgresSession;
-import io.upm.spi.activity.ActivityTable;
-import java.time.Duration;
-import io.upm.spi.activity.EngineActivity;
+
 import io.upm.plugin.kit.activity.SqlDialect;
 import io.upm.plugin.postgresql.client.PostgresFailure;
-import io.upm.spi.instance.Instance;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.spi.activity.ActivityTable;
+import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.Accounts;
-import java.util.Map;
-
+import io.upm.spi.instance.Instance;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** Reads pg_stat_activity, pg_stat_statements and pg_settings. */
 public record PostgresActivity(Accounts accounts) implements EngineActivity {
-  /** pg_blocking_pids locks the lock manager, so it is called only for sessions that wait for a lock. */
+  /**
+   * pg_blocking_pids locks the lock manager, so it is called only for sessions that wait for a
+   * lock.
+   */
   private static final String SESSIONS =
       """
       WITH sessions AS MATERIALIZED (
@@ -28,7 +31,14 @@ public record PostgresActivity(Accounts accounts) implements EngineActivity {
         CASE WHEN %s THEN concat_ws(',', CASE WHEN state = 'active' THEN '%s' END, '%s') END AS actions
       FROM sessions
       ORDER BY pid IN (SELECT unnest(pids) FROM sessions) DESC, xact_start, pid LIMIT %d
-      """.formatted(PostgresSession.APPLICATION, PostgresSessionSignals.START, PostgresSessionSignals.INTERRUPTIBLE, CANCEL, TERMINATE, ActivityTable.MAX_ROWS + 1);
+      """
+          .formatted(
+              PostgresSession.APPLICATION,
+              PostgresSessionSignals.START,
+              PostgresSessionSignals.INTERRUPTIBLE,
+              CANCEL,
+              TERMINATE,
+              ActivityTable.MAX_ROWS + 1);
 
   private static final String STATEMENTS =
       """
@@ -41,7 +51,12 @@ public record PostgresActivity(Accounts accounts) implements EngineActivity {
   public List<ActivityTable> tables(Instance instance, Literals literals, Duration timeout) {
     try (PostgresSession session = PostgresSession.openLocal(instance, accounts, timeout)) {
       return List.of(
-          SqlDialect.STANDARD.table("Sessions", List.of("ID", "User", "Database", "Client", "State", "Seconds", "Statement"), session.rows(SESSIONS), literals, /* note= */ ""),
+          SqlDialect.STANDARD.table(
+              "Sessions",
+              List.of("ID", "User", "Database", "Client", "State", "Seconds", "Statement"),
+              session.rows(SESSIONS),
+              literals,
+              /* note= */ ""),
           statements(session, literals));
     } catch (SQLException e) {
       throw PostgresFailure.queryFailed(e);
@@ -53,23 +68,32 @@ public record PostgresActivity(Accounts accounts) implements EngineActivity {
     List<Map<String, String>> rows = List.of();
     String note = "";
     try {
-      String schema = session.value("SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'pg_stat_statements'");
+      String schema =
+          session.value(
+              "SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'pg_stat_statements'");
       if (schema.isEmpty()) {
-        note = "Add pg_stat_statements to the parameter shared_preload_libraries, restart, and run CREATE EXTENSION pg_stat_statements in the database postgres.";
+        note =
+            "Add pg_stat_statements to the parameter shared_preload_libraries, restart, and run CREATE EXTENSION pg_stat_statements in the database postgres.";
       } else {
         rows = session.rows(STATEMENTS.formatted(schema));
       }
     } catch (SQLException e) {
       note = "The statements can't be read: " + PostgresFailure.message(e);
     }
-    return SqlDialect.STANDARD.table("Top statements", List.of("Database", "Total seconds", "Calls", "Mean ms", "Rows", "Statement"), rows, literals, note);
+    return SqlDialect.STANDARD.table(
+        "Top statements",
+        List.of("Database", "Total seconds", "Calls", "Mean ms", "Rows", "Statement"),
+        rows,
+        literals,
+        note);
   }
 
   /** What this session has set for itself isn't the server's value. */
   @Override
   public Map<String, String> parameters(Instance instance, Duration timeout) {
     try (PostgresSession session = PostgresSession.openLocal(instance, accounts, timeout)) {
-      return session.pairs("SELECT name, current_setting(name) FROM pg_settings WHERE name !~ '(conninfo|command)$' AND source NOT IN ('client', 'session', 'user', 'database', 'database user')");
+      return session.pairs(
+          "SELECT name, current_setting(name) FROM pg_settings WHERE name !~ '(conninfo|command)$' AND source NOT IN ('client', 'session', 'user', 'database', 'database user')");
     } catch (SQLException e) {
       throw PostgresFailure.queryFailed(e);
     }

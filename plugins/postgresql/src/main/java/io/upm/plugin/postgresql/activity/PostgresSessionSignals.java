@@ -1,19 +1,19 @@
 package io.upm.plugin.postgresql.activity;
-import java.sql.SQLException;
-import io.upm.plugin.postgresql.client.PostgresSession;
-import io.upm.plugin.postgresql.client.PostgresFailure;
-import io.upm.plugin.kit.activity.SessionAction;
-import io.upm.spi.action.ActionContext;
-import java.time.Duration;
 
-import java.util.List;
+import io.upm.plugin.kit.activity.SessionAction;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.spi.action.ActionContext;
+import java.sql.SQLException;
+import java.time.Duration;
 
 /** Cancels statements and ends sessions. */
 public final class PostgresSessionSignals {
   static final String START = "floor(extract(epoch FROM backend_start))::bigint";
 
   /** A commit that is cancelled while it waits for a standby is acknowledged without one. */
-  static final String INTERRUPTIBLE = "backend_type IN ('client backend', 'autovacuum worker') AND wait_event IS DISTINCT FROM 'SyncRep'";
+  static final String INTERRUPTIBLE =
+      "backend_type IN ('client backend', 'autovacuum worker') AND wait_event IS DISTINCT FROM 'SyncRep'";
 
   private PostgresSessionSignals() {}
 
@@ -25,9 +25,16 @@ public final class PostgresSessionSignals {
     return send("pg_terminate_backend", target, context);
   }
 
-  private static boolean send(String function, SessionAction.Parameters target, ActionContext context) {
-    try (PostgresSession session = PostgresSession.openLocal(context.instance(), context.accounts(), Duration.ofSeconds(10))) {
-      return !session.rows("SELECT %s(pid) FROM pg_stat_activity WHERE ? IN (pid::text, pid || '@' || %s) AND %s".formatted(function, START, INTERRUPTIBLE), target.session()).isEmpty();
+  private static boolean send(
+      String function, SessionAction.Parameters target, ActionContext context) {
+    try (PostgresSession session =
+        PostgresSession.openLocal(context.instance(), context.accounts(), Duration.ofSeconds(10))) {
+      return !session
+          .rows(
+              "SELECT %s(pid) FROM pg_stat_activity WHERE ? IN (pid::text, pid || '@' || %s) AND %s"
+                  .formatted(function, START, INTERRUPTIBLE),
+              target.session())
+          .isEmpty();
     } catch (SQLException e) {
       throw PostgresFailure.queryFailed(e);
     }

@@ -1,6 +1,4 @@
 package io.upm.plugin.postgresql.engine;
-import io.upm.spi.activity.EngineActivity;
-import io.upm.plugin.postgresql.activity.PostgresActivity;
 
 import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.kit.PeriodicAdvice;
@@ -8,6 +6,7 @@ import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.account.RolePasswords;
+import io.upm.plugin.postgresql.activity.PostgresActivity;
 import io.upm.plugin.postgresql.archive.SummarizerWatch;
 import io.upm.plugin.postgresql.archive.WalArchiver;
 import io.upm.plugin.postgresql.live.PostgresLiveSettings;
@@ -17,6 +16,7 @@ import io.upm.plugin.postgresql.upgrade.DataCompatibility;
 import io.upm.plugin.postgresql.upgrade.RebuildIndexes;
 import io.upm.plugin.postgresql.upgrade.UpgradePreparation;
 import io.upm.spi.action.ActionResult;
+import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.spi.instance.Health;

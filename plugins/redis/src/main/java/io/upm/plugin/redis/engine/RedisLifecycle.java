@@ -1,6 +1,4 @@
 package io.upm.plugin.redis.engine;
-import io.upm.spi.activity.EngineActivity;
-import io.upm.plugin.redis.activity.RedisActivity;
 
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
@@ -12,11 +10,13 @@ import io.upm.plugin.redis.RedisEngine;
 import io.upm.plugin.redis.account.AdministratorLoginCheck;
 import io.upm.plugin.redis.account.ManagedUsers;
 import io.upm.plugin.redis.account.RedisLivePasswords;
+import io.upm.plugin.redis.activity.RedisActivity;
 import io.upm.plugin.redis.client.RedisLogin;
 import io.upm.plugin.redis.config.ConfWord;
 import io.upm.plugin.redis.config.RequiredTls;
 import io.upm.plugin.redis.live.LiveSettings;
 import io.upm.plugin.redis.metric.RedisMetrics;
+import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.EngineLifecycle;

@@ -1,0 +1,95 @@
+import { useTranslation } from 'react-i18next';
+import { useNavigate } from 'react-router';
+import { listStoredSets, replaceStoreKeys, restore } from '../api';
+import { ChangeDialog } from '../shared/ChangeDialog';
+import { CheckField, SelectField, TextField } from '../shared/Field';
+import { optional, useForm } from '../shared/form';
+import { useFormat } from '../shared/format';
+import { databasePath } from '../shared/paths';
+import { useApi } from '../shared/queries';
+import { QueryState } from '../shared/QueryState';
+
+interface Props {
+  path: { cluster: string; project: string };
+  store: string;
+  onClose: () => void;
+}
+
+export function StoreKeysDialog({ path, store, onClose }: Props) {
+  const { t } = useTranslation();
+  const { values, bind } = useForm({ accessKey: '', secretKey: '' });
+  return (
+    <ChangeDialog
+      title={t('store.replaceKeysOf', { name: store })}
+      submitLabel={t('store.replaceKeys')}
+      request={(options) => replaceStoreKeys({ path: { ...path, id: store }, body: values, ...options })}
+      onClose={onClose}
+    >
+      <TextField {...bind('accessKey')} label={t('store.accessKey')} required />
+      <TextField
+        {...bind('secretKey')}
+        label={t('store.secretKey')}
+        type="password"
+        autoComplete="new-password"
+        required
+      />
+    </ChangeDialog>
+  );
+}
+
+export function BucketRestoreDialog({ path, store, onClose }: Props) {
+  const { t } = useTranslation();
+  const format = useFormat();
+  const navigate = useNavigate();
+  // Reading a bucket is slow, so no change in the cluster repeats it.
+  const content = useApi(
+    ['bucket', path, store],
+    (signal) => listStoredSets({ path: { ...path, id: store }, signal }),
+    { staleTime: Infinity, gcTime: 0 },
+  );
+  const { values, bind } = useForm({ from: '', name: '', until: '', continueBackups: true });
+  const sets = content.data?.items ?? [];
+  const source =
+    sets.find((set) => set.path === values.from) ??
+    sets.find((set) => set.path.startsWith(`${path.project}/`)) ??
+    sets[0];
+  const originalName = source?.path.split('/')[1] ?? '';
+  const body = {
+    store,
+    from: source?.path ?? '',
+    name: optional(values.name) ?? originalName,
+    until: source?.pointInTime ? optional(values.until) : undefined,
+    continueBackups: values.continueBackups,
+  };
+  return (
+    <ChangeDialog
+      title={t('store.restoreFrom', { name: store })}
+      submitLabel={t('deleted.restore')}
+      incomplete={!source && t('store.chooseSource')}
+      request={(options) => restore({ path, body, ...options })}
+      onDone={({ created }) => void navigate(databasePath({ ...path, name: created?.name ?? body.name }))}
+      onClose={onClose}
+    >
+      <QueryState query={content} empty={<p>{t('store.empty')}</p>}>
+        {() => (
+          <>
+            <SelectField
+              {...bind('from')}
+              value={body.from}
+              label={t('store.source')}
+              options={sets.map((set) => ({
+                value: set.path,
+                label: [set.path, set.engine, format.time(set.newest)].join(' · '),
+              }))}
+            />
+            <TextField {...bind('name')} label={t('deleted.newName')} placeholder={originalName} />
+            {source?.pointInTime && (
+              <TextField {...bind('until')} label={t('deleted.until')} help={t('store.untilHelp')} />
+            )}
+            <CheckField {...bind('continueBackups')} label={t('deleted.continueBackups')} />
+          </>
+        )}
+      </QueryState>
+    </ChangeDialog>
+  );
+}

@@ -1,0 +1,28 @@
+package io.upm.view.status;
+
+import io.upm.view.StatusView;
+
+/** What a database's clients notice. */
+public enum Severity {
+  SERVING,
+  /** Clients are served, but a unit or the replication isn't ready. */
+  DEGRADED,
+  /** No unit is ready, or clients have none to write to. */
+  DOWN;
+
+  public static Severity of(StatusView view) {
+    StatusView.Subject subject = view.subject();
+    boolean hasNoWriter =
+        view.services().stream()
+            .anyMatch(
+                service -> service.name().endsWith("-readwrite") && service.endpoints().isEmpty());
+    if (subject.readyUnits() == 0 || (hasNoWriter && !subject.ready())) {
+      return DOWN;
+    }
+    return subject.ready()
+            && subject.readyUnits() >= subject.wantedUnits()
+            && view.topologies().stream().allMatch(StatusView.TopologyRow::ready)
+        ? SERVING
+        : DEGRADED;
+  }
+}
