@@ -50,3 +50,12 @@ test('metrics start with the usual charts, and others can be found and pinned', 
   await page.goto(`${SHOP}/billing/metrics`);
   await see(page.getByText('No metrics yet'));
 });
+
+test('the summary leads to the session that blocks others', async () => {
+  const page = await openAs('vera', `${SHOP}/orders`);
+  await page.getByRole('link', { name: 'Show who blocks them' }).click();
+  await see(page.getByRole('row', { name: /^77 Blocks 1/ }));
+  await see(page.getByRole('row', { name: /^82 Waits for 77.*name = \?/ }));
+  await see(page.getByRole('button', { name: 'Terminate session 77', disabled: true }));
+  await checkPage(page, 'database-activity');
+});

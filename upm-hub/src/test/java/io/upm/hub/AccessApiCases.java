@@ -205,6 +205,26 @@ abstract class AccessApiCases extends OnRecordedHub {
   }
 
   @Test
+  void revokingARoleEndsAFollowedLog() {
+    hub.addAccount("lena", List.of());
+    HubTestClient lena = hub.as("lena");
+    grant(admin, "viewer", "user", "lena").ok();
+    String log = ApiProbe.ORDERS + "/units/orders-0/logs";
+    eventually(() -> lena.get(log).ok());
+
+    try (var followed = lena.open(log + "?follow=true")) {
+      admin
+          .delete(
+              "/role-bindings/"
+                  + one(admin.get("/role-bindings").ok().path("items"), "subject", "lena")
+                      .path("id")
+                      .asText())
+          .ok();
+      followed.awaitEnd();
+    }
+  }
+
+  @Test
   void leavesTheBindingsOfTheChartAlone() {
     JsonNode binding =
         one(admin.get("/role-bindings").ok().path("items"), "subject", "administrators");

@@ -41,7 +41,8 @@ abstract class WithTickets extends OnRecordedHub {
         .each("name")
         .forEach(name -> admin.delete("/approval-rules/" + name));
     String unlabel =
-        "{'metadata':{'labels':{'%s':null,'env':null}}}".formatted(ProjectLabels.PROTECTED);
+        "{'metadata':{'labels':{'%s':null,'%s':null,'env':null}}}"
+            .formatted(ProjectLabels.PROTECTED, ProjectLabels.LIMITS_EMERGENCIES);
     server.patch(NAMESPACE, json(unlabel)).orThrow();
     patch("projects/shop", unlabel);
     eventually(() ->

@@ -64,6 +64,23 @@ class HubClientTest {
   }
 
   @Test
+  void waitsForAWriteThatIsStillRunning() {
+    String route = "POST /tickets/7/comments";
+    hub.on(
+            route,
+            409,
+            "{\"detail\": \"It is running.\", \"errors\": [{\"field\": \"Idempotency-Key\"}]}")
+        .on(route, 200, "{}");
+
+    user.run("ticket comment #7 looks good").ok();
+
+    assertThat(hub.requests())
+        .hasSize(2)
+        .map(request -> request.headers().getFirst("Idempotency-Key"))
+        .containsOnly(hub.requests().getFirst().headers().getFirst("Idempotency-Key"));
+  }
+
+  @Test
   void doesNotRepeatAWriteThatIsNotIdempotent() {
     hub.on("POST /clusters", ScriptedHub.CUT, "");
 

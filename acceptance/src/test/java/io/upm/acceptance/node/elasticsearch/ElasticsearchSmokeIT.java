@@ -5,6 +5,7 @@ import io.upm.acceptance.node.support.ElasticsearchLedger;
 import io.upm.acceptance.node.support.ElasticsearchSet;
 import io.upm.acceptance.node.support.Ledger;
 import io.upm.acceptance.node.support.SmokeScenario;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the smoke test on an Elasticsearch cluster, whose elected master is killed. */
@@ -24,5 +25,10 @@ class ElasticsearchSmokeIT extends SmokeScenario {
   @Override
   public Ledger client(Cluster cluster) {
     return new ElasticsearchLedger(new ElasticsearchSet(cluster, setName).login());
+  }
+
+  @Override
+  public Optional<String> activityTitle() {
+    return Optional.of("Tasks");
   }
 }

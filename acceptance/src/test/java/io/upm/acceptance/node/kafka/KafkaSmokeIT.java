@@ -4,6 +4,7 @@ import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.SmokeScenario;
 import io.upm.plugin.kafka.clients.KafkaClients;
 import java.io.IOException;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 
 /**
@@ -33,5 +34,10 @@ class KafkaSmokeIT extends SmokeScenario {
   @Override
   public String primary(Cluster cluster) {
     return setName + "-" + client(cluster).leaderId();
+  }
+
+  @Override
+  public Optional<String> activityTitle() {
+    return Optional.of("Consumer lag");
   }
 }

@@ -14,6 +14,7 @@ import io.upm.acceptance.node.support.SmokeScenario;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,5 +91,10 @@ class MysqlSmokeIT extends SmokeScenario {
 
   private static Ledger ledger(DatabaseClient database) {
     return new MysqlLedger(database.as("provision", "change-me-4"));
+  }
+
+  @Override
+  public Optional<String> activityTitle() {
+    return Optional.of("Sessions");
   }
 }

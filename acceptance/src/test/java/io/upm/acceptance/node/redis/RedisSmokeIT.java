@@ -6,6 +6,7 @@ import io.upm.acceptance.node.support.Replicated;
 import io.upm.acceptance.node.support.ReplicatedSet;
 import io.upm.acceptance.node.support.SmokeScenario;
 import java.io.IOException;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the smoke test on Redis. A write counts as acknowledged once {@code WAIT 1} confirms it. */
@@ -25,5 +26,10 @@ class RedisSmokeIT extends SmokeScenario {
   @Override
   public Ledger client(Cluster cluster) {
     return new ReplicatedSet(cluster, setName, Replicated.REDIS).ledger();
+  }
+
+  @Override
+  public Optional<String> activityTitle() {
+    return Optional.of("Clients");
   }
 }

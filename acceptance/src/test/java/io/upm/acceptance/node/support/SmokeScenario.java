@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -80,6 +81,11 @@ public abstract class SmokeScenario {
         Cluster.at(cluster.find(topologyKind, setName).orElseThrow(), "status", "source");
   }
 
+  /** Returns the title of the first table of {@code upm top}, if the engine has one. */
+  public Optional<String> activityTitle() {
+    return Optional.empty();
+  }
+
   /** Runs an engine's further checks. The killed Pod may still be starting. */
   public void afterRecovery(Cluster cluster, String killedPod, Set<Long> acknowledged)
       throws Exception {}
@@ -109,6 +115,10 @@ public abstract class SmokeScenario {
         assertAgentUsesAotCache(cluster, setName + "-0");
 
         String primary = primary(cluster);
+        activityTitle()
+            .ifPresent(title ->
+                assertThat(new Tool(cluster.namespace).runInProcess("top", primary).expect(0).out())
+                    .startsWith(title));
         long lastBeforeKill = writer.newest();
         assertThat(cluster.exec(primary, engine, "/bin/sh", "-c", KILL_ENGINE_FOR_GOOD))
             .contains("The engine is killed.");

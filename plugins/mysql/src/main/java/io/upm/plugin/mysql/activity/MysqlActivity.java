@@ -21,16 +21,17 @@ public record MysqlActivity(Accounts accounts) implements EngineActivity {
    */
   private static final String SESSIONS =
       """
-      WITH table_locks AS (
-        SELECT processlist_id AS id, object_schema, object_name, lock_status = 'PENDING' AS pending,
-          lock_type IN ('EXCLUSIVE', 'SHARED_NO_READ_WRITE', 'SHARED_NO_WRITE', 'SHARED_READ_ONLY') AS strong
+      WITH object_locks AS (
+        SELECT processlist_id AS id, CONCAT_WS('/', object_type, object_schema, object_name) AS object, lock_status = 'PENDING' AS pending,
+          lock_type IN ('EXCLUSIVE', 'SHARED_NO_READ_WRITE', 'SHARED_NO_WRITE', 'SHARED_READ_ONLY')
+            OR (lock_type = 'SHARED' AND object_type <> 'TABLE') AS strong
         FROM performance_schema.metadata_locks JOIN performance_schema.threads ON thread_id = owner_thread_id
-        WHERE object_type = 'TABLE'),
+        WHERE object_type IN ('TABLE', 'GLOBAL', 'COMMIT', 'BACKUP LOCK', 'USER LEVEL LOCK')),
       waits AS (
         SELECT w.trx_mysql_thread_id AS waiter, b.trx_mysql_thread_id AS blocker FROM performance_schema.data_lock_waits
           JOIN information_schema.innodb_trx w ON w.trx_id = requesting_engine_transaction_id
           JOIN information_schema.innodb_trx b ON b.trx_id = blocking_engine_transaction_id
-        UNION SELECT w.id, b.id FROM table_locks w JOIN table_locks b USING (object_schema, object_name)
+        UNION SELECT w.id, b.id FROM object_locks w JOIN object_locks b USING (object)
           WHERE w.pending AND w.id <> b.id AND IF(w.strong, NOT b.pending, b.strong))
       SELECT p.id, p.user, p.db AS `database`, p.host AS client,
         CONCAT_WS(', ', p.command, NULLIF(p.state, ''), IF(p.command = 'Sleep' AND trx_id IS NOT NULL, 'in transaction', NULL)) AS state,

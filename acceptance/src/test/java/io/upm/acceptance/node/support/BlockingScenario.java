@@ -1,0 +1,138 @@
+package io.upm.acceptance.node.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An idle transaction blocks an application, and a user ends it as {@code upm top} advises. */
+public abstract class BlockingScenario {
+  private final String engine;
+  private final String tableLock;
+  private Cluster cluster;
+
+  /**
+   * @param tableLock a statement that keeps all others from reading the table {@code item}
+   */
+  protected BlockingScenario(String engine, String tableLock) {
+    this.engine = engine;
+    this.tableLock = tableLock;
+  }
+
+  @Test
+  public void endsBlockingSessionsAndRotatesTheirPassword(@TempDir Path bucket) throws Exception {
+    cluster = Cluster.inNamespace("acceptance-activity-" + engine);
+    try (var store = HostStore.start(cluster.client.getMasterUrl().getHost(), bucket);
+        var _ = cluster) {
+      store.declareIn(cluster);
+      upm("create", engine, "orders", "--database", "shop", "--memory", "1Gi", "--cpu", "100m")
+          .expect(0);
+      endsTheHolderOfARowLock();
+      endsASessionThatBlocksABackup();
+
+      String previous = password();
+      cluster.annotate(
+          "DatabaseUser", user().getMetadata().getName(), "upm.io/rotate-password", "now");
+      cluster.await("a new password", () -> !password().equals(previous));
+      connect().close();
+    }
+  }
+
+  private void endsTheHolderOfARowLock() throws Exception {
+    try (Connection waiter = connect();
+        Connection holder = connect()) {
+      run(
+          waiter,
+          "CREATE TABLE item (id INT PRIMARY KEY, name TEXT)",
+          "INSERT INTO item VALUES (1, 'tea')");
+      run(holder, "BEGIN", "UPDATE item SET name = 'held'");
+      Future<?> cancelled = update(waiter);
+      String session = awaitBlocker();
+      String tree = upm("top", "orders", "-o", "wide").out();
+      System.out.println(upm("top", "orders").out());
+      assertThat(tree).containsPattern("`- \\d+ .*SET name = 'coffee'");
+      upm(
+              "run",
+              "orders",
+              "cancel-statement",
+              "session=" + tree.replaceFirst("(?s).*?\n`- (\\d+).*", "$1"))
+          .expect(0);
+      assertThat(cancelled)
+          .failsWithin(Duration.ofSeconds(10))
+          .withThrowableThat()
+          .withCauseInstanceOf(SQLException.class);
+
+      Future<?> update = update(waiter);
+      assertThat(upm("run", "orders", "terminate-session", session + "0").expect(1).err())
+          .as("A session with another start is spared.")
+          .contains("has ended");
+      upm("run", "orders", "terminate-session", session).expect(0);
+      assertThat(update).succeedsWithin(Cluster.PATIENCE);
+    }
+  }
+
+  private void endsASessionThatBlocksABackup() throws SQLException {
+    try (Connection holder = connect()) {
+      run(holder, "BEGIN", tableLock);
+      upm("backup", "orders", "--name", "dump", "--action", "logical-backup", "--wait=false")
+          .expect(0);
+      upm("run", "orders", "terminate-session", awaitBlocker()).expect(0);
+      cluster.await("the backup", () -> cluster.is("Backup", "dump", "Complete"));
+    }
+  }
+
+  /** Returns the parameter of the advised command. */
+  private String awaitBlocker() {
+    cluster.await(
+        "a blocked session",
+        Duration.ofSeconds(1),
+        () -> upm("top", "orders").expect(0).out().contains("blocks others"));
+    return upm("top", "orders")
+        .out()
+        .replaceFirst("(?s).*upm run orders-0 terminate-session (\\S+).*", "$1");
+  }
+
+  private static Future<?> update(Connection connection) {
+    var task =
+        new FutureTask<>(() -> {
+          run(connection, "UPDATE item SET name = 'coffee'");
+          return true;
+        });
+    Thread.startVirtualThread(task);
+    return task;
+  }
+
+  private static void run(Connection connection, String... statements) throws SQLException {
+    try (var statement = connection.createStatement()) {
+      for (String sql : statements) {
+        statement.execute(sql);
+      }
+    }
+  }
+
+  private Connection connect() throws SQLException {
+    return DriverManager.getConnection(
+        "jdbc:%s://%s/shop".formatted(engine, cluster.podAddress("orders-0")), "shop", password());
+  }
+
+  private GenericKubernetesResource user() {
+    return cluster.list("DatabaseUser").getFirst();
+  }
+
+  private String password() {
+    return GrowthScenario.secret(
+        cluster, (String) Cluster.at(user(), "status", "binding", "name"), "password");
+  }
+
+  private Tool.Result upm(String command, String... arguments) {
+    return new Tool(cluster.namespace).runInProcess(command, arguments);
+  }
+}
