@@ -2158,7 +2158,7 @@ components:
         cells: {type: array, items: {type: string}}
         blockedBy: {type: array, items: {type: string}, description: The first cells of the rows that it waits for.}
         depth: {type: integer, description: Its level in the tree of who blocks whom.}
-        blocks: {type: integer, description: How many rows wait for it directly.}
+        blocks: {type: integer, description: How many rows wait for it directly or indirectly.}
         session: {type: string, description: The parameter session of its actions.}
         actions: {type: array, items: {type: string}, description: The plugin's actions that can interrupt it.}
     StoreKeys:

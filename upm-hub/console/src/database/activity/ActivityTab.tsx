@@ -64,7 +64,12 @@ export default function ActivityTab() {
       {signal && (
         <ChangeDialog
           title={t(`activity.${signal.action}.title`, { id: signal.row.cells[0] })}
-          description={t(`activity.${signal.action}.help`)}
+          description={
+            <>
+              <p>{t(`activity.${signal.action}.help`)}</p>
+              <code className="upm-break">{signal.row.cells.filter(Boolean).join(' · ')}</code>
+            </>
+          }
           submitLabel={t(`activity.${signal.action}.button`)}
           danger
           request={(options) =>
@@ -139,7 +144,7 @@ function TreeCell({ row }: { row: ActivityRow }) {
       {row.cells[0] || NONE}{' '}
       {row.blockedBy.length > 0 && (
         <Label isCompact color="yellow">
-          {t('activity.waitsFor', { ids: row.blockedBy.slice(0, 3).join(', ') })}
+          {t('activity.waitsFor', { ids: row.blockedBy.slice(0, 1).join() + (row.blockedBy.length > 1 ? ', …' : '') })}
         </Label>
       )}
       {row.blockedBy.length === 0 && row.blocks > 0 && (

@@ -65,6 +65,10 @@ class RisksIT extends WithTickets {
     String deletion = ORDERS_SET + "?deleteVolumes=true&confirm=orders&emergency=true&reason=x";
     protectShop();
 
+    assertProblem(
+        owner.delete(deletion.replace("deleteVolumes=true&", "")),
+        ApiProblem.Reason.FORBIDDEN,
+        "allows no emergency");
     assertProblem(owner.delete(deletion), ApiProblem.Reason.FORBIDDEN, "allows no emergency");
     assertProblem(
         owner.delete(ORDERS_SET + "/backup-schedules?emergency=true&reason=x"),

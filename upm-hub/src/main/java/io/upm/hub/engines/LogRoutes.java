@@ -126,7 +126,7 @@ record LogRoutes(RequestedSet.Finder sets) {
     }
     return Optional.of(LogLine.of(parts.length == 2 ? parts[1] : ""))
         .filter(source)
-        .map(parsed -> new LineItem(parts[0], parsed.source(), REDACTION.text(parsed.text())));
+        .map(parsed -> new LineItem(parts[0], parsed.source(), REDACTION.logLine(parsed.text())));
   }
 
   private static Instant time(String text) {

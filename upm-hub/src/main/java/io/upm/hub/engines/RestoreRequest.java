@@ -168,6 +168,8 @@ final class RestoreRequest {
             fields.flag("copyDeclared").orElse(planner.replacesLostSet(name)))
         .varies("spec.restoreFrom.parameters.source")
         .warn(
+            "Its parameters and declared users are those of the backup. Repeat any later changes to them.")
+        .warn(
             "It gets what the bucket has. If %s still runs, its newest changes may not be archived yet."
                 .formatted(path));
   }
@@ -242,6 +244,8 @@ final class RestoreRequest {
     planner.definition().flatMap(SetDefinition::omissions).ifPresent(change::warn);
     if (withDeclared) {
       addDeclared(change, planner);
+      change.warn(
+          "Users whose generated Secrets are gone get new passwords. Their applications must read the new connection Secrets.");
     }
     planner
         .source()

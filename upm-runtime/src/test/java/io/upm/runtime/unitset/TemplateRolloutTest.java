@@ -7,6 +7,7 @@ import io.upm.api.TestManifests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,12 +55,14 @@ class TemplateRolloutTest {
 
     world.now = world.now.plus(Duration.ofHours(2));
     finish(world);
-    assertThat(rollout.follow(templates.getFirst()).get("a/db").awaited()).contains("opens at");
+    assertThat(Objects.requireNonNull(rollout.follow(templates.getFirst()).get("a/db")).awaited())
+        .contains("opens at");
 
     world.now = world.now.plus(Duration.ofHours(22));
     finish(world);
     assertThat(priorityOf(world)).isEqualTo("high");
-    assertThat(rollout.follow(templates.getFirst()).get("a/db").awaited()).isEmpty();
+    assertThat(Objects.requireNonNull(rollout.follow(templates.getFirst()).get("a/db")).awaited())
+        .isEmpty();
   }
 
   @Test

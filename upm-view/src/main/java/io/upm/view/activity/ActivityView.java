@@ -26,7 +26,7 @@ public record ActivityView(String unit, List<TableView> tables, String problem) 
    * A row of the tree of who blocks whom.
    *
    * @param depth 0 for a row that waits for no other one
-   * @param blocks the number of rows that wait for it directly
+   * @param blocks the number of rows that wait for it, also indirectly
    */
   public record RowView(
       List<String> cells,
@@ -69,16 +69,20 @@ public record ActivityView(String unit, List<TableView> tables, String problem) 
       List<ActivityTable.Row> remaining,
       List<RowView> tree) {
     if (remaining.remove(row)) {
-      List<ActivityTable.Row> waiters = waitingFor(row, table);
+      var below = new ArrayList<RowView>();
+      waitingFor(row, table)
+          .forEach(waiter -> addWithWaiters(waiter, depth + 1, table, remaining, below));
+      // A waiter with several blockers is listed below the first of them.
+      int blocks = Math.max(below.size(), waitingFor(row, table).size());
       tree.add(
           new RowView(
               row.cells().stream().map(new Redaction(List.of())::text).toList(),
               row.blockedBy(),
               depth,
-              waiters.size(),
+              blocks,
               row.session(),
               row.actions()));
-      waiters.forEach(waiter -> addWithWaiters(waiter, depth + 1, table, remaining, tree));
+      tree.addAll(below);
     }
   }
 

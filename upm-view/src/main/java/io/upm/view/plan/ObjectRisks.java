@@ -38,7 +38,13 @@ public final class ObjectRisks {
    * @param before an empty object for a creation, as is {@code after} for a deletion
    */
   public static List<Risk> between(String kind, String name, JsonNode before, JsonNode after) {
-    var found = new ObjectRisks(kind + " " + name, before, after);
+    var found =
+        new ObjectRisks(
+            kind.equals("GrpcCall")
+                ? "The action " + after.at("/spec/action").asText()
+                : kind + " " + name,
+            before,
+            after);
     found.checkNewState(kind);
     if (!before.isEmpty()) {
       found.checkExisting(kind);
@@ -124,6 +130,7 @@ public final class ObjectRisks {
         deletes ? deletesPvcs(before, "whenDeleted") : shrinks && deletesPvcs(after, "whenScaled"),
         LOSES_DATA,
         "deletes volumes");
+    add(before.has("backup") && !after.has("backup"), REDUCES_RECOVERY, "is no longer backed up");
     if (deletes) {
       return;
     }
@@ -137,7 +144,6 @@ public final class ObjectRisks {
         REDUCES_RECOVERY,
         "loses a safeguard against its deletion");
     if (before.has("backup")) {
-      add(!after.has("backup"), REDUCES_RECOVERY, "is no longer backed up");
       add(turnsOff("/backup/archiveLogs"), REDUCES_RECOVERY, "loses point-in-time recovery");
       add(
           after.has("backup") && changes("/backup/store"),

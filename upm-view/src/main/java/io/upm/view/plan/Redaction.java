@@ -70,6 +70,12 @@ public final class Redaction {
           "((?:\\b(?i:requirepass|masterauth|primaryauth|ACL\\s+SETUSER\\s+\\S+|addauth\\s+digest)|\\bAUTH2?(?! +(?:failed|<|command)))[ \\t]+"
               + "|\\s(?:-u|--user)[ =]['\"]?[\\w.@-]+:).+");
 
+  /** Matches where a log quotes a mistyped statement, whose password follows no keyword. */
+  private static final Pattern MISTYPED =
+      Pattern.compile(
+          "(\\b(?:ALTER|CREATE)\\s+(?:ROLE|USER)\\s+\\S+\\s|\\bat or near\\s|^\\s*(?=E?'|\\$)).+",
+          Pattern.CASE_INSENSITIVE);
+
   private static final Pattern PRIVATE_KEY =
       Pattern.compile(
           "-----BEGIN [A-Z ]*PRIVATE KEY-----.*?-----END [A-Z ]*PRIVATE KEY-----", Pattern.DOTALL);
@@ -99,6 +105,11 @@ public final class Redaction {
     }
     values = new ArrayList<>(known);
     values.sort(Comparator.comparing(String::length).reversed());
+  }
+
+  /** Like {@link #text}, for a line of an engine's log. */
+  public String logLine(String line) {
+    return MISTYPED.matcher(text(line)).replaceAll("$1" + MASK);
   }
 
   /** Returns the text with secrets masked. */

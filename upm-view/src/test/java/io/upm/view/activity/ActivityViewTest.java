@@ -24,8 +24,8 @@ class ActivityViewTest {
                 .tables()
                 .getFirst()
                 .rows())
-        .map(row -> " ".repeat(row.depth()) + row.cells().getFirst())
-        .containsExactly("a", " b", "  c", "idle", "x", " y");
+        .map(row -> " ".repeat(row.depth()) + row.cells().getFirst() + row.blocks())
+        .containsExactly("a2", " b1", "  c0", "idle0", "x1", " y1");
   }
 
   private static ActivityTable.Row row(String id, String... blockers) {

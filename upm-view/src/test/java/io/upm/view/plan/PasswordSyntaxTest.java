@@ -40,4 +40,16 @@ class PasswordSyntaxTest {
                 "the key 'password' is missing"))
         .allMatch(text -> redaction.text(text).equals(text));
   }
+
+  @Test
+  void masksMistypedStatementsInLogs() {
+    assertThat(
+            List.of(
+                "ERROR: syntax error at or near \"hunter2\"",
+                "STATEMENT: ALTER ROLE a PASSWORD hunter2",
+                "STATEMENT: ALTER ROLE a PASWORD 'hunter2'",
+                "\t'hunter2'"))
+        .map(redaction::logLine)
+        .noneMatch(line -> line.contains("hunter2"));
+  }
 }

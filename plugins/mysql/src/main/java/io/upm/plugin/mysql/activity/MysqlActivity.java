@@ -17,7 +17,8 @@ import java.util.Map;
 public record MysqlActivity(Accounts accounts) implements EngineActivity {
   /**
    * MySQL doesn't say which metadata lock blocks another. Two conflict if one excludes writers, and
-   * such a lock holds up ordinary statements while it still waits itself.
+   * such a lock holds up ordinary statements while it still waits itself. A flush waits for
+   * LOCK TABLES, and for older statements.
    */
   private static final String SESSIONS =
       """
@@ -32,7 +33,10 @@ public record MysqlActivity(Accounts accounts) implements EngineActivity {
           JOIN information_schema.innodb_trx w ON w.trx_id = requesting_engine_transaction_id
           JOIN information_schema.innodb_trx b ON b.trx_id = blocking_engine_transaction_id
         UNION SELECT w.id, b.id FROM object_locks w JOIN object_locks b USING (object)
-          WHERE w.pending AND w.id <> b.id AND IF(w.strong, NOT b.pending, b.strong))
+          WHERE w.pending AND w.id <> b.id AND IF(w.strong, NOT b.pending, b.strong)
+        UNION SELECT w.id, b.id FROM information_schema.processlist w, information_schema.processlist b JOIN object_locks l USING (id)
+          WHERE w.state = 'Waiting for table flush' AND NOT b.state <=> w.state AND l.object LIKE 'TABLE/%%' AND NOT l.pending
+            AND (l.strong OR (b.command <> 'Sleep' AND b.time > w.time)))
       SELECT p.id, p.user, p.db AS `database`, p.host AS client,
         CONCAT_WS(', ', p.command, NULLIF(p.state, ''), IF(p.command = 'Sleep' AND trx_id IS NOT NULL, 'in transaction', NULL)) AS state,
         p.time AS seconds, LEFT(p.info, 2000) AS statement, ? AS start,

@@ -88,12 +88,17 @@ public record PostgresActivity(Accounts accounts) implements EngineActivity {
         note);
   }
 
-  /** What this session has set for itself isn't the server's value. */
+  /** For what this session overrides, only the configuration files have the server's value. */
   @Override
   public Map<String, String> parameters(Instance instance, Duration timeout) {
     try (PostgresSession session = PostgresSession.openLocal(instance, accounts, timeout)) {
       return session.pairs(
-          "SELECT name, current_setting(name) FROM pg_settings WHERE name !~ '(conninfo|command)$' AND source NOT IN ('client', 'session', 'user', 'database', 'database user')");
+          """
+          SELECT name, CASE WHEN source IN ('client', 'session', 'user', 'database', 'database user')
+            THEN coalesce((SELECT max(setting) FROM pg_file_settings f WHERE applied AND lower(f.name) = lower(s.name)), boot_val)
+            ELSE current_setting(name) END AS value
+          FROM pg_settings s WHERE name !~ '(conninfo|command)$'
+          """);
     } catch (SQLException e) {
       throw PostgresFailure.queryFailed(e);
     }

@@ -24,7 +24,7 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent) {
    * @param advice what is wrong and what to do, or an empty string
    * @param earlierGaps see {@link RecordedGaps#describe}
    */
-  record Result(String advice, String earlierGaps) {}
+  record Result(String advice, String earlierGaps, boolean hasBaseBackup) {}
 
   Result run(ReadyWal ready) {
     ReleasedWal released = ReleasedWal.of(ready);
@@ -35,7 +35,8 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent) {
     if (newest.isEmpty()) {
       return new Result(
           NOT_RESTORABLE.formatted(setLocation + " has no base backup of this data", BACK_UP),
-          /* earlierGaps= */ "");
+          /* earlierGaps= */ "",
+          /* hasBaseBackup= */ false);
     }
     var archive = new WalArchive(setLocation, generation, store);
     WalReplayPath replayPath = archive.replayPath(newest.get().point());
@@ -55,7 +56,10 @@ record ArchiveAudit(LogArchiveSettings settings, AgentContext agent) {
                 missingKey(newest.get(), archive.keyIds(replayPath))
                     .map(ArchiveAudit::adviceForKey))
             .orElse("");
-    return new Result(advice, gaps.describe(BaseBackups.of(setLocation, generation, store)));
+    return new Result(
+        advice,
+        gaps.describe(BaseBackups.of(setLocation, generation, store)),
+        /* hasBaseBackup= */ true);
   }
 
   /**

@@ -42,6 +42,9 @@ public final class WalArchiver implements AutoCloseable {
   private static final Duration AUDIT_INTERVAL = Duration.ofMinutes(10);
   private static final Duration AUDIT_RETRY_INTERVAL = Duration.ofMinutes(1);
 
+  /** A new set's warning must end soon after its first backup. Such an audit is one listing. */
+  private static final Duration FIRST_BACKUP_INTERVAL = Duration.ofSeconds(5);
+
   /** Half of the time that a Pod's grace period leaves after the server has stopped. */
   private static final Duration FINAL_UPLOAD_TIMEOUT = Duration.ofSeconds(10);
 
@@ -165,7 +168,10 @@ public final class WalArchiver implements AutoCloseable {
           agent
               .clock()
               .instant()
-              .plus(result.advice().isEmpty() ? AUDIT_INTERVAL : AUDIT_RETRY_INTERVAL);
+              .plus(
+                  result.advice().isEmpty()
+                      ? AUDIT_INTERVAL
+                      : result.hasBaseBackup() ? AUDIT_RETRY_INTERVAL : FIRST_BACKUP_INTERVAL);
     } catch (TimeoutException stillRunning) {
       runningAudit = audit;
     } catch (RuntimeException e) {
