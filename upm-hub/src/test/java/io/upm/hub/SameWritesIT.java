@@ -134,7 +134,7 @@ class SameWritesIT extends OnRecordedHub {
     assertThat(objects()).containsExactlyElementsOf(afterHub);
   }
 
-  /** A Backup's name has the time of its request. */
+  /** A Backup's name has the time of its request, and a recreated PVC has another volume. */
   private List<String> objects() {
     return Stream.of(
             "unitsets",
@@ -148,7 +148,7 @@ class SameWritesIT extends OnRecordedHub {
         .map(object ->
             object.at("/metadata/name").asText().replaceFirst("\\d{12}$", "")
                 + object.at("/metadata/labels")
-                + object.path("spec"))
+                + object.path("spec").toString().replaceFirst(",\"volumeName\":\"[^\"]*\"", ""))
         .toList();
   }
 }

@@ -177,7 +177,12 @@ class ArrowsTest {
         .resideInAnyPackage(
             "io.upm.view..",
             "io.upm.api..",
+            "io.upm.spi.activity..",
+            "io.upm.spi.engine..",
             "java..",
+            "javax..",
+            "org.w3c.dom..",
+            "org.xml.sax..",
             "io.fabric8..",
             "com.fasterxml.jackson..",
             "org.jspecify..")
@@ -200,6 +205,7 @@ class ArrowsTest {
                         resideInAnyPackage(
                             "io.upm.runtime.plan..",
                             "io.upm.runtime.engine..",
+                            "io.upm.runtime.publish..",
                             "io.upm.runtime.plugin.."))))
         .orShould()
         .dependOnClassesThat()

@@ -17,8 +17,8 @@ import java.util.Map;
 public record MysqlActivity(Accounts accounts) implements EngineActivity {
   /**
    * MySQL doesn't say which metadata lock blocks another. Two conflict if one excludes writers, and
-   * such a lock holds up ordinary statements while it still waits itself. A flush waits for
-   * LOCK TABLES, and for older statements.
+   * such a lock holds up ordinary statements while it still waits itself. A flush waits for LOCK
+   * TABLES, and for older statements.
    */
   private static final String SESSIONS =
       """

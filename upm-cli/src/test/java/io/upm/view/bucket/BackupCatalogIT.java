@@ -1,4 +1,4 @@
-package io.upm.cli.backup;
+package io.upm.view.bucket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,8 +10,6 @@ import io.upm.testkit.engine.S3Server;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredBackup.Content;
 import io.upm.view.backup.StoredSet;
-import io.upm.view.bucket.BackupCatalog;
-import io.upm.view.bucket.BucketReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
