@@ -20,7 +20,7 @@ test('the wizard creates a project, a backup store and a database with a proxy',
 
   await button(page, 'Next').click();
   await field(page, 'Units').fill('3');
-  expect(await page.getByRole('radio', { name: 'rpl_sync' }).isChecked()).toBe(true);
+  expect(await page.getByRole('radio', { name: /^Synchronous replication/ }).isChecked()).toBe(true);
   await field(page, 'Storage size').fill('20 GB');
   await see(yaml.getByText('rpl_sync'));
   await checkPage(page, 'create-size');

@@ -111,7 +111,7 @@ test('a developer creates a database and a user, changes the grants, and deletes
   ];
   const page = await openAs('dev', `${SHOP}/orders/access`);
   const dialog = page.getByRole('dialog');
-  await button(page, 'Create database').click();
+  await button(page, 'Add database').click();
   await field(dialog, 'Name').fill(database);
   await field(dialog, 'Extensions').fill('pg_trgm');
   await reviewAndApply(page, 'Create');
@@ -149,7 +149,7 @@ test('a developer creates a database and a user, changes the grants, and deletes
 test('what an engine lacks is hidden', async () => {
   const page = await openAs('admin', `${SHOP}/sessions/access`);
   await see(button(page, 'Create user'));
-  expect(await button(page, 'Create database').count()).toBe(0);
+  expect(await button(page, 'Add database').count()).toBe(0);
   await page.goto('/databases/local/analytics/events/backups');
   await see(page.getByText('This engine has no backups to a bucket'));
   await page.goto('/databases/local/analytics/registry/backups');

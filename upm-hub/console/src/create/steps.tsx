@@ -1,4 +1,5 @@
 import { Button } from '@patternfly/react-core';
+import { useModeName } from '../shared/modes';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NewUnitSet } from '../api';
@@ -17,6 +18,7 @@ import { findMode, hasLogBackups, parseSpec, parseUnits, selectMode } from './dr
 
 export function SizeStep({ cluster, form: { values, bind, update }, engine }: StepProps) {
   const { t } = useTranslation();
+const modeName = useModeName();
   const classes = useStorageClasses(cluster).data?.items ?? [];
   const defaultClass = classes.find(({ isDefault }) => isDefault)?.name;
   const units = parseUnits(values.units);
@@ -56,7 +58,7 @@ export function SizeStep({ cluster, form: { values, bind, update }, engine }: St
           }
           choices={engine.modes.map(({ name, description, minimumUnits }) => ({
             value: name,
-            label: name,
+            label: modeName(name),
             description:
               minimumUnits > 1 ? `${description} ${t('create.minimumUnits', { minimum: minimumUnits })}` : description,
           }))}
@@ -268,6 +270,7 @@ export function ReviewStep({
   request,
 }: StepProps & { request: NewUnitSet }) {
   const { t } = useTranslation();
+const modeName = useModeName();
   const manyClusters = useHasManyClusters();
   const { backup } = request;
   const pairs = (map: Record<string, string> = {}) =>
@@ -285,7 +288,7 @@ export function ReviewStep({
             t('common.engine'),
             `${(findEdition(engine, request.edition) ?? engine).displayName} ${request.version ?? ''}`,
           ],
-          [t('create.mode'), request.mode],
+          [t('create.mode'), modeName(request.mode)],
           [t('create.units'), request.units],
           ['CPU', request.cpu],
           [t('common.memory'), request.memory],

@@ -1,4 +1,6 @@
 import { Alert, Divider, Dropdown, DropdownItem, DropdownList, Label, MenuToggle } from '@patternfly/react-core';
+import { useModeName } from '../shared/modes';
+import { useEngineTranslation } from './terms';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useNavigate } from 'react-router';
@@ -23,8 +25,10 @@ function pickOffers(offers: OperationOffer[], pairs: string[][]): OperationOffer
   });
 }
 
-export function DatabaseHeader({ tabTitle }: { tabTitle: string }) {
-  const { t } = useTranslation('database');
+export function DatabaseHeader({ tab }: { tab: string }) {
+  const { t } = useEngineTranslation();
+const tabTitle = t(`tab.${tab}`);
+const modeName = useModeName();
   const { path, detail, open } = useDatabase();
   const { row, writable, status } = detail;
   const engine = useOwnEngine().data;
@@ -59,7 +63,7 @@ export function DatabaseHeader({ tabTitle }: { tabTitle: string }) {
             <span>
               {engine?.displayName ?? row.engine} {row.version}
             </span>
-            {row.mode && <span>{row.mode}</span>}
+            {row.mode && <span>{modeName(row.mode)}</span>}
             <span>{t('header.readyUnits', { ready: row.readyUnits, units: row.units })}</span>
             {manyClusters && <span>{t('cluster.named', { cluster: path.cluster })}</span>}
             <span>

@@ -1,4 +1,5 @@
 import { lazy, Suspense, useState, type ComponentType } from 'react';
+import { useEngineTranslation } from './terms';
 import { useTranslation } from 'react-i18next';
 import { Navigate, NavLink, useParams } from 'react-router';
 import { getUnitSet } from '../api';
@@ -48,7 +49,7 @@ function Database({ path, tab }: { path: UnitSetRef; tab: string }) {
       <QueryState query={query}>
         {(detail) => (
           <DatabaseContext value={{ path, detail, open: setDialog }}>
-            <DatabaseHeader tabTitle={t(`tab.${tab}`)} />
+            <DatabaseHeader tab={tab} />
             <TabBar current={tab} />
             {tab === 'summary' && <BlockedSessions />}
             {[...TABS].map(
@@ -68,7 +69,7 @@ function Database({ path, tab }: { path: UnitSetRef; tab: string }) {
 }
 
 function TabBar({ current }: { current: string }) {
-  const { t } = useTranslation('database');
+  const { t } = useEngineTranslation();
   const { path, detail } = useDatabase();
   const engine = useOwnEngine().data;
   const lacking: Record<string, boolean | undefined> = {

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { useModeName } from '../shared/modes';
 import { Link } from 'react-router';
 import type { UnitSetRow } from '../api';
 import { LastSeen } from '../shared/ClusterChoice';
@@ -18,6 +19,7 @@ interface Props {
 
 export function DatabaseTable({ rows, sort, onSort }: Props) {
   const { t } = useTranslation();
+const modeName = useModeName();
   const manyClusters = useHasManyClusters();
   const by = (key: string) => onSort && key;
   const lastBackup = (row: UnitSetRow) =>
@@ -61,7 +63,7 @@ export function DatabaseTable({ rows, sort, onSort }: Props) {
           sortKey: by('engine'),
           cell: (row) => (
             <EngineName cluster={row.cluster} type={row.engine}>
-              {row.mode}
+              {modeName(row.mode)}
             </EngineName>
           ),
         },

@@ -26,6 +26,8 @@ export interface Schema {
   'x-picker'?: string;
   'x-cluster'?: string;
   'x-project'?: string;
+  /** The release series that a version may be in, with what is allowed instead of a direct upgrade. */
+  'x-targets'?: { series: string; instead: string }[];
   /** Labels of the choices, which the console adds. The empty key labels the omitted value. */
   'x-labels'?: Record<string, string>;
 }

@@ -2588,6 +2588,7 @@ components:
         editions:
           type: array
           items: {$ref: '#/components/schemas/EngineEdition'}
+        databaseTerm: {type: string, description: 'Its word for what a Database declares, such as topic.'}
         defaults: {$ref: '#/components/schemas/EngineDefaults'}
         minimumMemory: {type: string}
         modes:
@@ -3109,7 +3110,7 @@ components:
         description: {type: string}
         group:
           type: string
-          enum: [topology, lifecycle, capacity, engine]
+          enum: [topology, lifecycle, capacity, policy, engine]
         mayLoseData: {type: boolean}
         available: {type: boolean}
         reason: {type: string, description: Why it is not available.}
@@ -3313,6 +3314,7 @@ components:
         lastVerified: {type: string, format: date-time}
         restorableFrom: {type: string, format: date-time, description: Start of the range for a point-in-time restore.}
         restorableUntil: {type: string, format: date-time, description: 'Its end. Absent while archiving keeps up, when it is close to now.'}
+        verifiable: {type: boolean, description: False if the engine has no test restores.}
         archivingFails: {type: boolean, description: Whether the range has stopped growing.}
         gaps: {$ref: '#/components/schemas/RecoveryGaps'}
         pointInTime: {type: boolean}

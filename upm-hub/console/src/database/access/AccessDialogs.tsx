@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { useTranslation } from 'react-i18next';
+import { useEngineTranslation } from '../terms';
 import {
   changeDatabaseUser,
   createDatabase,
@@ -49,7 +49,7 @@ function optionsOf(values: Values): Record<string, string> {
 }
 
 export function DatabaseDialog({ provisioning, onClose }: Props) {
-  const { t } = useTranslation('database');
+  const { t } = useEngineTranslation();
   const { path } = useDatabase();
   // It says what a database is in this engine, such as a topic.
   const description = useOwnEngine().data?.actions.find(({ name }) => name === 'apply-database')?.description;
@@ -80,7 +80,7 @@ export function UserDialog({
   databases,
   onClose,
 }: Props & { user?: DatabaseUser; databases: string[] }) {
-  const { t } = useTranslation('database');
+  const { t } = useEngineTranslation();
   const { path } = useDatabase();
   const [values, setValues] = useState<Values>(user ? { grants: user.grants, options: user.options } : {});
   // A manifest may spell a privilege in another way, which must not be lost by an edit.
@@ -136,7 +136,7 @@ interface RemoveProps {
 }
 
 export function RemoveDialog({ kind, object, onClose }: RemoveProps) {
-  const { t } = useTranslation('database');
+  const { t } = useEngineTranslation();
   const { path } = useDatabase();
   const [choice, setChoice] = useState<'keep' | 'drop'>(object.dropsOnDelete ? 'drop' : 'keep');
   const keep = { value: 'keep' as const, label: t('access.keep'), description: t('access.keepHelp') };

@@ -1,6 +1,6 @@
 import UsersIcon from '@patternfly/react-icons/dist/esm/icons/users-icon';
 import { useState } from 'react';
-import { useTranslation } from 'react-i18next';
+import { useEngineTranslation } from '../terms';
 import {
   getConnection,
   listDatabases,
@@ -25,7 +25,7 @@ import { RevealButton } from '../RevealButton';
 import { DatabaseDialog, RemoveDialog, UserDialog } from './AccessDialogs';
 
 export default function AccessTab() {
-  const { t } = useTranslation('database');
+  const { t } = useEngineTranslation();
   return (
     <QueryState
       query={useOwnEngine()}
@@ -53,7 +53,7 @@ function useDeclaredDatabases(enabled: boolean) {
 }
 
 function Databases({ provisioning }: Props) {
-  const { t } = useTranslation('database');
+  const { t } = useEngineTranslation();
   const denial = useDenial('develop');
   const [creating, setCreating] = useState(false);
   const [removing, setRemoving] = useState<Database>();
@@ -110,7 +110,7 @@ function Databases({ provisioning }: Props) {
 }
 
 function Users({ engine, provisioning }: Props) {
-  const { t } = useTranslation('database');
+  const { t } = useEngineTranslation();
   const { path } = useDatabase();
   const denial = useDenial('develop');
   const users = useApi(keys.unitSet(path, 'database-users'), (signal) => listDatabaseUsers({ path, signal }));

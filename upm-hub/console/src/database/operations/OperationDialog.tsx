@@ -1,4 +1,5 @@
 import { Button } from '@patternfly/react-core';
+import { DataTable } from '../../shared/DataTable';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
@@ -51,8 +52,9 @@ function OfferDialog({ offer, preset, onClose }: Props & { offer: OperationOffer
     if (created?.kind !== 'GrpcCall') return;
     void navigate(`${databasePath(path, 'operations')}?run=${encodeURIComponent(created.name)}`);
   };
+const targets = schema.properties?.version?.['x-targets'] ?? [];
   const form = (errors: FieldError[]) => (
-    <SchemaForm schema={schema} value={parameters} onChange={setParameters} errors={errors} />
+    <>{targets.length > 0 && <DataTable label={t('operations.targets')} rows={targets} rowKey={({ series }) => series} columns={[{ title: t('operations.series'), cell: ({ series }) => series }, { title: t('operations.path'), cell: ({ instead }) => instead ? t('operations.instead', { instead }) : t('operations.direct') }]} />}<SchemaForm schema={schema} value={parameters} onChange={setParameters} errors={errors} /></>
   );
   return (
     <ChangeDialog

@@ -12,7 +12,7 @@ import { useOfferDenial, useOfferText } from './offers';
 import { isActive, OperationHistory, OperationRun } from './OperationRuns';
 import './operations.css';
 
-const GROUPS = ['topology', 'lifecycle', 'capacity', 'engine'] as const;
+const GROUPS = ['topology', 'lifecycle', 'capacity', 'policy', 'engine'] as const;
 
 export default function OperationsTab() {
   const { t } = useTranslation('database');

@@ -1,4 +1,5 @@
 import { Alert, Spinner } from '@patternfly/react-core';
+import { useSafeguardFacts } from './useSafeguardFacts';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import type { VolumeStatus } from '../../api';
@@ -96,6 +97,7 @@ function Details() {
   const { path, detail } = useDatabase();
   const { row } = detail;
   const engine = useOwnEngine().data;
+const safeguards = useSafeguardFacts();
   const hasBackups = engine?.actions.some((action) => action.purpose === 'backup');
   const backupsLink = (
     <Link to={databasePath(path, 'backups')}>
@@ -109,6 +111,7 @@ function Details() {
           [t('summary.mode'), engine?.modes.find((mode) => mode.name === row.mode)?.description || row.mode],
           [t('summary.memory'), row.memory],
           [t('backups.last'), hasBackups && backupsLink],
+...safeguards,
           [t('summary.plugin'), engine && `${engine.plugin.id} ${engine.plugin.version}`],
           [t('summary.cluster'), path.cluster],
           [t('summary.created'), <Time key="created" value={row.created} absolute />],

@@ -13,9 +13,9 @@ parameters:
     backup:
       type: string
       title: Backup
-      description: A verified backup gets a test restore. Not every engine supports that, or has backups.
-      enum: [verified, unverified, none]
-      default: verified
+      description: A verified backup gets a test restore. With auto, it gets one if the engine supports that.
+      enum: [auto, verified, unverified, none]
+      default: auto
     store:
       type: string
       title: Backup store
@@ -36,10 +36,17 @@ steps:
       - {at: /done, equals: true, message: "An upgrade starts only when the database matches its spec. ${value.message}"}
       - {at: /held, equals: false, message: "The upgrade would not reach all units. ${value.message}"}
       - {at: /version, notEquals: "${parameters.version}", message: "${parameters.name} has version ${value.version} already."}
+  - name: backups
+    kind: check
+    title: Check for test restores
+    get: /clusters/${parameters.cluster}/projects/${parameters.project}/unitsets/${parameters.name}/backups
+    require: [{at: /verifiable, exists: true}]
   - name: verified-backup
     kind: apply
     title: Take a backup with a test restore
-    when: [{value: "${parameters.backup}", equals: verified}]
+    when:
+      - {value: "${parameters.backup}", in: [auto, verified]}
+      - anyOf: [{value: "${parameters.backup}", equals: verified}, {value: "${steps.backups.value.verifiable}", equals: true}]
     method: POST
     path: /clusters/${parameters.cluster}/projects/${parameters.project}/unitsets/${parameters.name}/backups
     body: {store: "${parameters.store}", verify: true}
@@ -47,13 +54,17 @@ steps:
   - name: verified
     kind: await
     title: Wait for the backup and its test restore
-    when: [{value: "${parameters.backup}", equals: verified}]
+    when:
+      - {value: "${parameters.backup}", in: [auto, verified]}
+      - anyOf: [{value: "${parameters.backup}", equals: verified}, {value: "${steps.backups.value.verifiable}", equals: true}]
     effectOf: verified-backup
     timeout: 24h
   - name: backup
     kind: apply
     title: Take a backup without a test restore
-    when: [{value: "${parameters.backup}", equals: unverified}]
+    when:
+      - {value: "${parameters.backup}", in: [auto, unverified]}
+      - anyOf: [{value: "${parameters.backup}", equals: unverified}, {value: "${steps.backups.value.verifiable}", equals: false}]
     method: POST
     path: /clusters/${parameters.cluster}/projects/${parameters.project}/unitsets/${parameters.name}/backups
     body: {store: "${parameters.store}"}
@@ -61,7 +72,9 @@ steps:
   - name: backed-up
     kind: await
     title: Wait for the backup
-    when: [{value: "${parameters.backup}", equals: unverified}]
+    when:
+      - {value: "${parameters.backup}", in: [auto, unverified]}
+      - anyOf: [{value: "${parameters.backup}", equals: unverified}, {value: "${steps.backups.value.verifiable}", equals: false}]
     effectOf: backup
     timeout: 24h
   - name: upgrade

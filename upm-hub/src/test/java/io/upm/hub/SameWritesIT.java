@@ -1,4 +1,6 @@
 package io.upm.hub;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -57,8 +59,19 @@ class SameWritesIT extends OnRecordedHub {
         () -> {}, () -> owner.post(ApiProbe.ORDERS + "/backups", json("{'verify':true}")));
   }
 
-  @Test
-  void delete() {
+  @ParameterizedTest
+@ValueSource(strings = {"'stop'", "'hibernate'", "'scale','parameters':{'units':4}", "'resize','parameters':{'memory':'2Gi'}", "'upgrade','parameters':{'version':'17.11'}"})
+void operation(String request) { assertSameWrites(() -> {}, () -> operate(request)); }
+
+@Test void start() {
+ assertSameWrites(() -> { patch("shop/units/orders-0", "{'spec':{'startup':false}}"); patch("shop/unitsets/orders", "{'spec':{'hibernate':true}}"); }, () -> operate("'start'"));
+}
+
+private HubTestClient.Answer operate(String request) {
+ return owner.post(ApiProbe.ORDERS + "/operations?confirm=orders", json("{'operation':%s}".formatted(request)));
+}
+
+@Test void delete() {
     assertSameWrites(
         () -> {},
         () -> owner.delete(ApiProbe.ORDERS + "?deleteVolumes=true&confirm=orders"),
@@ -137,7 +150,7 @@ class SameWritesIT extends OnRecordedHub {
   /** A Backup's name has the time of its request, and a recreated PVC has another volume. */
   private List<String> objects() {
     return Stream.of(
-            "unitsets",
+            "unitsets", "units",
             "databases",
             "databaseusers",
             "backups",

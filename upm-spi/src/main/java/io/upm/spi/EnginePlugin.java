@@ -263,4 +263,7 @@ public interface EnginePlugin {
   default boolean refillsEmptyUnits(String mode) {
     return false;
   }
+
+/** Returns the engine's word for what a Database declares, in the singular and in lower case. */
+default String databaseTerm() { return "database"; }
 }

@@ -1,4 +1,5 @@
 package io.upm.cli.command;
+import java.util.stream.Stream;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.cli.support.BaseCommand;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
     name = "explain",
     description = {
       "Lists an engine's modes, actions and parameters, or describes one of them."
-          + " Needs no cluster. -o json and -o yaml include all versions. With -f, it"
+          + " Describes the cluster's plugin, or this machine's without a cluster. -o json and -o yaml include all versions. With -f, it"
           + " is the same as upm plan."
     },
     exitCodeOnInvalidInput = ExitCodes.FAILURE,
@@ -76,15 +77,15 @@ public final class ExplainCommand extends BaseCommand {
     }
     Path work = Files.createTempDirectory("upm-explain");
     try (var directory = new PluginDirectory(planning.plugins(), work, ImageOverrides.NONE)) {
-      explain(directory.find(engine).orElseThrow(() -> pluginNotFound(engine)));
+      Optional<Engine> local = directory.find(engine);
+explain(ClusterEngines.manual(planning.connection(), spec, engine).or(() -> local.map(EngineManual::of)).orElseThrow(() -> pluginNotFound(engine)), local);
       return ExitCodes.OK;
     } finally {
       WorkDirectories.delete(work);
     }
   }
 
-  private void explain(Engine plugin) {
-    EngineManual manual = EngineManual.of(plugin);
+  private void explain(EngineManual manual, Optional<Engine> plugin) {
     String requestedVersion = version;
     String topic = name;
     if (requestedVersion != null && topic == null && isTopicName(manual, requestedVersion)) {
@@ -111,15 +112,11 @@ public final class ExplainCommand extends BaseCommand {
   }
 
   private static List<String> describeTopic(
-      ManualText text, String topic, String version, Engine plugin) {
+      ManualText text, String topic, String version, Optional<Engine> plugin) {
     return text.describe(topic)
         .orElseThrow(() -> {
           List<String> suggestions = text.suggestions(topic);
-          EngineVersion release =
-              EngineVersion.tryParse(version)
-                  .filter(plugin.descriptor()::serves)
-                  .orElseGet(text::firstVersion);
-          Optional<String> instead = plugin.insteadOfParameter(topic, release);
+          Optional<String> instead = plugin.flatMap(local -> Stream.concat(EngineVersion.tryParse(version).stream(), Stream.of(text.firstVersion())).filter(local.descriptor()::serves).findFirst().flatMap(release -> local.insteadOfParameter(topic, release)));
           return new CliException(
               ExitCodes.NOT_FOUND,
               "no parameter, action or mode is named \"%s\" in version %s%s"

@@ -1,4 +1,7 @@
 package io.upm.cli.command;
+import java.util.List;
+import io.upm.runtime.publish.EngineSpecs;
+import org.jspecify.annotations.Nullable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -11,7 +14,6 @@ import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.plan.WorkDirectories;
-import io.upm.runtime.publish.PublishedEngine;
 import io.upm.spi.PluginException;
 import io.upm.view.planner.KnownEngine;
 import java.io.IOException;
@@ -35,6 +37,8 @@ public final class LocalPlugins {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
+private @Nullable List<KnownEngine> ofCluster;
+
   /** Loads an engine's plugin for one question. The result is empty if there is no such plugin. */
   public <T> Optional<T> ask(String type, Function<Engine, T> question) {
     return withPlugins(type, plugins -> plugins.find(type).map(question));
@@ -49,8 +53,8 @@ public final class LocalPlugins {
                 .filter(version ->
                     version.active() && version.plugin().descriptor().engine().equals(type))
                 .findFirst()
-                .map(PublishedEngine::of)
-                .map(engine -> new KnownEngine(engine.spec(), engine.editions())));
+                .map(EngineSpecs::of)
+                );
   }
 
   /**
@@ -61,26 +65,10 @@ public final class LocalPlugins {
    */
   public Optional<KnownEngine> describe(
       KubernetesClient client, String type, String pluginVersion) {
-    if (command.commandLine().getParseResult().hasMatchedOption("--plugins")) {
-      return describe(type);
-    }
-    try {
-      return client.resources(EngineResource.class).list().getItems().stream()
-          .filter(engine -> engine.getSpec().type().equals(type))
-          .filter(engine ->
-              pluginVersion.isEmpty()
-                  ? engine.getSpec().plugin().active()
-                  : engine.getSpec().plugin().version().equals(pluginVersion))
-          .findFirst()
-          .map(engine ->
-              KnownEngine.of(
-                  client.getKubernetesSerialization().convertValue(engine, JsonNode.class)))
-          .or(() -> describe(type));
-    } catch (KubernetesClientException e) {
-      // A user with rights in one namespace can't read them, and release 0.1.0 has none.
-      return describe(type);
-    }
-  }
+    if (ofCluster == null) { ofCluster = ClusterEngines.list(client, command); }
+return ofCluster.stream().filter(engine -> engine.spec().type().equals(type))
+ .filter(engine -> pluginVersion.isEmpty() ? engine.spec().plugin().active() : engine.spec().plugin().version().equals(pluginVersion)).findFirst().or(() -> describe(type));
+}
 
   private <T> Optional<T> withPlugins(
       String type, Function<PluginDirectory, Optional<T>> question) {

@@ -1,4 +1,6 @@
 package io.upm.cli.command;
+import picocli.CommandLine.Mixin;
+import io.upm.cli.support.Connection;
 
 import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Parameters;
     name = "parameters",
     description = {
       "Lists the engine's parameters for spec.parameters: allowed values, default, and whether a"
-          + " change needs a restart. Needs no cluster."
+          + " change needs a restart. Describes the cluster's plugin, or this machine's without a cluster."
     },
     exitCodeList = {
       ExitCodes.HELP_OK,
@@ -46,34 +48,16 @@ public final class ParametersCommand extends BaseCommand {
           "Engine version or release series, as in spec.version. Default: the newest" + " series.")
   private @Nullable String version;
 
-  @Option(
-      names = "--plugins",
-      paramLabel = "DIRECTORY",
-      defaultValue = "${env:UPM_PLUGIN_DIRECTORY:-" + Planning.PLUGINS + "}",
-      description = "Directory with the runtime's plugins, as for upm plan.")
-  private Path plugins;
+@Mixin private final Connection connection = new Connection();
+@Mixin private final LocalPlugins plugins = new LocalPlugins();
 
-  @Override
-  public Integer call() throws IOException {
-    Path work = Files.createTempDirectory("upm-parameters");
-    try (var directory = new PluginDirectory(plugins, work, ImageOverrides.NONE)) {
-      Engine engine =
-          directory
-              .find(type)
-              .orElseThrow(() ->
-                  new CliException(
-                      ExitCodes.NOT_FOUND,
-                      "no plugin for \"%s\" was found in %s. Set --plugins to the directory with the"
-                              .formatted(type, plugins)
-                          + " runtime's plugins."));
-      PrintWriter out = spec.commandLine().getOut();
-      lines(EngineManual.of(engine), version).forEach(out::println);
-      out.flush();
-      return ExitCodes.OK;
-    } finally {
-      WorkDirectories.delete(work);
-    }
-  }
+@Override public Integer call() {
+ EngineManual manual = ClusterEngines.manual(connection, spec, type).or(() -> plugins.ask(type, EngineManual::of)).orElseThrow(() -> plugins.notFound(type));
+ PrintWriter out = spec.commandLine().getOut();
+ lines(manual, version).forEach(out::println);
+ out.flush();
+ return ExitCodes.OK;
+}
 
   static List<String> lines(EngineManual manual, @Nullable String version) {
     return ManualText.of(manual, version).parameters().lines(Integer.MAX_VALUE);

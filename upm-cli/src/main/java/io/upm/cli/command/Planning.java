@@ -85,7 +85,9 @@ public final class Planning {
     return !files.isEmpty();
   }
 
-  Path plugins() {
+  Connection connection() { return connection; }
+
+Path plugins() {
     return plugins;
   }
 

@@ -44,6 +44,6 @@ public final class StartCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return acceptDataLoss ? action.startWithoutData(confirmation) : action.start(confirmation);
+    return action.start(confirmation, acceptDataLoss);
   }
 }

@@ -1,4 +1,6 @@
 package io.upm.cli.command;
+import io.upm.view.planner.StartStopPlanner;
+import java.util.Map;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.UnitSet;
@@ -44,71 +46,52 @@ final class StartStopAction {
   int stop() throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       Target target = new TargetReader(client, connection.namespace(client)).find(name);
-      return setRunning(client, target, /* running= */ false);
-    }
-  }
-
-  /** Starts units, with the primary first. */
-  int start(Confirmation confirmation) throws InterruptedException {
-    try (KubernetesClient client = connection.open()) {
-      Target target = new TargetReader(client, connection.namespace(client)).find(name);
       if (target.hibernates()) {
-        requireHibernationCanChange(target);
-      }
-      endMove(client, target, confirmation);
-      return setRunning(client, target, /* running= */ true);
-    }
-  }
+  print("%s is hibernated already".formatted(target.setName()));
+  return ExitCodes.OK;
+}
+print("stopping %s: %s".formatted(target.displayName(), String.join(", ", replicasFirst(target))));
+for (var patch : StartStopPlanner.stop(target)) {
+  send(client, target, patch);
+  if (!await(client, target, now -> StartStopProgress.check(now, List.of(patch.name()), /* running= */ false))) { return ExitCodes.FAILURE; }
+}
+return ExitCodes.OK; } }
 
-  /** The mark goes first, so that a move can't continue from a source that accepts writes again. */
-  private void endMove(KubernetesClient client, Target target, Confirmation confirmation) {
-    target
-        .set()
-        .flatMap(MoveMark::of)
-        .ifPresent(mark -> {
+/** Starts units together, because none of them needs to wait until another is ready. */
+int start(Confirmation confirmation, boolean acceptDataLoss) throws InterruptedException {
+  try (KubernetesClient client = connection.open()) {
+    Target target = new TargetReader(client, connection.namespace(client)).find(name);
+    Map<String, String> lost = acceptDataLoss ? StartStopProgress.unitsWithLostData(target) : Map.of();
+    List<StartStopPlanner.Patch> patches = StartStopPlanner.start(target, lost);
+    target.set().flatMap(MoveMark::of).ifPresent(mark -> {
           PrintWriter err = spec.commandLine().getErr();
           err.println(Printable.line(mark.startWarning(target.setName())));
           err.flush();
           confirmation.require(target.setName());
-          new Patches(client, target.namespace()).removeMoveMark(target.setName());
         });
+    List<String> units = acceptDataLoss ? List.copyOf(lost.keySet()) : replicasFirst(target).reversed();
+    print("starting %s: %s".formatted(acceptDataLoss ? "without the lost data" : target.displayName(), String.join(", ", units)));
+    patches.forEach(patch -> send(client, target, patch));
+    return await(client, target, now -> StartStopProgress.check(now, units, /* running= */ true)) ? ExitCodes.OK : ExitCodes.FAILURE;
   }
+}
 
-  private int setRunning(KubernetesClient client, Target target, boolean running)
-      throws InterruptedException {
-    if (target.hibernates()) {
-      if (!running) {
-        print("%s is hibernated already".formatted(target.setName()));
-        return ExitCodes.OK;
-      }
-      setHibernate(client, target, false);
-    }
-    var order = new ArrayList<String>();
-    target.replicasFirst().forEach(unit -> order.add(unit.getMetadata().getName()));
-    if (running) {
-      Collections.reverse(order);
-    }
-    PrintWriter out = spec.commandLine().getOut();
-    out.printf(
-        "%s %s: %s%n",
-        running ? "starting" : "stopping", target.displayName(), String.join(", ", order));
-    out.flush();
-    // Units start together, because none of them needs to wait until another is ready.
-    List<List<String>> rounds =
-        running || !waiting.waits() ? List.of(order) : order.stream().map(List::of).toList();
-    for (List<String> round : rounds) {
-      if (!applyAndWait(client, target, round, running)) {
-        return ExitCodes.FAILURE;
-      }
-    }
-    return ExitCodes.OK;
-  }
+private static List<String> replicasFirst(Target target) {
+  return target.replicasFirst().stream().map(unit -> unit.getMetadata().getName()).toList();
+}
+
+private static void send(KubernetesClient client, Target target, StartStopPlanner.Patch patch) {
+  new Patches(client, target.namespace()).patch(patch.kind(), patch.name(), patch.body());
+}
+
+
+
 
   /** Has the runtime shut the set down and delete its Pods. */
   int hibernate() throws InterruptedException {
     try (KubernetesClient client = connection.open()) {
       Target target = new TargetReader(client, connection.namespace(client)).find(name);
-      setHibernate(client, target, true);
+      send(client, target, StartStopPlanner.hibernate(target));
       print("hibernating " + target.displayName());
       if (!waiting.waits()) {
         return ExitCodes.OK;
@@ -123,33 +106,7 @@ final class StartStopAction {
     }
   }
 
-  private static void setHibernate(KubernetesClient client, Target target, boolean hibernate) {
-    requireHibernationCanChange(target);
-    new Patches(client, target.namespace()).setHibernate(target.name(), hibernate);
-  }
 
-  private static void requireHibernationCanChange(Target target) {
-    UnitSet set =
-        target
-            .set()
-            .orElseThrow(() ->
-                new CliException(
-                    ExitCodes.USAGE,
-                    "only a UnitSet can hibernate, and %s has none".formatted(target.name())));
-    Optional<String> database = SetEdit.databaseOf(set);
-    if (!target.whole() || database.isPresent()) {
-      throw new CliException(
-          ExitCodes.USAGE,
-          "%s hibernates only together with UnitSet %s. Name that instead"
-              .formatted(target.name(), database.orElse(target.setName())));
-    }
-    if (set.getSpec().pause()) {
-      throw new CliException(
-          ExitCodes.FAILURE,
-          "%1$s is paused, so its hibernation can't change. Resume it first: upm resume %1$s -n %2$s"
-              .formatted(target.name(), target.namespace()));
-    }
-  }
 
   private void print(String line) {
     PrintWriter out = spec.commandLine().getOut();
@@ -157,35 +114,13 @@ final class StartStopAction {
     out.flush();
   }
 
-  /** Starts the units that have an empty volume and are waiting for their lost data. */
-  int startWithoutData(Confirmation confirmation) throws InterruptedException {
-    try (KubernetesClient client = connection.open()) {
-      Target target = new TargetReader(client, connection.namespace(client)).find(name);
-      SortedMap<String, String> lost = StartStopProgress.unitsWithLostData(target);
-      endMove(client, target, confirmation);
-      PrintWriter out = spec.commandLine().getOut();
-      out.printf("starting without the lost data: %s%n", String.join(", ", lost.keySet()));
-      out.flush();
-      lost.forEach(new Patches(client, target.namespace())::acceptDataLoss);
-      return applyAndWait(client, target, List.copyOf(lost.keySet()), true)
-          ? ExitCodes.OK
-          : ExitCodes.FAILURE;
-    }
-  }
 
-  private boolean applyAndWait(
-      KubernetesClient client, Target target, List<String> units, boolean running)
-      throws InterruptedException {
-    var patches = new Patches(client, target.namespace());
-    units.forEach(unit -> patches.setStartup(unit, running));
-    return !waiting.waits()
-        || await(client, target, now -> StartStopProgress.check(now, units, running));
-  }
 
   private boolean await(
       KubernetesClient client, Target target, Function<Target, Poller.Result<Target>> check)
       throws InterruptedException {
-    var reader = new TargetReader(client, target.namespace());
+    if (!waiting.waits()) { return true; }
+var reader = new TargetReader(client, target.namespace());
     PrintWriter err = spec.commandLine().getErr();
     try (var changes = new ChangeSignal(client, target.namespace())) {
       var result =

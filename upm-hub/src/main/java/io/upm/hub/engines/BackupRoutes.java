@@ -1,4 +1,5 @@
 package io.upm.hub.engines;
+import io.upm.view.planner.KnownEngine;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
@@ -75,7 +76,7 @@ record BackupRoutes(RequestedSet.Finder sets) {
       @Nullable Instant restorableFrom,
       @Nullable Instant restorableUntil,
       boolean pointInTime,
-      boolean archivingFails,
+      boolean archivingFails, boolean verifiable,
       List<RecoveryWindow.Gap> gaps,
       List<EngineSpec.Action> actions) {}
 
@@ -146,6 +147,7 @@ record BackupRoutes(RequestedSet.Finder sets) {
                 .orElse(null),
             pointInTime,
             stalled.isPresent(),
+backups.engine().flatMap(engine -> sets.engines().describe(sets.fleet().of(call), engine.type(), engine.plugin().version())).flatMap(KnownEngine::traits).filter(traits -> traits.verifiableBackups().isEmpty()).isEmpty(),
             window.map(one -> one.gapsSince(from.orElse(one.from()))).orElse(List.of()),
             backups.engine().map(BackupRoutes::backupActions).orElse(List.of())));
   }
@@ -162,7 +164,7 @@ record BackupRoutes(RequestedSet.Finder sets) {
             null,
             null,
             /* pointInTime= */ false,
-            /* archivingFails= */ false,
+            /* archivingFails= */ false, /* verifiable= */ true,
             /* gaps= */ List.of(),
             List.of()));
   }

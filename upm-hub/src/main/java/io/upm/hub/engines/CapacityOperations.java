@@ -1,4 +1,7 @@
 package io.upm.hub.engines;
+import io.upm.view.planner.KnownEngine;
+import io.upm.api.EngineTraits;
+import io.upm.spi.engine.EngineVersion;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.StorageSpec;
@@ -102,7 +105,8 @@ record CapacityOperations(RequestedSet set, Snapshot snapshot) {
             .text("version", "The new version of the engine.")
             .required()
             .withDefault(Optional.of(current))
-            .text("image", "An image with that version, for a set that has its own image.")
+            .with("x-targets", set.knownEngine().map(this::upgradeTargets).orElse(List.of()))
+.text("image", "An image with that version, for a set that has its own image.")
             .advanced();
     return operation(
         "upgrade",
@@ -125,6 +129,12 @@ record CapacityOperations(RequestedSet set, Snapshot snapshot) {
                       .in(set.project()));
         });
   }
+
+private List<EngineTraits.UpgradeTarget> upgradeTargets(KnownEngine engine) {
+ return set.seriesOfEdition(engine.spec()).stream()
+  .filter(series -> EngineVersion.tryParse(set.spec().version()).filter(version -> version.atLeast(series.since()) && version.before(series.until())).isPresent()).findFirst()
+  .flatMap(series -> engine.traits().map(traits -> traits.series().get(series.name()))).map(EngineTraits.SeriesTraits::targets).orElse(List.of());
+}
 
   private PlannedChange change(String id, Consumer<SetEdit> edit) {
     PlannedChange change = set.change("operation." + id).write(set.edit(edit)).takingTime();

@@ -1,4 +1,6 @@
 package io.upm.hub.engines;
+import io.upm.view.planner.StartStopPlanner;
+import java.util.Map;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -92,10 +94,7 @@ record LifecycleOperations(RequestedSet set, Snapshot snapshot, MovedSourceGuard
               set.change("operation.stop")
                   .takingTime()
                   .describe("Stop %s.".formatted(target.name()), command("stop", target));
-          target
-              .replicasFirst()
-              .forEach(unit ->
-                  change.write(patchUnit(unit.getMetadata().getName(), Patches.startup(false))));
+          StartStopPlanner.stop(target).forEach(patch -> change.write(write(patch)));
           return target.whole()
               ? change.confirmWith(set.name()).warn("All clients are disconnected.")
               : change;
@@ -126,38 +125,14 @@ record LifecycleOperations(RequestedSet set, Snapshot snapshot, MovedSourceGuard
                   .describe(
                       "Start %s.".formatted(target.name()),
                       command("start", target).flag("--accept-data-loss", acceptDataLoss));
-          // The mark goes first, so that a move that is still running can't continue.
-          MoveMark.of(set.set())
-              .ifPresent(mark -> {
-                moves.requireTargetStopped(mark, set.name());
-                change
-                    .write(set.patch(MoveMark.removal()))
-                    .warn(mark.startWarning(set.name()))
-                    .confirmWith(set.name());
-              });
-          if (set.spec().hibernate()) {
-            hibernationObstacle()
-                .or(() ->
-                    SetOperation.when(!target.whole(), "A hibernated set starts only as a whole."))
-                .ifPresent(reason -> {
-                  throw ApiProblem.conflict(reason);
-                });
-            change.write(set.patch(Patches.hibernation(false)));
-          }
-          if (acceptDataLoss) {
-            StartStopProgress.unitsWithLostData(target)
-                .forEach((unit, claim) ->
-                    change
-                        .write(patchUnit(unit, Patches.dataLossAcceptance(claim)))
-                        .warn(unit + " starts empty."));
-            change.losesData(target.name());
-          }
-          target
-              .replicasFirst()
-              .reversed()
-              .forEach(unit ->
-                  change.write(patchUnit(unit.getMetadata().getName(), Patches.startup(true))));
-          return change;
+          MoveMark.of(set.set()).ifPresent(mark -> {
+ moves.requireTargetStopped(mark, set.name());
+ change.warn(mark.startWarning(set.name())).confirmWith(set.name()); });
+if (set.spec().hibernate() && !target.whole()) { throw ApiProblem.conflict("A hibernated set starts only as a whole."); }
+Map<String, String> lost = acceptDataLoss ? StartStopProgress.unitsWithLostData(target) : Map.of();
+lost.keySet().forEach(unit -> change.warn(unit + " starts empty.").losesData(target.name()));
+StartStopPlanner.start(target, lost).forEach(patch -> change.write(write(patch)));
+return change;
         });
   }
 
@@ -167,10 +142,10 @@ record LifecycleOperations(RequestedSet set, Snapshot snapshot, MovedSourceGuard
         "Shuts the database down and deletes its Pods. Volumes, Secrets and Services are kept.",
         new OperationForm(),
         SetOperation.when(set.spec().hibernate(), "It is hibernated already.")
-            .or(this::hibernationObstacle),
+            .or(() -> SetOperation.refusalOf(() -> StartStopPlanner.hibernate(wholeSet()))),
         _ ->
             set.change("operation.hibernate")
-                .write(set.patch(Patches.hibernation(true)))
+                .write(write(StartStopPlanner.hibernate(wholeSet())))
                 .confirmWith(set.name())
                 .takingTime()
                 .warn("All clients are disconnected.")
@@ -179,11 +154,6 @@ record LifecycleOperations(RequestedSet set, Snapshot snapshot, MovedSourceGuard
                     ShellCommand.upm("stop", set.name(), "--hibernate").in(set.project())));
   }
 
-  private Optional<String> hibernationObstacle() {
-    return SetEdit.databaseOf(set.set())
-        .map("A proxy hibernates together with its database, %s."::formatted)
-        .or(() -> SetOperation.when(set.spec().pause(), "It is paused. Resume it first."));
-  }
 
   private SetOperation pause() {
     return operation(
@@ -250,8 +220,8 @@ record LifecycleOperations(RequestedSet set, Snapshot snapshot, MovedSourceGuard
     return Target.of(snapshot, set.project(), set.name(), /* whole= */ true);
   }
 
-  private ClusterWrite patchUnit(String unit, JsonNode patch) {
-    return ClusterWrite.merge(Unit.class, set.project(), unit, patch);
+  private ClusterWrite write(StartStopPlanner.Patch patch) {
+    return ClusterWrite.merge(patch.kind(), set.project(), patch.name(), patch.body());
   }
 
   private ShellCommand command(String verb, Target target) {

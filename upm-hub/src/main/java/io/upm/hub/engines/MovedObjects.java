@@ -42,7 +42,7 @@ record MovedObjects(
   /** These annotations describe the state of the original object. */
   private static final List<String> LOCAL_ANNOTATIONS =
       List.of(
-          Names.ANNOTATION_ROTATE_PASSWORD,
+          
           "upm.io/",
           "unit-operator/",
           "kubectl.kubernetes.io/",

@@ -184,7 +184,7 @@ final class NewSetRequest {
             fields.text("storageClass"),
             /* image= */ Optional.empty(),
             tuning);
-    spec.setAll(CreatePlanner.spec(request, Optional.of(new KnownEngine(engine, editions))));
+    spec.setAll(CreatePlanner.spec(request, Optional.of(new KnownEngine(engine, editions, Optional.empty()))));
     command
         .option("--edition", edition())
         .option("--version", version)

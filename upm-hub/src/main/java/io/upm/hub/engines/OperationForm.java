@@ -1,4 +1,5 @@
 package io.upm.hub.engines;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -54,9 +55,17 @@ final class OperationForm {
   }
 
   OperationForm withDefault(Optional<?> value) {
-    value.ifPresent(present -> last.set("default", HubJson.MAPPER.valueToTree(present)));
+    value.ifPresent(present -> with("default", present));
     return this;
   }
+
+/** Makes an object's values the defaults of the fields with the same names. */
+OperationForm withDefaultsFrom(JsonNode current) {
+ Stream.of(names()).filter(current::has).forEach(name -> properties.withObjectProperty(name).set("default", current.get(name)));
+ return this; }
+
+/** Adds a keyword to the last field. */
+OperationForm with(String keyword, Object value) { last.set(keyword, HubJson.MAPPER.valueToTree(value)); return this; }
 
   String[] names() {
     return properties.propertyStream().map(Map.Entry::getKey).toArray(String[]::new);

@@ -73,7 +73,7 @@ record OperationRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
             TopologyOperations.of(set, snapshot),
             new LifecycleOperations(set, snapshot, new MovedSourceGuard(sets.fleet())).all(),
             new CapacityOperations(set, snapshot).all(),
-            ActionOperations.of(set, snapshot).all())
+            new PolicyOperations(set).all(), ActionOperations.of(set, snapshot).all())
         .flatMap(List::stream)
         .toList();
   }

@@ -245,10 +245,7 @@ record ProvisionRoutes(RequestedSet.Finder sets) {
           "UPM didn't generate the password of %s. Change it in Secret %s."
               .formatted(inEngine(user), secret));
     }
-    ObjectNode patch = HubJson.object();
-    patch
-        .withObject("/metadata/annotations")
-        .put(Names.ANNOTATION_ROTATE_PASSWORD, Instant.now().toString());
+    ObjectNode patch = Patches.passwordRotation(Instant.now());
     return set.change("database-user.rotate-password")
         .write(ClusterWrite.merge(DatabaseUser.class, set.project(), name, patch))
         .varies("metadata.annotations")

@@ -34,7 +34,7 @@ record SetOperation(
     @JsonProperty("lifecycle")
     LIFECYCLE,
     @JsonProperty("capacity")
-    CAPACITY,
+    CAPACITY, @JsonProperty("policy") POLICY,
     @JsonProperty("engine")
     ENGINE
   }

@@ -1,4 +1,6 @@
 package io.upm.hub.fleet;
+import java.time.Instant;
+import io.upm.api.Backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.api.HubJson;
@@ -278,6 +280,7 @@ public final class ChangePreview {
         risks.addAll(
             ObjectRisks.between(
                 effect.write().kind(), effect.write().name(), effect.before(), effect.after())));
+effects.stream().filter(effect -> effect.write().kind().equals("UnitSet")).forEach(effect -> ObjectRisks.ofExpiringBackups(effect.before(), effect.after(), () -> change.cluster().list(Backup.class, change.project()), Instant.now()).ifPresent(risks::add));
     if (change.mayLoseData()
         && risks.stream().noneMatch(risk -> risk.kind() == Risk.Kind.LOSES_DATA)) {
       risks.add(

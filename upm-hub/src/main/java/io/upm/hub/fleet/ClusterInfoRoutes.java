@@ -1,4 +1,6 @@
 package io.upm.hub.fleet;
+import io.upm.view.planner.KnownEngine;
+import io.upm.api.EngineTraits;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -44,7 +46,7 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
 
   private record EngineItem(
       @JsonUnwrapped EngineSpec spec,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EngineEdition> editions) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EngineEdition> editions, String databaseTerm) {}
 
   private record NodeItem(
       String name,
@@ -207,7 +209,7 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
                     /* parameters= */ List.of(),
                     one.databases(),
                     one.users()))
-            .map(one -> new EngineItem(one, engines.editions(cluster, one)))
+            .map(spec -> engineItem(cluster, spec))
             .toList());
   }
 
@@ -216,7 +218,10 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
     return ApiReply.ok(
         engines
             .find(cluster, call.path("engine"), call.query("pluginVersion").orElse(""))
-            .map(one -> new EngineItem(one, engines.editions(cluster, one)))
+            .map(spec -> engineItem(cluster, spec))
             .orElseThrow(() -> ApiProblem.notFound("Engine", call.path("engine"))));
   }
+
+private EngineItem engineItem(UserCluster cluster, EngineSpec spec) {
+ return new EngineItem(spec, engines.editions(cluster, spec), engines.describe(cluster, spec.type(), spec.plugin().version()).flatMap(KnownEngine::traits).map(EngineTraits::databaseTerm).orElse("database")); }
 }

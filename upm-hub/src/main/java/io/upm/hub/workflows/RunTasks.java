@@ -75,7 +75,7 @@ record RunTasks(
     }
     RunPlanner planner = planner(requester());
     Optional<RunStore.Blocker> blocker = lease.lockTargets(run.plan());
-    if (blocker.isPresent()) {
+    if (blocker.isPresent() && !supervisor.isEmergency(run.ticket())) {
       return new RunOutcome.Waiting(
           "Ticket %1$d is changing %2$s. This run starts once that has ended. To start sooner, cancel ticket %1$d."
               .formatted(blocker.get().ticket(), blocker.get().target()));

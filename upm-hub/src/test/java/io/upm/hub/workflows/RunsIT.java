@@ -545,4 +545,18 @@ class RunsIT {
         .isInstanceOf(ApiProblem.class)
         .hasMessageContaining("restored from a backup");
   }
+
+@Test void anEmergencyPassesARunThatChangesTheSameDatabase() {
+ long restart = hub.startApproved("restart", RESTART);
+ hub.work(restart);
+ long emergency = hub.startApproved(RunRequest.CHANGE, change("POST", "/backups", "{}"));
+ hub.work(emergency);
+ assertThat(hub.writesOf(emergency)).isEmpty();
+
+ hub.tickets.emergencies.add(emergency);
+ hub.work(emergency);
+
+ assertThat(hub.writesOf(emergency)).hasSize(1);
+ assertFinishes(restart);
+}
 }

@@ -1,4 +1,6 @@
 package io.upm.hub.workflows;
+import java.util.Set;
+import java.util.HashSet;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +11,7 @@ import org.jdbi.v3.core.Handle;
 /** Tickets whose verdicts a test sets. A changed plan takes the approval away. */
 final class ScriptedTickets implements RunSupervisor {
   final Map<Long, Verdict.Kind> verdicts = new HashMap<>();
+final Set<Long> emergencies = new HashSet<>();
   final List<String> events = new ArrayList<>();
   final Map<Long, RunState> states = new HashMap<>();
 
@@ -33,4 +36,6 @@ final class ScriptedTickets implements RunSupervisor {
   public void notify(Handle transaction, long ticket, String message) {
     events.add("notify: " + message);
   }
+
+@Override public boolean isEmergency(long ticket) { return emergencies.contains(ticket); }
 }

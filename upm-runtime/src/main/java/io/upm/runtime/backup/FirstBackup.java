@@ -1,5 +1,6 @@
 package io.upm.runtime.backup;
 
+import io.upm.view.backup.Retention;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.Backup;
 import io.upm.api.BackupStatus.Phase;

@@ -1,5 +1,6 @@
 package io.upm.runtime.backup;
 
+import io.upm.view.backup.Retention;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;

@@ -1,5 +1,6 @@
 package io.upm.runtime.backup;
 
+import io.upm.view.backup.Retention;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;

@@ -1,4 +1,5 @@
 package io.upm.runtime.connection;
+import io.upm.spi.engine.Account;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -73,7 +74,9 @@ public final class GeneratedPasswords {
             });
     Set<String> existing = SecretData.values(live).keySet();
     if (GeneratedSecrets.isGenerated(live)) {
-      secrets.extend(live, missing(users, existing), owners(set, live));
+      Optional<Account> administrator = engine.account("admin");
+if (administrator.isPresent()) { live = rotateIfRequested(set, live, AccountUsers.of(administrator.get(), set.getSpec())); }
+secrets.extend(live, missing(users, existing), owners(set, live));
     } else if (!existing.containsAll(AccountUsers.required(engine, set.getSpec()))) {
       throw new ForeignObjectException(live);
     }
@@ -93,7 +96,7 @@ public final class GeneratedPasswords {
                 secrets.create(
                     GeneratedSecrets.build(user, name, CONTENT, missing(keys, Set.of()))));
     if (GeneratedSecrets.isGenerated(live)) {
-      live = rotateIfRequested(user, live);
+      live = rotateIfRequested(user, live, Names.KEY_PASSWORD);
       secrets.extend(
           live, missing(keys, SecretData.values(live).keySet()), List.of(Owners.reference(user)));
     }
@@ -136,8 +139,7 @@ public final class GeneratedPasswords {
   }
 
   /** One write has both the password and the request, so that each request takes effect once. */
-  private Secret rotateIfRequested(HasMetadata user, Secret live) {
-    String requested = rotationOf(user);
+  private Secret rotateIfRequested(HasMetadata owner, Secret live, String key) { String requested = rotationOf(owner);
     if (requested.isEmpty() || requested.equals(rotationOf(live))) {
       return live;
     }
@@ -149,7 +151,7 @@ public final class GeneratedPasswords {
                     live.getMetadata().getResourceVersion(),
                     "annotations",
                     Map.of(Names.ANNOTATION_ROTATE_PASSWORD, requested)),
-            "data", SecretData.encode(Map.of(Names.KEY_PASSWORD, newPassword())));
+            "data", SecretData.encode(Map.of(key, newPassword())));
     return client
         .resource(live)
         .patch(PatchContext.of(PatchType.JSON_MERGE), CanonicalJson.tree(patch).toString());

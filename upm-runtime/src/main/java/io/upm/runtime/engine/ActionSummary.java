@@ -1,4 +1,7 @@
 package io.upm.runtime.engine;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.EngineSpec;
+import java.util.Map;
 
 import io.upm.host.codec.RecordField;
 import io.upm.spi.action.ActionDescriptor;
@@ -33,4 +36,11 @@ public record ActionSummary(
         action.engine().name().toLowerCase(Locale.ROOT),
         action.destructive());
   }
+
+static ActionSummary of(EngineSpec.Action action) {
+ List<String> required = action.schema().path("required").valueStream().map(JsonNode::asText).toList();
+ return new ActionSummary(action.name(), action.description(),
+   action.schema().path("properties").propertyStream().sorted(Comparator.comparingInt(field -> field.getValue().path("x-order").asInt())).map(Map.Entry::getKey)
+    .sorted(Comparator.comparing(name -> !required.contains(name))).map(name -> required.contains(name) ? name : "[" + name + "]").toList(), action.engineState(), action.destructive());
+}
 }

@@ -1,4 +1,5 @@
 package io.upm.runtime.preview;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import static java.net.HttpURLConnection.HTTP_BAD_METHOD;
 import static java.net.HttpURLConnection.HTTP_ENTITY_TOO_LARGE;
@@ -110,17 +111,18 @@ public final class PlanEndpoint implements HttpHandler {
 
   /** Releases the permit only at its real end, so work that outlasts its timeout still counts. */
   private void plan(HttpExchange exchange, CompletableFuture<String> result) {
-    try {
-      byte[] body = exchange.getRequestBody().readNBytes((MAX_BODY_MIB << 20) + 1);
+    var permits = new AtomicInteger(1);
+Runnable release = () -> running.release(permits.getAndSet(0));
+try { byte[] body = exchange.getRequestBody().readNBytes((MAX_BODY_MIB << 20) + 1);
       if (body.length > MAX_BODY_MIB << 20) {
         throw new RefusedRequestException(
             HTTP_ENTITY_TOO_LARGE, "The body is larger than %d MiB.".formatted(MAX_BODY_MIB));
       }
-      result.complete(requests.answer(body));
+      result.complete(requests.answer(body, release));
     } catch (RefusedRequestException | IOException | InterruptedException | RuntimeException e) {
       result.completeExceptionally(e);
     } finally {
-      running.release();
+      release.run();
     }
   }
 

@@ -61,12 +61,15 @@ public final class PlanRequests {
     this.work = work;
   }
 
-  /** Returns the answer as JSON. */
-  String answer(byte[] body) throws RefusedRequestException, IOException, InterruptedException {
+  /**
+ * Returns the answer as JSON.
+ *
+ * @param beforeWaiting runs if the request only waits for an agent, which must not delay plans
+ */
+  String answer(byte[] body, Runnable beforeWaiting) throws RefusedRequestException, IOException, InterruptedException {
     JsonNode request = parse(body);
-    return request.has("activity")
-        ? readActivity(request.path("activity"))
-        : JSON.writeValueAsString(plan(request));
+    if (request.has("activity")) { beforeWaiting.run(); return readActivity(request.path("activity")); }
+return JSON.writeValueAsString(plan(request));
   }
 
   private String readActivity(JsonNode request) throws RefusedRequestException {

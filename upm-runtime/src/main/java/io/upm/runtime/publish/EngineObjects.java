@@ -1,4 +1,5 @@
 package io.upm.runtime.publish;
+import io.upm.view.planner.KnownEngine;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -60,12 +61,12 @@ final class EngineObjects implements AutoCloseable {
    *
    * @throws RuntimeException if the CRD is missing, or a write failed
    */
-  void sync(List<PublishedEngine> engines) {
+  void sync(List<KnownEngine> engines) {
     var surplus = new HashMap<String, EngineResource>();
     watch().getStore().list().forEach(live -> surplus.put(live.getMetadata().getName(), live));
     var failures = new ArrayList<KubernetesClientException>();
     // Versions become active first, so that a reader never finds an engine without an active one.
-    for (PublishedEngine engine :
+    for (KnownEngine engine :
         engines.stream()
             .sorted(Comparator.comparing(one -> !one.spec().plugin().active()))
             .toList()) {
@@ -90,7 +91,7 @@ final class EngineObjects implements AutoCloseable {
     }
   }
 
-  private void write(String name, PublishedEngine engine, @Nullable EngineResource live) {
+  private void write(String name, KnownEngine engine, @Nullable EngineResource live) {
     EngineSpec spec = engine.spec();
     Map<String, String> existing = live == null ? Map.of() : live.getMetadata().getAnnotations();
     Map<String, String> annotations = engine.annotate(existing);

@@ -1,4 +1,5 @@
 package io.upm.runtime.publish;
+import io.upm.view.planner.KnownEngine;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.host.archive.PluginKey;
@@ -41,7 +42,7 @@ public final class EnginePublisher implements AutoCloseable {
   private final AtomicBoolean requested = new AtomicBoolean();
 
   /** Descriptors never change, so each plugin is asked once. Confined to the thread. */
-  private final Map<SpecKey, PublishedEngine> specs = new HashMap<>();
+  private final Map<SpecKey, KnownEngine> specs = new HashMap<>();
 
   /** The tasks whose last run failed, so that a failure is logged once. Confined to the thread. */
   private final Set<String> failing = new HashSet<>();
@@ -84,14 +85,14 @@ public final class EnginePublisher implements AutoCloseable {
     for (LoadedVersion version : versions) {
       attempt(
           "describe plugin " + version.plugin().key(),
-          () -> specs.computeIfAbsent(SpecKey.of(version), _ -> PublishedEngine.of(version)));
+          () -> specs.computeIfAbsent(SpecKey.of(version), _ -> EngineSpecs.of(version)));
     }
-    List<PublishedEngine> described =
+    List<KnownEngine> described =
         versions.stream().map(SpecKey::of).map(specs::get).filter(Objects::nonNull).toList();
     attempt("publish the Engine objects", () -> objects.sync(described));
     attempt(
         "update ClusterRole " + TopologyRole.NAME,
-        () -> role.sync(described.stream().map(PublishedEngine::spec).toList()));
+        () -> role.sync(described.stream().map(KnownEngine::spec).toList()));
   }
 
   private void attempt(String task, Runnable work) {

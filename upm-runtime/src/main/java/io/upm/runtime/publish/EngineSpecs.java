@@ -1,4 +1,7 @@
 package io.upm.runtime.publish;
+import io.upm.view.planner.KnownEngine;
+import java.util.TreeMap;
+import io.upm.api.EngineTraits;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.EngineEdition;
@@ -32,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies a plugin's descriptors into an {@link EngineSpec}, which refers to no class of the plugin.
  */
-final class EngineSpecs {
+public final class EngineSpecs {
   private static final long MIB = 1L << 20;
 
   private EngineSpecs() {}
@@ -42,13 +45,13 @@ final class EngineSpecs {
    *
    * @throws RuntimeException as {@link LoadedPlugin#call} does
    */
-  static EngineSpec of(LoadedVersion version) {
+  public static KnownEngine of(LoadedVersion version) {
     LoadedPlugin loaded = version.plugin();
     var info =
         new EngineSpec.PluginInfo(
             loaded.key().id(), loaded.key().version(), version.active(), version.bundled());
     return loaded.call(
-        "describe", plugin -> of(plugin, loaded.codec(), info, version.defaultVersions()));
+        "describe", plugin -> new KnownEngine(of(plugin, loaded.codec(), info, version.defaultVersions()), editions(plugin, version.defaultVersions()), Optional.of(traits(plugin))));
   }
 
   static EngineSpec of(
@@ -96,6 +99,21 @@ final class EngineSpecs {
                 seriesNames(plugin, edition)))
         .toList();
   }
+
+static EngineTraits traits(EnginePlugin plugin) {
+  var series = new TreeMap<String, EngineTraits.SeriesTraits>();
+  plugin.descriptor().series().forEach(from -> series.put(from.name(), new EngineTraits.SeriesTraits(from.since().toString(), upgradeTargets(plugin, from))));
+  return new EngineTraits(plugin.databaseTerm(),
+     plugin.actions(new DetachedAgentContext()).stream().flatMap(action -> action.check().stream()).flatMap(check -> check.backups().stream()).sorted().toList(), series);
+}
+
+/** A series is a direct target if its last release is one. */
+private static List<EngineTraits.UpgradeTarget> upgradeTargets(EnginePlugin plugin, EngineSeries from) {
+  return plugin.descriptor().series().stream()
+     .filter(to -> plugin.edition(to.since()).equals(plugin.edition(from.since())) && to.since().compareTo(from.since()) >= 0)
+     .map(to -> new EngineTraits.UpgradeTarget(to.name(), plugin.versionObstacle(from.since(), EngineManual.lastRelease(to)).flatMap(_ -> plugin.versionObstacle(from.since(), to.since())).orElse("")))
+     .toList();
+}
 
   private static List<String> seriesNames(EnginePlugin plugin, Edition edition) {
     return plugin.descriptor().series().stream()

@@ -97,7 +97,7 @@ final class SetAccess {
             .map(SecretKeys.Keys::version);
     return List.of(
         set.getMetadata().getGeneration(),
-        halted,
+        halted, GeneratedPasswords.rotationOf(set),
         view.defaults(),
         view.references().ports(),
         passwordVersion,

@@ -1,5 +1,6 @@
 package io.upm.runtime.backup;
 
+import io.upm.view.backup.Retention;
 import static io.upm.runtime.backup.Schedules.made;
 import static io.upm.runtime.backup.Schedules.schedule;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,5 +1,6 @@
 package io.upm.runtime.backup;
 
+import io.upm.view.backup.Retention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.api.BackupSchedule;

@@ -1,4 +1,6 @@
 package io.upm.runtime.publish;
+import io.upm.view.planner.KnownEngine;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -91,13 +93,13 @@ class EnginePublisherIT {
 
   @Test
   void publishesEditionsInAnAnnotationAndFollowsTheirDefaultVersion() {
-    var spec = EngineSpecs.of(plugins.loadedVersions().getFirst());
+    var spec = EngineSpecs.of(plugins.loadedVersions().getFirst()).spec();
     for (String version : List.of("1.1", "1.2")) {
       try (var objects = new EngineObjects(client, () -> {})) {
         objects.sync(
             List.of(
-                new PublishedEngine(
-                    spec, List.of(new EngineEdition("fork", "Fork", version, List.of("fork-1"))))));
+                new KnownEngine(
+                    spec, List.of(new EngineEdition("fork", "Fork", version, List.of("fork-1"))), Optional.empty())));
       }
 
       assertThat(
@@ -133,12 +135,12 @@ class EnginePublisherIT {
     publisher.close();
     writes.clear();
 
-    var engines = plugins.loadedVersions().stream().map(PublishedEngine::of).toList();
+    var engines = plugins.loadedVersions().stream().map(version -> EngineSpecs.of(version).spec()).toList();
     try (var objects = new EngineObjects(client, () -> {})) {
       objects.sync(engines);
       objects.sync(engines);
     }
-    new TopologyRole(client).sync(engines.stream().map(PublishedEngine::spec).toList());
+    new TopologyRole(client).sync(engines.stream().map(KnownEngine::spec).toList());
 
     assertThat(writes).isEmpty();
   }

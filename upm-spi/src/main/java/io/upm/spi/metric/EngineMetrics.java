@@ -25,4 +25,10 @@ public interface EngineMetrics {
    * @throws io.upm.spi.PluginException of kind TRANSIENT if the engine can't be queried
    */
   List<MetricSample> collect(Instance instance, Duration limit);
+
+/**
+ * Returns the latest samples of the metrics that the user has defined, without waiting for the engine. Their families need no declaration,
+ * and their names start with {@code custom_}.
+ */
+default List<MetricSample> custom() { return List.of(); }
 }

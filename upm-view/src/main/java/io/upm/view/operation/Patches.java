@@ -37,27 +37,13 @@ public final class Patches {
     patch(Unit.class, name, unitRestart(now));
   }
 
-  public void setStartup(String unit, boolean running) {
-    patch(Unit.class, unit, startup(running));
-  }
 
-  /** Lets a unit start without the data that was lost with its volume. */
-  public void acceptDataLoss(String unit, String dataClaim) {
-    patch(Unit.class, unit, dataLossAcceptance(dataClaim));
-  }
 
   public void setPause(String set, boolean pause) {
     patch(UnitSet.class, set, pause(pause));
   }
 
-  public void setHibernate(String set, boolean hibernate) {
-    patch(UnitSet.class, set, hibernation(hibernate));
-  }
 
-  /** Ends a move of a set. See {@link MoveMark}. */
-  public void removeMoveMark(String set) {
-    patch(UnitSet.class, set, MoveMark.removal());
-  }
 
   /** Applies an edit of a set's spec. */
   public void apply(SetEdit edit) {
@@ -71,6 +57,8 @@ public final class Patches {
   public static ObjectNode unitRestart(Instant now) {
     return specField("template", setRestart(now));
   }
+
+public static ObjectNode passwordRotation(Instant now) { return annotation(Names.ANNOTATION_ROTATE_PASSWORD, now.toString()); }
 
   public static ObjectNode startup(boolean running) {
     return specField("startup", BooleanNode.valueOf(running));
@@ -102,7 +90,7 @@ public final class Patches {
     return patch;
   }
 
-  private <T extends HasMetadata> void patch(Class<T> kind, String name, ObjectNode patch) {
+  public <T extends HasMetadata> void patch(Class<T> kind, String name, ObjectNode patch) {
     client
         .resources(kind)
         .inNamespace(namespace)

@@ -42,7 +42,7 @@ public final class Redaction {
    * line.
    */
   private static final String QUOTED =
-      "(?:(?:E|U&)?(?:(?:'[^'\\\\\\n]*+')++(?!')|'.*)|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"?|\\$\\w*\\$.*)";
+      "(?:(?:E|U&)?(?:(?:'[^'\\\\]*+')++(?!')|'[^']*+'.*|'.*)|\"(?:[^\"\\\\]++|\\\\.)*+\"|\".*|\\$\\w*\\$.*)";
 
   /** YES and NO are excluded, because engines log whether a password was used. */
   private static final Pattern ASSIGNMENT =

@@ -96,4 +96,10 @@ class RedactionTest {
     JsonNode object = new YAMLMapper().readTree(text);
     return redaction.object(object).toString();
   }
+
+
+@Test void masksAQuotedPasswordThatSpansLines() {
+ for (String quoted : List.of("'first\nsecond'", "\"first\nsecond\"", "'fi\\rst\nsecond'")) {
+  assertThat(new Redaction(List.of()).text("password: " + quoted + "\nport: 1")).isEqualTo("password: <redacted>\nport: 1");
+ }}
 }

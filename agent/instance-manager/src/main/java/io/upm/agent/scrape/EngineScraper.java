@@ -1,4 +1,5 @@
 package io.upm.agent.scrape;
+import java.util.stream.Stream;
 
 import io.upm.agent.supervise.EngineTarget;
 import io.upm.host.plugin.PluginDrainedException;
@@ -74,8 +75,9 @@ public final class EngineScraper {
   }
 
   private static List<MetricSample> collect(EngineMetrics metrics, EngineTarget target) {
-    return SampleRules.validateAndSort(
-        metrics.families(), metrics.collect(target.instance(), PLUGIN_TIMEOUT));
+    List<MetricSample> custom = metrics.custom();
+return Stream.of(SampleRules.validateAndSort(metrics.families(), metrics.collect(target.instance(), PLUGIN_TIMEOUT)),
+ SampleRules.validateAndSort(custom.stream().map(MetricSample::family).distinct().toList(), custom)).flatMap(List::stream).toList();
   }
 
   /** Logs a problem once, not at every scrape. */

@@ -122,4 +122,6 @@ public final class KafkaPlugin implements EnginePlugin {
   public List<TopologyManager<?, ?>> topologies(RuntimeContext context) {
     return List.of(new KafkaCluster());
   }
+
+@Override public String databaseTerm() { return "topic"; }
 }

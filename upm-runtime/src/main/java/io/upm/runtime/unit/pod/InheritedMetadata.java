@@ -22,7 +22,7 @@ public final class InheritedMetadata {
           Names.ANNOTATION_SHARED_TEMPLATES,
           Names.ANNOTATION_INPUTS,
           Names.ANNOTATION_PARAMETERS,
-          Names.ANNOTATION_RESTART,
+          Names.ANNOTATION_RESTART, Names.ANNOTATION_ROTATE_PASSWORD,
           Names.ANNOTATION_GIVEN_UP,
           Names.ANNOTATION_LAST_RUN,
           Names.ANNOTATION_MOVED_FROM,

@@ -65,7 +65,7 @@ public record SessionAction(String name, String description, Signal signal)
   public ActionResult run(Parameters parameters, ActionContext context) {
     if (!signal.send(parameters, context)) {
       throw PluginException.user(
-          "session %s has ended, belongs to the engine itself, or waits for a replica to acknowledge its commit"
+          "session %s has ended, belongs to the engine itself, or could commit without a replica if it were interrupted in this way"
               .formatted(parameters.id()));
     }
     return new ActionResult("session %s was signalled".formatted(parameters.id()), Map.of());

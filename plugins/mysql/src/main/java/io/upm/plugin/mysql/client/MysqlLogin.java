@@ -23,6 +23,9 @@ public record MysqlLogin(String host, int port, String user, Password password) 
   public static final FirstPassword<SQLException> PASSWORD_FALLBACK =
       new FirstPassword<>(SQLException.class, MysqlFailure::isAccessDenied);
 
+/** Returns an account's login to the local server. */
+public static MysqlLogin local(Instance instance, Account account, Accounts accounts) { String user = instance.user(account); return local(instance, user, password(user, accounts)); }
+
   /** Returns a login to the local server. */
   public static MysqlLogin local(Instance instance, String user, Password password) {
     return new MysqlLogin(
@@ -35,8 +38,7 @@ public record MysqlLogin(String host, int port, String user, Password password) 
    * @throws PluginException of kind USER if the Secret lacks the password
    */
   public static MysqlLogin administrator(Instance instance, Accounts accounts) {
-    String user = instance.user(MysqlEngine.ADMIN);
-    return local(instance, user, password(user, accounts));
+    return local(instance, MysqlEngine.ADMIN, accounts);
   }
 
   /**

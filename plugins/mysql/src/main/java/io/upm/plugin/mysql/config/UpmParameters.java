@@ -1,4 +1,6 @@
 package io.upm.plugin.mysql.config;
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.metric.CustomMetrics;
 
 import io.upm.plugin.kit.config.PlainSettings;
 import io.upm.spi.Problem;
@@ -24,16 +26,17 @@ public final class UpmParameters {
   public static final String INIT_SQL_FILE = "init.sql";
 
   private static final String INIT_SQL = "init_sql";
+private static final String METRICS_FILE = "metrics.sql";
   private static final String FILE = "upm.conf";
   private static final String FIELD = "spec.parameters.";
 
-  static final Set<String> NAMES = Set.of(REQUIRE_TLS, SUPERUSER_NETWORKS, INIT_SQL);
+  static final Set<String> NAMES = Set.of(REQUIRE_TLS, SUPERUSER_NETWORKS, INIT_SQL, CustomMetrics.PARAMETER);
 
   private UpmParameters() {}
 
   static List<Problem> check(ConfigInput input) {
     Map<String, String> values = input.parameters();
-    var problems = new ArrayList<Problem>();
+    var problems = new ArrayList<>(CustomMetrics.check(values));
     String tls = values.getOrDefault(REQUIRE_TLS, "");
     if (isOn(tls) && !input.instance().layout().volumes().containsKey("certificate")) {
       problems.add(
@@ -79,6 +82,8 @@ public final class UpmParameters {
       files.add(new ConfigFile(INIT_SQL_FILE, script + "\n", true));
       own.put(INIT_SQL, INIT_SQL_FILE);
     }
+String queries = own.remove(CustomMetrics.PARAMETER);
+if (queries != null) { files.add(new ConfigFile(METRICS_FILE, queries + "\n", false)); own.put(CustomMetrics.PARAMETER, METRICS_FILE); }
     if (!own.isEmpty()) {
       files.add(new ConfigFile(FILE, PlainSettings.render(own), false));
     }
@@ -91,6 +96,12 @@ public final class UpmParameters {
     Map<String, String> own = Files.exists(file) ? PlainSettings.read(file) : Map.of();
     return parseNetworks(own.getOrDefault(SUPERUSER_NETWORKS, "all")).orElseThrow();
   }
+
+/** Returns the queries of the active configuration. */
+public static String customMetrics(Instance instance) {
+ Path file = instance.layout().config().resolve(METRICS_FILE);
+ return Files.exists(file) ? FileWork.get(METRICS_FILE + " can't be read", () -> Files.readString(file)) : "";
+}
 
   /** Returns empty if the text is invalid. */
   static Optional<List<AllowedNetwork>> parseNetworks(String text) {

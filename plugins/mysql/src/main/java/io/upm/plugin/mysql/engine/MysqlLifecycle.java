@@ -73,7 +73,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
     this.probe = new MysqlProbe(context, news);
     this.variables = new LiveVariables(context.accounts());
     this.passwords = new MysqlLivePasswords(context.accounts());
-    this.metrics = new MysqlMetrics(context.accounts());
+    this.metrics = new MysqlMetrics(context.accounts(), context.clock());
     this.certificate = new ServerCertificate(context);
     this.logins = new LoginWatch(context.accounts(), context.clock());
   }
@@ -180,7 +180,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
     if (!health.alive()) {
       return health;
     }
-    health = archiver.onProbe(instance, health);
+    health = metrics.onProbe(instance, archiver.onProbe(instance, health));
     if (instance.peers().size() > 1 && MysqlEngine.sharesData(instance.mode())) {
       health = diskSpace.addTo(health, MysqlDataLayout.of(instance).exchange()::recloneAdvice);
     }

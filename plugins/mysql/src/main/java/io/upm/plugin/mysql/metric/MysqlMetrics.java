@@ -1,4 +1,8 @@
 package io.upm.plugin.mysql.metric;
+import io.upm.plugin.mysql.config.UpmParameters;
+import io.upm.spi.instance.Health;
+import io.upm.plugin.kit.metric.CustomMetrics;
+import java.time.Clock;
 
 import io.upm.plugin.kit.metric.MetricTable;
 import io.upm.plugin.mysql.MysqlDataLayout;
@@ -49,14 +53,18 @@ public final class MysqlMetrics implements EngineMetrics, AutoCloseable {
       "SELECT member_id, member_state, member_role FROM"
           + " performance_schema.replication_group_members";
 
-  private final PersistentSession session;
+  private final PersistentSession session; private final Accounts accounts; private final CustomMetrics custom;
 
-  public MysqlMetrics(Accounts accounts) {
+  public MysqlMetrics(Accounts accounts, Clock clock) { this.accounts = accounts; this.custom = new CustomMetrics(clock);
     this.session = new PersistentSession(accounts);
   }
 
-  @Override
-  public List<MetricFamily> families() {
+  /** Runs the custom metrics when they are due, and adds their failures. */
+public Health onProbe(Instance instance, Health health) { return custom.onProbe(health, () -> UpmParameters.customMetrics(instance), new MysqlMonitorSessions(instance, accounts)); }
+
+@Override public List<MetricSample> custom() { return custom.samples(); }
+
+@Override public List<MetricFamily> families() {
     return TABLE.families();
   }
 
@@ -75,7 +83,7 @@ public final class MysqlMetrics implements EngineMetrics, AutoCloseable {
 
   @Override
   public void close() {
-    session.close();
+    custom.close(); session.close();
   }
 
   private static List<MetricSample> read(MysqlSession session) throws SQLException {

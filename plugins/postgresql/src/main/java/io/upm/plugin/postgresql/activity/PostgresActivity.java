@@ -28,14 +28,14 @@ public record PostgresActivity(Accounts accounts) implements EngineActivity {
         concat_ws(', ', state, CASE WHEN state = 'active' THEN wait_event_type || ':' || wait_event END) AS state,
         greatest(0, extract(epoch FROM now() - coalesce(xact_start, state_change)))::bigint AS seconds,
         left(query, 2000) AS statement, array_to_string(pids, ',') AS blockers, %s AS start,
-        CASE WHEN %s THEN concat_ws(',', CASE WHEN state = 'active' THEN '%s' END, '%s') END AS actions
+        CASE WHEN %s THEN concat_ws(',', CASE WHEN state = 'active' AND %s THEN '%s' END, '%s') END AS actions
       FROM sessions
       ORDER BY pid IN (SELECT unnest(pids) FROM sessions) DESC, xact_start, pid LIMIT %d
       """
           .formatted(
               PostgresSession.APPLICATION,
               PostgresSessionSignals.START,
-              PostgresSessionSignals.INTERRUPTIBLE,
+              PostgresSessionSignals.INTERRUPTIBLE, PostgresSessionSignals.CANCELLABLE,
               CANCEL,
               TERMINATE,
               ActivityTable.MAX_ROWS + 1);

@@ -15,24 +15,27 @@ public final class PostgresSessionSignals {
   static final String INTERRUPTIBLE =
       "backend_type IN ('client backend', 'autovacuum worker') AND wait_event IS DISTINCT FROM 'SyncRep'";
 
-  private PostgresSessionSignals() {}
+  /** A writer may reach its commit before it handles the signal. Terminating it acknowledges nothing. */
+static final String CANCELLABLE = "(backend_xid IS NULL OR wait_event_type = 'Lock' OR current_setting('synchronous_standby_names') = '')";
+
+private PostgresSessionSignals() {}
 
   public static boolean cancel(SessionAction.Parameters target, ActionContext context) {
-    return send("pg_cancel_backend", target, context);
+    return send("pg_cancel_backend", INTERRUPTIBLE + " AND " + CANCELLABLE, target, context);
   }
 
   public static boolean terminate(SessionAction.Parameters target, ActionContext context) {
-    return send("pg_terminate_backend", target, context);
+    return send("pg_terminate_backend", INTERRUPTIBLE, target, context);
   }
 
   private static boolean send(
-      String function, SessionAction.Parameters target, ActionContext context) {
+      String function, String condition, SessionAction.Parameters target, ActionContext context) {
     try (PostgresSession session =
         PostgresSession.openLocal(context.instance(), context.accounts(), Duration.ofSeconds(10))) {
       return !session
           .rows(
               "SELECT %s(pid) FROM pg_stat_activity WHERE ? IN (pid::text, pid || '@' || %s) AND %s"
-                  .formatted(function, START, INTERRUPTIBLE),
+                  .formatted(function, START, condition),
               target.session())
           .isEmpty();
     } catch (SQLException e) {

@@ -1,4 +1,5 @@
 package io.upm.plugin.postgresql.config;
+import io.upm.plugin.kit.metric.CustomMetrics;
 
 import io.upm.plugin.kit.config.ConfigCheck;
 import io.upm.plugin.kit.config.OpenParameters;
@@ -46,7 +47,8 @@ public final class PostgresConfig implements ConfigRenderer {
         new ConfigCheck(input, PostgresEngine.DESCRIPTOR.minimum())
             .parameters(catalog, values -> PostgresValues.check(instance, values))
             .then(() -> new SettingRules(instance, catalog, configurableSettings(input)).problems())
-            .then(ArchiveSettings.of(instance)::problems)
+            .then(() -> CustomMetrics.check(input.parameters()))
+.then(ArchiveSettings.of(instance)::problems)
             .socket(PostgresLayout.of(instance).sockets().resolve(".s.PGSQL.65535"));
     for (Account account : PostgresEngine.DESCRIPTOR.accounts()) {
       String user = instance.user(account);

@@ -1,4 +1,5 @@
 package io.upm.plugin.postgresql.config;
+import io.upm.plugin.kit.metric.CustomMetrics;
 
 import io.upm.plugin.kit.ParameterTable;
 import io.upm.plugin.kit.config.OpenParameters;
@@ -28,7 +29,7 @@ public final class PostgresParameters {
           REQUIRE_TLS,
           SUPERUSER_NETWORKS,
           HOST_RULES,
-          INIT_SQL,
+          INIT_SQL, CustomMetrics.PARAMETER,
           "encoding",
           "locale",
           "locale_provider",

@@ -1,4 +1,5 @@
 package io.upm.plugin.postgresql.config;
+import io.upm.plugin.kit.metric.CustomMetrics;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
@@ -19,7 +20,7 @@ public final class SettingsFile {
 
   /** Every user can read a custom option with SHOW, so these are written as comments. */
   private static final Set<String> HIDDEN =
-      Set.of(PostgresParameters.HOST_RULES, PostgresParameters.INIT_SQL);
+      Set.of(PostgresParameters.HOST_RULES, PostgresParameters.INIT_SQL, CustomMetrics.PARAMETER);
 
   private static final Pattern LINE =
       Pattern.compile("(?:#(?=upm\\.))?([\\w.]+) = '(.*)'", Pattern.DOTALL);

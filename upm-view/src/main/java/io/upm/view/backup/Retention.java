@@ -1,4 +1,4 @@
-package io.upm.runtime.backup;
+package io.upm.view.backup;
 
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * <p>A set on new volumes may be empty, so its backups never replace the last one of the previous
  * volumes. That one stays until the user discards it.
  */
-final class Retention {
+public final class Retention {
   private static final Comparator<Backup> NEWEST_FIRST =
       Comparator.comparing(Retention::completionTime)
           .thenComparing((Backup backup) -> backup.getMetadata().getName())
@@ -39,12 +39,12 @@ final class Retention {
 
   private Retention() {}
 
-  static boolean isSuperseded(BackupSchedule schedule) {
+  public static boolean isSuperseded(BackupSchedule schedule) {
     return schedule.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_SUPERSEDED);
   }
 
   /** Returns the backups that are older than {@code keepFor}, including the last one. */
-  static List<Backup> expiredByAge(List<Backup> backups, BackupScheduleSpec spec, Instant now) {
+  public static List<Backup> expiredByAge(List<Backup> backups, BackupScheduleSpec spec, Instant now) {
     Instant since =
         Optional.ofNullable(spec.retention())
             .flatMap(RetentionSpec::keepDuration)
@@ -56,11 +56,11 @@ final class Retention {
   }
 
   /** Returns the backups that have expired. */
-  static List<Backup> expired(List<Backup> backups, BackupScheduleSpec spec, Instant now) {
-    RetentionSpec rule = spec.retention();
-    if (rule == null) {
-      return List.of();
-    }
+  public static List<Backup> expired(List<Backup> backups, BackupScheduleSpec spec, Instant now) {
+    return spec.retention() == null ? List.of() : expired(backups, spec.retention(), now); }
+
+/** Returns the backups that a rule doesn't keep, newest first. */
+public static List<Backup> expired(List<Backup> backups, RetentionSpec rule, Instant now) {
     List<Backup> succeeded = inPhase(backups, Phase.SUCCEEDED);
     List<Backup> good = succeeded.stream().filter(Retention::isGood).toList();
     Set<String> kept =
@@ -116,7 +116,7 @@ final class Retention {
    *
    * @param bases locations that other backups are based on
    */
-  static List<Backup> withoutDependents(List<Backup> backups, Set<String> bases) {
+  public static List<Backup> withoutDependents(List<Backup> backups, Set<String> bases) {
     return backups.stream()
         .filter(backup -> {
           BackupStatus status = backup.getStatus();
@@ -126,7 +126,7 @@ final class Retention {
   }
 
   /** Returns the locations that these backups are based on. */
-  static Set<String> bases(Stream<Backup> backups) {
+  public static Set<String> bases(Stream<Backup> backups) {
     return backups
         .map(Backup::getStatus)
         .filter(Objects::nonNull)
@@ -135,7 +135,7 @@ final class Retention {
   }
 
   /** Returns the time until the next backup expires by age, if any will. */
-  static Optional<Duration> untilNextExpiry(
+  public static Optional<Duration> untilNextExpiry(
       List<Backup> backups, BackupScheduleSpec spec, Instant now) {
     RetentionSpec rule = spec.retention();
     return rule == null
@@ -149,17 +149,17 @@ final class Retention {
   }
 
   /** Returns the failed backups beyond the history limit. */
-  static List<Backup> excessFailed(List<Backup> backups, BackupScheduleSpec spec) {
+  public static List<Backup> excessFailed(List<Backup> backups, BackupScheduleSpec spec) {
     return inPhase(backups, Phase.FAILED).stream().skip(spec.failedHistory()).toList();
   }
 
   /** Returns the last successful backup that is not discarded. */
-  static Optional<Backup> lastSuccess(List<Backup> backups) {
+  public static Optional<Backup> lastSuccess(List<Backup> backups) {
     return inPhase(backups, Phase.SUCCEEDED).stream().findFirst();
   }
 
   /** Returns the last backup that finished, successfully or not. */
-  static Optional<Backup> lastEnded(List<Backup> backups) {
+  public static Optional<Backup> lastEnded(List<Backup> backups) {
     return backups.stream()
         .filter(backup -> isIn(backup, Phase.SUCCEEDED) || isIn(backup, Phase.FAILED))
         .min(NEWEST_FIRST);
@@ -177,7 +177,7 @@ final class Retention {
     return status != null && status.phase() == phase;
   }
 
-  static Instant completionTime(Backup backup) {
+  public static Instant completionTime(Backup backup) {
     BackupStatus status = backup.getStatus();
     String time = status == null ? null : status.completionTime();
     return Instant.parse(

@@ -1,0 +1,33 @@
+package io.upm.api;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.util.Map;
+
+import java.util.List;
+
+/**
+ * What an Engine object says in an annotation, because hubs of version 0.2.0 refuse unknown fields in its spec.
+ *
+ * @param databaseTerm the engine's word for what a Database declares
+ * @param verifiableBackups the backup actions that support a test restore
+ * @param series by the name of the release series
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record EngineTraits(String databaseTerm, List<String> verifiableBackups, Map<String, SeriesTraits> series) {
+  public static final String ANNOTATION = Names.GROUP + "/traits";
+
+  /**
+   * The upgrade paths of a release series.
+   *
+   * @param since its first version, with the edition's qualifier
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record SeriesTraits(String since, List<UpgradeTarget> targets) {}
+
+  /**
+   * The same release series, or a later one of its edition.
+   *
+   * @param instead what is allowed instead of a direct upgrade; empty if that is possible
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record UpgradeTarget(String series, String instead) {}
+}
