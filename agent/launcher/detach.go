@@ -12,9 +12,9 @@ import (
 	"syscall"
 )
 
-// become is the internal verb with which detach runs this program again. That process then execs the detached
+// execCommand is the internal verb with which detach runs this program again. That process then execs the detached
 // program.
-const become = "become"
+const execCommand = "become"
 
 // failurePipe is the file descriptor on which that process reports a failed exec.
 const failurePipe = 3
@@ -31,7 +31,7 @@ func detach(record string, command []string) (int, error) {
 	if err != nil {
 		return 1, err
 	}
-	arguments := append([]string{os.Args[0], become, "--record", record, "--"}, command...)
+	arguments := append([]string{os.Args[0], execCommand, "--record", record, "--"}, command...)
 	pid, err := syscall.ForkExec("/proc/self/exe", arguments, &syscall.ProcAttr{
 		Env:   os.Environ(),
 		Files: []uintptr{null.Fd(), 1, 1, writer.Fd()},
@@ -46,15 +46,15 @@ func detach(record string, command []string) (int, error) {
 		return 1, err
 	}
 	if len(failure) > 0 {
-		bury(pid)
+		reapChild(pid)
 		return 1, errors.New(string(failure))
 	}
 	return 0, nil
 }
 
-// becomeProgram writes the process record and then execs the program, so that no engine ever runs without a record.
+// execProgram writes the process record and then execs the program, so that no engine ever runs without a record.
 // It returns only on failure.
-func becomeProgram(record string, command []string) error {
+func execProgram(record string, command []string) error {
 	closeOthersOnExec(failurePipe)
 	exit := exitOf(runDirectory(), os.Getpid())
 	err := replaceProcess(record, exit, command)
@@ -87,8 +87,8 @@ func exits(run string) string { return filepath.Join(run, "exits") }
 
 func exitOf(run string, pid int) string { return filepath.Join(exits(run), strconv.Itoa(pid)) }
 
-// keepExit saves the exit code of a process that detach started.
-func keepExit(run string, pid, code int) error {
+// recordExit saves the exit code of a process that detach started.
+func recordExit(run string, pid, code int) error {
 	file := exitOf(run, pid)
 	if _, err := os.Stat(file); errors.Is(err, os.ErrNotExist) {
 		return nil

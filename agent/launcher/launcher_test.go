@@ -41,7 +41,7 @@ func TestStartsTheAgentAgainAndPausesLongerEachTime(t *testing.T) {
 	}
 }
 
-func TestEndsWithTheAgentWhenToldToStop(t *testing.T) {
+func TestExitsWithTheAgentOnAStopSignal(t *testing.T) {
 	l := launch(t, `trap 'echo told >>"$UPM_RUN_DIR/told"; exit 0' TERM; echo up >"$UPM_RUN_DIR/up"; while :; do sleep 0.05; done`)
 	l.eventually("agent is up", func() bool { return l.file("up") != "" })
 	l.signal(syscall.SIGTERM)

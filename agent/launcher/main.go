@@ -33,7 +33,7 @@ func main() {
 
 func dispatch(arguments []string) (int, error) {
 	if len(arguments) == 0 {
-		trees, err := newForest(runDirectory())
+		trees, err := newInstallations(runDirectory())
 		if err != nil {
 			return 1, err
 		}
@@ -53,8 +53,8 @@ func dispatch(arguments []string) (int, error) {
 		return detach(record, command)
 	case verb == "signal" && record != "" && signals[command[0]] != 0:
 		return sendSignal(record, signals[command[0]])
-	case verb == become && record != "":
-		return 127, becomeProgram(record, command)
+	case verb == execCommand && record != "":
+		return 127, execProgram(record, command)
 	default:
 		return 2, errors.New(usage)
 	}

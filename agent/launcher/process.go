@@ -52,8 +52,8 @@ func peek() (childInfo, syscall.Errno) {
 	}
 }
 
-// bury reaps a child that has exited or is about to.
-func bury(pid int) {
+// reapChild reaps a child that has exited or is about to.
+func reapChild(pid int) {
 	for {
 		if _, err := syscall.Wait4(pid, nil, 0, nil); err != syscall.EINTR {
 			return

@@ -42,8 +42,8 @@ type agents interface {
 	next() (command, environment []string, err error)
 	// onTrial reports whether the running agent is a new version that has not been healthy yet.
 	onTrial() bool
-	// look checks whether that agent has become healthy.
-	look()
+	// check checks whether that agent has become healthy.
+	check()
 	// ended handles the agent's exit, and reports whether to start the next one without a backoff.
 	ended(code int) bool
 }
@@ -53,7 +53,7 @@ type fixed []string
 
 func (f fixed) next() (command, environment []string, err error) { return f, nil, nil }
 func (f fixed) onTrial() bool                                    { return false }
-func (f fixed) look()                                            {}
+func (f fixed) check()                                           {}
 func (f fixed) ended(int) bool                                   { return false }
 
 // supervise keeps the agent running until the container is asked to stop and the agent has exited.
@@ -87,7 +87,7 @@ func supervise(run string, agents agents) (int, error) {
 				trial.Reset(treeTrial)
 			}
 		case <-trial.C:
-			s.agents.look()
+			s.agents.check()
 			if s.agents.onTrial() && s.agent != 0 {
 				log.Printf("the agent is not healthy after %s", treeTrial)
 				_ = syscall.Kill(s.agent, syscall.SIGKILL)
@@ -208,9 +208,9 @@ func (s *supervisor) reap() (code int, ended bool) {
 			// The dead agent's child processes must not run concurrently with the next agent.
 			killSession(pid)
 			s.agent, code, ended = 0, exit, true
-		} else if err := keepExit(s.run, pid, exit); err != nil {
+		} else if err := recordExit(s.run, pid, exit); err != nil {
 			log.Printf("exit code of process %d is lost: %v", pid, err)
 		}
-		bury(pid)
+		reapChild(pid)
 	}
 }

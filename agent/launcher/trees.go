@@ -33,9 +33,9 @@ const (
 
 var treeForm = regexp.MustCompile(`^[a-z0-9]{1,40}$`)
 
-// forest chooses the tree to run the agent from: the one that contains this launcher, or one installed later. A new
+// installations chooses the tree to run the agent from: the one that contains this launcher, or one installed later. A new
 // tree is on probation until an agent from it is healthy. If it fails, this launcher never runs it again.
-type forest struct {
+type installations struct {
 	root    string
 	run     string
 	trusted string // "" for the first tree
@@ -44,16 +44,16 @@ type forest struct {
 	refused []string
 }
 
-func newForest(run string) (*forest, error) {
+func newInstallations(run string) (*installations, error) {
 	self, err := os.Executable()
 	if err != nil {
 		return nil, err
 	}
-	return &forest{root: filepath.Dir(filepath.Dir(self)), run: run, failed: map[string]int{}}, nil
+	return &installations{root: filepath.Dir(filepath.Dir(self)), run: run, failed: map[string]int{}}, nil
 }
 
 // next returns the command to run now, and additional environment variables.
-func (f *forest) next() (command, environment []string, err error) {
+func (f *installations) next() (command, environment []string, err error) {
 	f.running = f.wanted()
 	if f.onTrial() {
 		if err := os.Remove(f.proof()); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -70,7 +70,7 @@ func (f *forest) next() (command, environment []string, err error) {
 		}, nil
 }
 
-func (f *forest) home(tree string) string {
+func (f *installations) home(tree string) string {
 	if tree == "" {
 		return f.root
 	}
@@ -78,7 +78,7 @@ func (f *forest) home(tree string) string {
 }
 
 // wanted returns the requested tree if it is usable, and otherwise the previous one.
-func (f *forest) wanted() string {
+func (f *installations) wanted() string {
 	content, err := os.ReadFile(filepath.Join(f.root, treeNote))
 	if err != nil {
 		return f.trusted
@@ -93,17 +93,17 @@ func (f *forest) wanted() string {
 	return tree
 }
 
-func (f *forest) onTrial() bool {
+func (f *installations) onTrial() bool {
 	return f.running != f.trusted
 }
 
 // proof returns the file that an agent creates when it is healthy.
-func (f *forest) proof() string {
+func (f *installations) proof() string {
 	return filepath.Join(f.run, "serves-"+f.running)
 }
 
-// look ends the probation if the agent is healthy.
-func (f *forest) look() {
+// check ends the probation if the agent is healthy.
+func (f *installations) check() {
 	if !f.onTrial() {
 		return
 	}
@@ -114,8 +114,8 @@ func (f *forest) look() {
 }
 
 // ended handles the agent's exit, and reports whether to start the next one without a backoff.
-func (f *forest) ended(code int) bool {
-	f.look()
+func (f *installations) ended(code int) bool {
+	f.check()
 	if code == renew && f.wanted() != f.running {
 		return true
 	}

@@ -79,7 +79,7 @@ func TestTheNextAgentRunsFromTheTreeThatIsNamed(t *testing.T) {
 	}
 }
 
-func TestATreeWhoseAgentsFailGivesWayToTheFormerOne(t *testing.T) {
+func TestAFailingInstallationFallsBackToThePreviousOne(t *testing.T) {
 	p := plant(t, serves)
 	p.put(t, "b2", serves)
 	p.put(t, "b3", fails)

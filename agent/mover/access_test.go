@@ -83,7 +83,7 @@ func wantLent(t *testing.T, key, secret, token string) {
 	}
 }
 
-func TestAKeyThatEndsComesWithItsToken(t *testing.T) {
+func TestTemporaryCredentialsIncludeTheirToken(t *testing.T) {
 	withoutRole(t)
 	wantLent(t, "lent", "for an hour", "proof")
 }
@@ -213,7 +213,7 @@ func TestAProxyIsAskedForTheBucketsHost(t *testing.T) {
 }
 
 // Such as Redis' own image, which has no certificates. A process of its own, as Go reads them once.
-func TestWellKnownAuthoritiesAreThereInAnyImage(t *testing.T) {
+func TestPublicCAsAreAvailableInAnyImage(t *testing.T) {
 	const child = "WITHOUT_CERTIFICATES"
 	if os.Getenv(child) != "" {
 		pool, err := x509.SystemCertPool()

@@ -27,7 +27,7 @@ type way struct {
 type verdict int
 
 const (
-	goesOn verdict = iota
+	hasNextObject verdict = iota
 	breaks
 	swallows
 )
@@ -88,7 +88,7 @@ func kept(t *testing.T, server *server) task {
 	return wanted
 }
 
-func TestReadingGoesOnWhereAConnectionBroke(t *testing.T) {
+func TestADownloadResumesAfterABrokenConnection(t *testing.T) {
 	server := startServer(t)
 	wanted := kept(t, server)
 	for name, how := range map[string]verdict{"breaks": breaks, "falls silent": swallows} {
@@ -97,15 +97,15 @@ func TestReadingGoesOnWhereAConnectionBroke(t *testing.T) {
 				if sent > untilBroken {
 					return how
 				}
-				return goesOn
+				return hasNextObject
 			})
-			wanted.Store.Endpoint, wanted.Store.silence = "http://"+way.address, 300*time.Millisecond
+			wanted.Store.Endpoint, wanted.Store.idleTimeout = "http://"+way.address, 300*time.Millisecond
 
 			got, err := run(t, wanted)
 
 			must(t, err)
-			if !strings.HasPrefix(got.Said, wanted.Expected.SHA256) {
-				t.Errorf("%s of what was %s", got.Said, wanted.Expected.SHA256)
+			if !strings.HasPrefix(got.Output, wanted.Expected.SHA256) {
+				t.Errorf("%s of what was %s", got.Output, wanted.Expected.SHA256)
 			}
 			if connections := way.count.Load(); connections < randomBytes/untilBroken {
 				t.Errorf("%d connections", connections)
@@ -114,7 +114,7 @@ func TestReadingGoesOnWhereAConnectionBroke(t *testing.T) {
 	}
 }
 
-func TestWhatTookThePlaceOfAnObjectIsNotItsRest(t *testing.T) {
+func TestADownloadDoesNotResumeInAReplacedObject(t *testing.T) {
 	server := startServer(t)
 	wanted := kept(t, server)
 	wanted.Expected = nil
@@ -123,18 +123,18 @@ func TestWhatTookThePlaceOfAnObjectIsNotItsRest(t *testing.T) {
 			kept(t, server)
 			return breaks
 		}
-		return goesOn
+		return hasNextObject
 	})
 	wanted.Store.Endpoint = "http://" + way.address
 
 	_, err := run(t, wanted)
 
-	if err == nil || !strings.HasPrefix(err.Error(), "s3://backups/kept: PreconditionFailed: ") || mayPass(err) {
+	if err == nil || !strings.HasPrefix(err.Error(), "s3://backups/kept: PreconditionFailed: ") || isTransient(err) {
 		t.Errorf("said: %v", err)
 	}
 }
 
-func TestAStoreThatStaysAwayWhileItIsReadIsATransientFailure(t *testing.T) {
+func TestAnOutageDuringADownloadIsATransientFailure(t *testing.T) {
 	server := startServer(t)
 	wanted := kept(t, server)
 	var way *way
@@ -143,7 +143,7 @@ func TestAStoreThatStaysAwayWhileItIsReadIsATransientFailure(t *testing.T) {
 			way.listener.Close()
 			return breaks
 		}
-		return goesOn
+		return hasNextObject
 	})
 	seen := filepath.Join(t.TempDir(), "seen")
 	wanted.Store.Endpoint, wanted.Store.Attempts = "http://"+way.address, 2
@@ -151,7 +151,7 @@ func TestAStoreThatStaysAwayWhileItIsReadIsATransientFailure(t *testing.T) {
 
 	_, err := run(t, wanted)
 
-	if err == nil || !strings.HasPrefix(err.Error(), "s3://backups/kept: the store can't be reached: ") || !mayPass(err) {
+	if err == nil || !strings.HasPrefix(err.Error(), "s3://backups/kept: the store can't be reached: ") || !isTransient(err) {
 		t.Errorf("said: %v", err)
 	}
 	if _, err := os.Stat(seen); !errors.Is(err, os.ErrNotExist) {

@@ -44,7 +44,7 @@ type bucket struct {
 	name         string
 	storageClass string
 	attempts     int
-	silence      time.Duration
+	idleTimeout  time.Duration
 	parts        int
 }
 

@@ -101,7 +101,7 @@ func TestALinkIsNotPut(t *testing.T) {
 
 	_, err := run(t, task{Verb: "put", Store: server.store(), Key: "tree", Encoding: encoding{"none", nil, ""}, Directory: made})
 
-	if err == nil || !strings.Contains(err.Error(), "db/link is neither a file nor a directory") || mayPass(err) {
+	if err == nil || !strings.Contains(err.Error(), "db/link is neither a file nor a directory") || isTransient(err) {
 		t.Errorf("said: %v", err)
 	}
 	if left := server.uploads(); left != 0 {
@@ -193,7 +193,7 @@ func TestADirectoryOfADamagedObjectIsNotTakenForWhole(t *testing.T) {
 }
 
 // A file that never ends to grow: who gives up is heard before its end.
-func TestWhoGivesUpEndsADirectory(t *testing.T) {
+func TestCancellingEndsADirectoryTransfer(t *testing.T) {
 	server, made := startServer(t), t.TempDir()
 	endless := filepath.Join(made, "endless")
 	out, err := os.Create(endless)
@@ -220,7 +220,7 @@ func TestWhoGivesUpEndsADirectory(t *testing.T) {
 	}
 }
 
-func TestAFullVolumeIsSaid(t *testing.T) {
+func TestAFullVolumeIsReported(t *testing.T) {
 	made := tree(t)
 	var into bytes.Buffer
 	must(t, made.pack(context.Background(), &into))

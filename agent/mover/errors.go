@@ -29,9 +29,9 @@ type failedError struct{ why string }
 
 func (e *failedError) Error() string { return e.why }
 
-// mayPass reports whether an error is retryable. A failure of the object store or the network is. A refused
+// isTransient reports whether an error is retryable. A failure of the object store or the network is. A refused
 // request, damaged data and a failed program are not.
-func mayPass(err error) bool {
+func isTransient(err error) bool {
 	var missing *missingError
 	var damaged *damagedError
 	var ended *exec.ExitError
@@ -45,7 +45,7 @@ func mayPass(err error) bool {
 		return code >= http.StatusInternalServerError || code == http.StatusTooManyRequests
 	}
 	var network net.Error
-	var lost *lostError
+	var lost *downloadError
 	return errors.As(err, &network) || errors.As(err, &lost) || errors.Is(err, errAbandoned) || errors.Is(err, context.Canceled)
 }
 
@@ -86,23 +86,23 @@ func explain(err error, where string) error {
 		return &missingError{where}
 	}
 	if refused, ok := errors.AsType[*azcore.ResponseError](err); ok {
-		return &answeredError{fmt.Sprintf("%s: %s: HTTP %d", where, refused.ErrorCode, refused.StatusCode), err}
+		return &responseError{fmt.Sprintf("%s: %s: HTTP %d", where, refused.ErrorCode, refused.StatusCode), err}
 	}
 	if said, ok := errors.AsType[smithy.APIError](err); ok {
-		return &answeredError{fmt.Sprintf("%s: %s: %s", where, said.ErrorCode(), said.ErrorMessage()), err}
+		return &responseError{fmt.Sprintf("%s: %s: %s", where, said.ErrorCode(), said.ErrorMessage()), err}
 	}
 	var unsent *url.Error
 	if errors.As(err, &unsent) {
-		return &answeredError{fmt.Sprintf("%s: the store can't be reached: %v", where, unsent.Err), err}
+		return &responseError{fmt.Sprintf("%s: the store can't be reached: %v", where, unsent.Err), err}
 	}
 	return fmt.Errorf("%s: %w", where, err)
 }
 
-// answeredError replaces the S3 client's chain of wrapped errors with a readable message.
-type answeredError struct {
+// responseError replaces the S3 client's chain of wrapped errors with a readable message.
+type responseError struct {
 	sentence string
 	cause    error
 }
 
-func (e *answeredError) Error() string { return e.sentence }
-func (e *answeredError) Unwrap() error { return e.cause }
+func (e *responseError) Error() string { return e.sentence }
+func (e *responseError) Unwrap() error { return e.cause }

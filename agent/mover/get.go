@@ -18,7 +18,7 @@ func get(ctx context.Context, bucket *bucket, t *task, reports *reports) (result
 	defer body.Close()
 	where := bucket.where(t.Key)
 	stored, raw := t.newMeter(), t.newMeter()
-	downloaded := io.TeeReader(&sourced{body}, stored)
+	downloaded := io.TeeReader(&downloadReader{body}, stored)
 	// Single files are downloaded several at a time, which keeps the processors busy anyway.
 	pipelined := t.File == ""
 	if pipelined {
@@ -35,7 +35,7 @@ func get(ctx context.Context, bucket *bucket, t *task, reports *reports) (result
 		decoded = readAhead(ctx, decoded)
 	}
 	go reports.follow(ctx, &raw.bytes)
-	data := &proven{from: io.TeeReader(decoded, raw), where: where, check: func() error {
+	data := &verifyingReader{from: io.TeeReader(decoded, raw), where: where, check: func() error {
 		return t.Expected.compare(&sums{stored.bytes.Load(), stored.sum(), raw.bytes.Load(), raw.sum()}, where)
 	}}
 	done := result{}
@@ -47,9 +47,9 @@ func get(ctx context.Context, bucket *bucket, t *task, reports *reports) (result
 	case t.Directory != "":
 		err = t.Directory.unpack(ctx, data, where)
 	case t.Next != nil:
-		done.Said, err = t.Program.through(ctx, data, t.Next)
+		done.Output, err = t.Program.through(ctx, data, t.Next)
 	default:
-		done.Said, err = t.Program.consume(ctx, data, nil)
+		done.Output, err = t.Program.consume(ctx, data, nil)
 	}
 	if err != nil {
 		return result{}, err
@@ -58,31 +58,31 @@ func get(ctx context.Context, bucket *bucket, t *task, reports *reports) (result
 	return done, nil
 }
 
-// sourced marks read errors of the object store, so that they aren't mistaken for damaged data.
-type sourced struct{ from io.Reader }
+// downloadReader marks read errors of the object store, so that they aren't mistaken for damaged data.
+type downloadReader struct{ from io.Reader }
 
-func (s *sourced) Read(into []byte) (int, error) {
+func (s *downloadReader) Read(into []byte) (int, error) {
 	n, err := s.from.Read(into)
 	if err != nil && err != io.EOF {
-		return n, &lostError{err}
+		return n, &downloadError{err}
 	}
 	return n, err
 }
 
-// lostError means that the download broke off.
-type lostError struct{ cause error }
+// downloadError means that the download broke off.
+type downloadError struct{ cause error }
 
-func (e *lostError) Error() string { return e.cause.Error() }
-func (e *lostError) Unwrap() error { return e.cause }
+func (e *downloadError) Error() string { return e.cause.Error() }
+func (e *downloadError) Unwrap() error { return e.cause }
 
-// proven is a reader that returns EOF only if the size and the checksum are as expected.
-type proven struct {
+// verifyingReader is a reader that returns EOF only if the size and the checksum are as expected.
+type verifyingReader struct {
 	from  io.Reader
 	where string
 	check func() error
 }
 
-func (p *proven) Read(into []byte) (int, error) {
+func (p *verifyingReader) Read(into []byte) (int, error) {
 	n, err := p.from.Read(into)
 	switch {
 	case err == nil:
@@ -99,7 +99,7 @@ func (p *proven) Read(into []byte) (int, error) {
 
 // unreadable distinguishes a damaged object or a wrong key from an unreachable object store.
 func unreadable(where string, err error) error {
-	var lost *lostError
+	var lost *downloadError
 	if errors.As(err, &lost) {
 		return lost
 	}

@@ -48,8 +48,8 @@ func TestWhatIsPutIsGotInEveryEncoding(t *testing.T) {
 				got, err := run(t, wanted)
 
 				must(t, err)
-				if !strings.HasPrefix(got.Said, stored.Sums.SHA256) {
-					t.Errorf("%s of what was %s", got.Said, stored.Sums.SHA256)
+				if !strings.HasPrefix(got.Output, stored.Sums.SHA256) {
+					t.Errorf("%s of what was %s", got.Output, stored.Sums.SHA256)
 				}
 				wanted.Verb = "check"
 				checked, err := run(t, wanted)
@@ -88,7 +88,7 @@ func TestADownloadVerifiesTheOriginalDataWithTheAlgorithmOfItsUpload(t *testing.
 	}
 }
 
-func TestNothingAtAllIsAnObjectToo(t *testing.T) {
+func TestAnEmptyObjectCanBeStored(t *testing.T) {
 	server := startServer(t)
 	stored, err := run(t, task{
 		Verb: "put", Store: server.store(), Key: "empty", Encoding: encoding{"none", nil, ""}, Program: command("true"),
@@ -131,7 +131,7 @@ func TestOfAProgramThatFailsNothingIsStored(t *testing.T) {
 
 	_, err := run(t, wanted)
 
-	if err == nil || !strings.Contains(err.Error(), "exit status 3: the table is gone") || mayPass(err) {
+	if err == nil || !strings.Contains(err.Error(), "exit status 3: the table is gone") || isTransient(err) {
 		t.Errorf("said: %v", err)
 	}
 	if _, err := os.Stat(server.file("half")); !errors.Is(err, os.ErrNotExist) {
@@ -233,20 +233,20 @@ func TestSmallObjectsAreWrittenReadListedAndRemoved(t *testing.T) {
 	}
 }
 
-func TestWhatTheStoreRefusesIsSaidInOneSentence(t *testing.T) {
+func TestARefusalOfTheStoreGetsOneMessage(t *testing.T) {
 	server := startServer(t)
 	wanted := task{Verb: "write", Store: server.store(), Key: "k"}
 	wanted.Store.SecretKey = "a wrong one"
 
 	_, err := run(t, wanted)
 
-	if err == nil || !strings.HasPrefix(err.Error(), "s3://backups/k: SignatureDoesNotMatch: ") || mayPass(err) {
+	if err == nil || !strings.HasPrefix(err.Error(), "s3://backups/k: SignatureDoesNotMatch: ") || isTransient(err) {
 		t.Errorf("said: %v", err)
 	}
 }
 
 // It must not write on when the agent that asked for it is gone.
-func TestItEndsWithWhoeverWantedIt(t *testing.T) {
+func TestTheMoverExitsWithItsCaller(t *testing.T) {
 	server := startServer(t)
 	line, err := json.Marshal(task{
 		Verb: "put", Store: server.store(), Key: "endless", Encoding: encoding{"none", nil, ""},
@@ -289,7 +289,7 @@ func TestAStoreThatDiesIsATransientFailure(t *testing.T) {
 
 	server.stop()
 
-	if err := <-ended; err == nil || !mayPass(err) {
+	if err := <-ended; err == nil || !isTransient(err) {
 		t.Errorf("ended with %v", err)
 	}
 }
@@ -342,8 +342,8 @@ func TestTwoProgramsInARowGetTheObject(t *testing.T) {
 	got, err := run(t, wanted)
 
 	must(t, err)
-	if got.Said != "1000000!\n" {
-		t.Errorf("%q", got.Said)
+	if got.Output != "1000000!\n" {
+		t.Errorf("%q", got.Output)
 	}
 }
 
@@ -376,7 +376,7 @@ func TestTheSecondProgramSeesNoEndOfWhatTheFirstDidNotFinish(t *testing.T) {
 				Expected: stored.Sums, Program: command("sh", "-c", one.first), Next: &next,
 			})
 
-			if err == nil || !strings.Contains(err.Error(), one.said) || mayPass(err) {
+			if err == nil || !strings.Contains(err.Error(), one.said) || isTransient(err) {
 				t.Errorf("said: %v", err)
 			}
 			if _, err := os.Stat(seen); !errors.Is(err, os.ErrNotExist) {
@@ -398,7 +398,7 @@ func TestOfTwoProgramsTheOneThatFailedIsNamed(t *testing.T) {
 	wanted.Verb, wanted.Expected, wanted.Program, wanted.Next = "get", stored.Sums, command("cat"), &next
 	_, err = run(t, wanted)
 
-	if err == nil || !strings.Contains(err.Error(), "exit status 5: no such table") || mayPass(err) {
+	if err == nil || !strings.Contains(err.Error(), "exit status 5: no such table") || isTransient(err) {
 		t.Errorf("said: %v", err)
 	}
 }

@@ -12,12 +12,12 @@ import (
 )
 
 // A response that sends nothing for this long during a read counts as a broken connection.
-const silence = 2 * time.Minute
+const idleTimeout = 2 * time.Minute
 
 // The size of an object whose size the object store doesn't report.
 const unknown = -1
 
-var errSilent = errors.New("the download stalled")
+var errIdleTimeout = errors.New("the download stalled")
 
 // object is a reader that resumes after a broken connection. A restore may take hours, and few connections last
 // that long.
@@ -99,7 +99,7 @@ func (o *object) Read(into []byte) (int, error) {
 // some reads the next bytes, and closes a connection that has stalled.
 func (o *object) some(into []byte) (int, error) {
 	stop := o.stop
-	patient := time.AfterFunc(o.bucket.silence, func() { stop(errSilent) })
+	patient := time.AfterFunc(o.bucket.idleTimeout, func() { stop(errIdleTimeout) })
 	defer patient.Stop()
 	return o.body.Read(into)
 }

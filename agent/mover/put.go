@@ -66,9 +66,9 @@ func (t *task) send(ctx context.Context, parts *parts, reports *reports) (result
 		return result{}, err
 	}
 	return result{
-		Said: said,
-		Head: string(head.kept),
-		Sums: &sums{stored.bytes.Load(), stored.sum(), raw.bytes.Load(), raw.sum()},
+		Output: said,
+		Head:   string(head.kept),
+		Sums:   &sums{stored.bytes.Load(), stored.sum(), raw.bytes.Load(), raw.sum()},
 	}, nil
 }
 
@@ -151,7 +151,7 @@ func (p *parts) push() error {
 		if err := p.wait(); err != nil {
 			return err
 		}
-		if err := p.series.goOn(p.ctx); err != nil {
+		if err := p.series.startNextObject(p.ctx); err != nil {
 			return err
 		}
 	}

@@ -60,7 +60,7 @@ func (r *aheadReader) Read(into []byte) (int, error) {
 		select {
 		case r.current = <-r.filled:
 		case <-r.ctx.Done():
-			r.current = chunk{err: &lostError{context.Cause(r.ctx)}}
+			r.current = chunk{err: &downloadError{context.Cause(r.ctx)}}
 		}
 		r.unread = r.current.data
 	}

@@ -73,7 +73,7 @@ func TestTheRegionIsTheBuckets(t *testing.T) {
 	}
 }
 
-func TestTheStoresAuthorityIsOneOfManyForTheServiceThatLendsRoles(t *testing.T) {
+func TestSTSTrustsPublicCAsBesideTheStoresCA(t *testing.T) {
 	service := httptest.NewTLSServer(http.NotFoundHandler())
 	defer service.Close()
 	own := x509.NewCertPool()

@@ -10,8 +10,8 @@ import (
 	"time"
 )
 
-// pace is the interval between progress reports.
-const pace = 500 * time.Millisecond
+// reportInterval is the interval between progress reports.
+const reportInterval = 500 * time.Millisecond
 
 // reports writes events, one per line.
 type reports struct {
@@ -44,28 +44,28 @@ func newReports(out io.Writer) *reports {
 // of returns the reports of one of several tasks.
 func (r *reports) of(task int64) *reports { return &reports{task, r.lock, r.out} }
 
-// tell writes one line. Errors are ignored: if the agent is gone, EOF on standard input ends the task.
-func (r *reports) tell(said report) {
+// emit writes one line. Errors are ignored: if the agent is gone, EOF on standard input ends the task.
+func (r *reports) emit(said report) {
 	r.lock.Lock()
 	defer r.lock.Unlock()
 	said.ID = r.task
 	_ = r.out.Encode(said)
 }
 
-func (r *reports) done(done result) { r.tell(report{Done: &done}) }
+func (r *reports) done(done result) { r.emit(report{Done: &done}) }
 
 func (r *reports) failed(err error) {
 	var missing *missingError
-	r.tell(report{Error: &problem{
+	r.emit(report{Error: &problem{
 		Message:   err.Error(),
-		Retryable: mayPass(err),
+		Retryable: isTransient(err),
 		Missing:   errors.As(err, &missing),
 	}})
 }
 
 // follow reports a counter's progress until the context is cancelled.
 func (r *reports) follow(ctx context.Context, counter *atomic.Int64) {
-	ticker := time.NewTicker(pace)
+	ticker := time.NewTicker(reportInterval)
 	defer ticker.Stop()
 	for last := int64(-1); ; {
 		select {
@@ -74,7 +74,7 @@ func (r *reports) follow(ctx context.Context, counter *atomic.Int64) {
 		case <-ticker.C:
 			if now := counter.Load(); now != last {
 				last = now
-				r.tell(report{Bytes: &now})
+				r.emit(report{Bytes: &now})
 			}
 		}
 	}

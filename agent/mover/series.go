@@ -41,8 +41,8 @@ func (b *bucket) beginSeries(ctx context.Context, key string) (*series, error) {
 	return &series{bucket: b, key: key, first: first, last: first, count: 1}, nil
 }
 
-// goOn starts the next continuation object.
-func (s *series) goOn(ctx context.Context) error {
+// startNextObject starts the next continuation object.
+func (s *series) startNextObject(ctx context.Context) error {
 	if s.last != s.first {
 		if err := s.last.complete(ctx); err != nil {
 			return err
@@ -106,7 +106,7 @@ func (j *joined) Read(into []byte) (int, error) {
 	for {
 		n, err := j.now.Read(into)
 		j.at += int64(n)
-		if err != io.EOF || !j.goesOn() {
+		if err != io.EOF || !j.hasNextObject() {
 			return n, err
 		}
 		if n > 0 {
@@ -127,8 +127,8 @@ func (j *joined) Read(into []byte) (int, error) {
 	}
 }
 
-// goesOn reports whether a continuation object follows a full object.
-func (j *joined) goesOn() bool {
+// hasNextObject reports whether a continuation object follows a full object.
+func (j *joined) hasNextObject() bool {
 	return j.at < j.size && j.at == int64(j.count)*int64(j.bucket.parts)*partBytes
 }
 

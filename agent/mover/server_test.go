@@ -118,7 +118,7 @@ func wantDamaged(t *testing.T, err error) {
 	if _, damaged := err.(*damagedError); !damaged {
 		t.Fatalf("not said to be damaged: %v", err)
 	}
-	if mayPass(err) {
+	if isTransient(err) {
 		t.Errorf("said to pass: %v", err)
 	}
 }

@@ -53,8 +53,8 @@ type store struct {
 	FastChecksums bool `json:"fastChecksums"`
 	// Attempts overrides the default number of attempts for each request.
 	Attempts int `json:"attempts"`
-	// silence overrides the default timeout for a stalled connection.
-	silence time.Duration
+	// idleTimeout overrides the default timeout for a stalled connection.
+	idleTimeout time.Duration
 	// answer overrides the default response timeout.
 	answer time.Duration
 	// parts overrides the maximum number of parts of an object.
@@ -81,7 +81,7 @@ func (s *store) open(ctx context.Context) (*bucket, error) {
 	}
 	opened := &bucket{
 		name: s.Bucket, storageClass: s.Options.StorageClass, attempts: cmp.Or(s.Attempts, attempts),
-		silence: cmp.Or(s.silence, silence), parts: cmp.Or(s.parts, mostParts),
+		idleTimeout: cmp.Or(s.idleTimeout, idleTimeout), parts: cmp.Or(s.parts, mostParts),
 	}
 	if s.Options.Provider == "azure" {
 		opened.backend, err = s.openAzure(transport)

@@ -40,8 +40,8 @@ func roundTrip(t *testing.T, settings store, key string, bytes int) {
 	wanted.Verb, wanted.Expected, wanted.Program = "get", stored.Sums, command("sha256sum")
 	got, err := run(t, wanted)
 	must(t, err)
-	if !strings.HasPrefix(got.Said, stored.Sums.SHA256) {
-		t.Errorf("The data have the digest %s instead of %s.", got.Said, stored.Sums.SHA256)
+	if !strings.HasPrefix(got.Output, stored.Sums.SHA256) {
+		t.Errorf("The data have the digest %s instead of %s.", got.Output, stored.Sums.SHA256)
 	}
 }
 
@@ -188,7 +188,7 @@ func TestAzureStoresListsAndRemovesObjects(t *testing.T) {
 		t.Errorf("Reading a removed object ended with %v.", err)
 	}
 	settings.SecretKey = "d3Jvbmc="
-	if _, err = run(t, task{Verb: "list", Store: settings}); err == nil || mayPass(err) {
+	if _, err = run(t, task{Verb: "list", Store: settings}); err == nil || isTransient(err) {
 		t.Errorf("A wrong key ended with %v.", err)
 	}
 }

@@ -42,8 +42,8 @@ type result struct {
 	Outcomes map[string]string `json:"outcomes,omitempty"`
 	// Head is the start of the data that put uploaded.
 	Head string `json:"head,omitempty"`
-	// Said is the end of what the program wrote to its standard error.
-	Said string `json:"said,omitempty"`
+	// Output is the end of what the program wrote to its standard error.
+	Output string `json:"said,omitempty"`
 }
 
 // sums has the sizes and digests of the stored data and of the original data. See also fastPrefix.

@@ -84,7 +84,7 @@ do_java() {
   rm -f "$JAVA_STAMP"
   if ((!HUB)); then left_out+=(upm-link upm-hub) fingerprint+=" no-hub"; fi
   # shellcheck disable=SC2046 # one word each
-  due=$(bring_modules $(modules | grep -vxFf <(printf '%s\n' "${left_out[@]}")))
+  due=$(restore_cached_modules $(modules | grep -vxFf <(printf '%s\n' "${left_out[@]}")))
   if [[ -n $due ]]; then
     # Tests and linters are left to "./upm test".
     maven_beside_console "$due" -Dmaven.test.skip=true -Dupm.lint=false --projects "$(printf '!%s\n' "${left_out[@]}" | paste -sd,)" package
@@ -110,7 +110,7 @@ do_java_tests() {
   share_repository
   install_parent
   # shellcheck disable=SC2046 # one word each
-  due=$(bring_modules $(modules))
+  due=$(restore_cached_modules $(modules))
   if [[ -n $due ]]; then
     forget_classes <<<"$due"
     # Error Prone's warnings can't fail the build, and looking for them is slow. "mvn verify" shows them.
@@ -134,7 +134,7 @@ lend_artifacts() {
   share_repository
   install_parent
   # shellcheck disable=SC2046 # one word each
-  due=$(bring_modules $({ needed_modules upm-scenarios; needed_modules plugins/kit; } | awk '!seen[$0]++'))
+  due=$(restore_cached_modules $({ needed_modules upm-scenarios; needed_modules plugins/kit; } | awk '!seen[$0]++'))
   if [[ -n $due ]]; then
     note "compiling the libraries for plugins ..."
     forget_classes <<<"$due"

@@ -40,17 +40,17 @@ built_name() {
   echo "$(artifact_of "$1")-$({ fingerprint_of pom.xml .mvn "${paths[@]}"; cat "$JAVA_HOME/release"; } | sha256sum | cut -c1-32)"
 }
 
-# bring_modules FOLDER…: puts them there as they once were built. Prints those that never were: "FOLDER NAME".
-bring_modules() {
+# restore_cached_modules FOLDER…: puts them there as they once were built. Prints those that never were: "FOLDER NAME".
+restore_cached_modules() {
   local folder name
   for folder; do
     name=$(built_name "$folder")
-    bring_module "$folder" "$name" || echo "$folder $name"
+    restore_cached_module "$folder" "$name" || echo "$folder $name"
   done
 }
 
 # A folder with a build has its name in it, so that nothing is copied twice; not when Maven was at work there since.
-bring_module() {
+restore_cached_module() {
   local target=$REPO/$1/target from=$BUILT/$2 installed
   installed=$REPOSITORY/io/upm/$(artifact_of "$1")
   if [[ -e $target/.built && $(<"$target/.built") == "$2" && -d $installed && -z $(find "$target/classes" -newer "$target/.built" -print -quit) ]]; then
@@ -63,7 +63,7 @@ bring_module() {
   cp -a --reflink=auto "$from/target" "$target" && cp -a --reflink=auto "$from/installed" "$installed"
 }
 
-# forget_classes: of the modules that bring_modules printed. Maven would keep the classes that "./upm up" compiled without linters.
+# forget_classes: of the modules that restore_cached_modules printed. Maven would keep the classes that "./upm up" compiled without linters.
 forget_classes() {
   local folder _
   while read -r folder _; do
@@ -71,7 +71,7 @@ forget_classes() {
   done
 }
 
-# keep_modules: those that bring_modules printed, if Maven has installed them. So a failed build keeps the modules that passed.
+# keep_modules: those that restore_cached_modules printed, if Maven has installed them. So a failed build keeps the modules that passed.
 keep_modules() {
   local folder name work=$BUILT/.$BASHPID
   while read -r folder name; do

@@ -186,7 +186,7 @@ class ControllersIT extends WithControllers {
   }
 
   @Test
-  void tellsANamespaceThatIsBeingDeletedThatItsUnitsAreGone() {
+  void notifiesATerminatingNamespaceThatItsUnitsAreGone() {
     scene.cluster().apply("db");
     scene.awaitReady("db", 3);
     var client = scene.cluster().client();

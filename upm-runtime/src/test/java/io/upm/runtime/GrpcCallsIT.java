@@ -59,7 +59,7 @@ class GrpcCallsIT {
   }
 
   @Test
-  void isBegunOnceToldOfAndThenWritesNothing() {
+  void aCallStartsOnceAndCausesNoWritesAfterItsReport() {
     scene.cluster().secret("keys", "access");
     make("shine", "secretRef: {name: keys}, parameters: {cloth: soft}");
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class HealthServerTest {
   @Test
-  void tellsHealthAndMetrics() throws Exception {
+  void reportsHealthAndMetrics() throws Exception {
     var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     var metrics = new RuntimeMetrics(registry);
     metrics.reconciliation("Unit", () -> "");

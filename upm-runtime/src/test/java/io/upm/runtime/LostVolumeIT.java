@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class LostVolumeIT extends WithControllers {
 
   @Test
-  void keepsThePodAndBeginsWithoutTheDataOnlyWhenToldTo() {
+  void keepsThePodAndStartsWithoutTheDataOnlyOnRequest() {
     scene.cluster().apply("db");
     scene.awaitReady("db", 3);
     Map<String, String> pods = scene.uids();

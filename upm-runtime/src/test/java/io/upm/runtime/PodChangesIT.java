@@ -162,7 +162,7 @@ class PodChangesIT extends WithControllers {
   }
 
   @Test
-  void tellsWhatSomebodyChangedInAPodAndDoesNotFight() {
+  void reportsWhatSomebodyChangedInAPodAndDoesNotFight() {
     scene.cluster().apply("db", "spec/units=1");
     scene.awaitReady("db", 1);
     Map<String, String> before = scene.uids();

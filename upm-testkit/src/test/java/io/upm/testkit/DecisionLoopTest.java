@@ -56,7 +56,7 @@ class DecisionLoopTest {
   }
 
   @Test
-  void tellsWhatWasAwaitedWhenTheTimeIsOver() {
+  void reportsWhatWasAwaitedWhenTheTimeIsOver() {
     pages.remove("a");
     assertThat(loop.settleWaiting("can be read").unblock()).isEqualTo("bring it back");
     assertThatThrownBy(() -> loop.until(Duration.ZERO, Decision.Nothing.class::isInstance))

@@ -48,7 +48,7 @@ class EngineMetricsIT {
   }
 
   @Test
-  void whateverThePluginDoesTheScrapeEndsAndTellsNothingOld() throws Exception {
+  void aScrapeEndsWithoutStaleSamplesWhateverThePluginDoes() throws Exception {
     try (var pod = Pod.ready()) {
       assertThat(scrape(pod)).contains("testengine_looks_total");
 

@@ -69,7 +69,7 @@ class InstanceServiceIT {
   }
 
   @Test
-  void tellsWhyTheDataVolumeCannotBeWrittenToAndGoesOnWhenItCan() throws Exception {
+  void reportsWhyTheDataVolumeCannotBeWrittenToAndGoesOnWhenItCan() throws Exception {
     try (var pod = new Pod()) {
       // This simulates a volume owned by another user. File permissions would not stop a test that
       // runs as root.

@@ -102,7 +102,7 @@ class LiveAccountsIT {
   }
 
   @Test
-  void aChangeThatThePluginCannotMakeIsToldUntilItIsReverted() throws Exception {
+  void aChangeThatThePluginCannotMakeIsReportedUntilItIsReverted() throws Exception {
     try (var pod = new Pod()) {
       pod.container().mount(pod.container().document(1, true, Map.of()));
       pod.container().start();

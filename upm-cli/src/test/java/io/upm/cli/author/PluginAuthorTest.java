@@ -151,7 +151,7 @@ class PluginAuthorTest {
   }
 
   @Test
-  void mavenIsToldWhereTheArtifactsOfUpmAre() throws IOException {
+  void mavenGetsTheLocationOfUpmsArtifacts() throws IOException {
     assertThat(MavenOptions.repositoryArguments(null)).isEmpty();
     assertThat(MavenOptions.repositoryArguments("https://maven.example.com/upm"))
         .contains("-Dupm.repository=https://maven.example.com/upm");

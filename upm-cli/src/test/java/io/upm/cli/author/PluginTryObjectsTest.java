@@ -75,7 +75,7 @@ class PluginTryObjectsTest {
   }
 
   @Test
-  void theEnginesLastWordsAreTold() {
+  void showsTheEnginesLastLogLines() {
     String log =
         """
         FATAL: could not access file "nothere"

@@ -75,7 +75,7 @@ class DeclaredReviewTest {
   }
 
   @Test
-  void aBackupIsToldAllItsMistakes() {
+  void reportsAllMistakesOfABackup() {
     ObjectNode backup =
         TestManifests.tree(
             """

@@ -121,7 +121,7 @@ final class GrpcAgentsTest {
   }
 
   @Test
-  void tellsOfFactsAndNotOfGauges() {
+  void reportsFactsAndNotOfGauges() {
     agents.attach(UNIT, TARGET, NOTHING);
     awaitConnected();
     await().untilAsserted(() -> assertThat(changes).containsExactly(UNIT));
@@ -238,7 +238,7 @@ final class GrpcAgentsTest {
   }
 
   @Test
-  void refusalIsToldAndTriedAgain() throws Exception {
+  void refusalIsReportedAndTriedAgain() throws Exception {
     agent.refuseActivation = Status.FAILED_PRECONDITION.withDescription("needs a newer agent");
     agents.attach(UNIT, TARGET, desired(7, 1000));
     await()

@@ -155,7 +155,7 @@ class DecideBackupTest {
   }
 
   @Test
-  void whatTheCallToldIsKept() {
+  void whatTheCallReportedIsKept() {
     Backup backup = backup("");
     BackupStatus status = succeed(backup);
 

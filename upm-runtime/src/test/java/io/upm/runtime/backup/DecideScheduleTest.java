@@ -93,7 +93,7 @@ class DecideScheduleTest {
   }
 
   @Test
-  void theStatusTellsWhatWentWellAndWhatDidNot() {
+  void theStatusReportsWhatWentWellAndWhatDidNot() {
     BackupSchedule nightly = schedule("0 2 * * *", CREATED, "");
     Instant next = TWO.plus(Duration.ofDays(1));
     List<Backup> backups =

@@ -116,7 +116,7 @@ class DecideTestRestoreTest {
   }
 
   @Test
-  void theCheckGetsWhatTheBackupTold() {
+  void theCheckGetsWhatTheBackupReported() {
     begun();
     world.restore(GrpcCallStatus.Phase.SUCCEEDED);
     world.reconcile();

@@ -36,14 +36,14 @@ class RetentionTest {
   }
 
   @Test
-  void soManyOfTheLastAreKept() {
+  void keepsTheRequestedNumberOfLatestBackups() {
     assertThat(expired("retention: {keepLast: 3}", 5))
         .containsExactly("nightly-202611020200", "nightly-202611010200");
     assertThat(expired("retention: {keepLast: 9}", 5)).isEmpty();
   }
 
   @Test
-  void orThoseOfTheLastTimeAndTheLastInAnyCase() {
+  void keepsBackupsByAgeAndAlwaysTheLatest() {
     assertThat(expired("retention: {keepFor: 8d}", 5))
         .as("a restore to eight days ago starts from the backup of November 2")
         .containsExactly("nightly-202611010200");

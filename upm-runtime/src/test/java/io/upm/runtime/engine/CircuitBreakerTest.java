@@ -46,7 +46,7 @@ class CircuitBreakerTest {
   }
 
   @Test
-  void isToldOnceAndForgetsWhenItIsReset() {
+  void isReportedOnceAndForgetsWhenItIsReset() {
     play("decide", "xxxxxxxxx");
     assertThat(trips).hasValue(1);
 

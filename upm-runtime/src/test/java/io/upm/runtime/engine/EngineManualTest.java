@@ -45,7 +45,7 @@ class EngineManualTest {
   }
 
   @Test
-  void tellsWhatOneReleaseTakes() {
+  void reportsWhatOneReleaseTakes() {
     assertThat(MANUAL.settings("1.0.29")).containsOnlyKeys("always", "former");
     assertThat(MANUAL.settings("1.0.34")).containsOnlyKeys("always", "later");
     assertThat(MANUAL.settings("1.0")).containsOnlyKeys("always", "later");
@@ -53,7 +53,7 @@ class EngineManualTest {
   }
 
   @Test
-  void tellsWhatAPluginSays() {
+  void reportsWhatAPluginSays() {
     EngineManual manual = EngineManual.of(new AcmeEngine());
 
     assertThat(manual.parameters()).hasSize(5);

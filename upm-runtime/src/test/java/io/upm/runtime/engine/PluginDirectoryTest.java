@@ -68,7 +68,7 @@ final class PluginDirectoryTest {
   }
 
   @Test
-  void aBadZipIsToldAboutAndStopsNoOther() throws Exception {
+  void aBadZipIsReportedAndStopsNoOther() throws Exception {
     new ToyZip("toy", "1.0.0").write(zip("good.zip"));
     new ToyZip("toy", "1.1.0")
         .with("classes/META-INF/services/io.upm.spi.EnginePlugin", "no.such.Type")

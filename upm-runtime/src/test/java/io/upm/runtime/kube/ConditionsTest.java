@@ -39,7 +39,7 @@ class ConditionsTest {
   }
 
   @Test
-  void areToldWhenTheyChange() {
+  void areReportedWhenTheyChange() {
     Set<String> told = Set.of("Ready", "Degraded");
     List<Condition> starting =
         conditions(
@@ -72,7 +72,7 @@ class ConditionsTest {
   }
 
   @Test
-  void areNotToldOnTheWayToBeingReady() {
+  void areNotReportedOnTheWayToBeingReady() {
     Set<String> told = Set.of("Ready", "ConfigApplied");
     List<Condition> made =
         conditions(

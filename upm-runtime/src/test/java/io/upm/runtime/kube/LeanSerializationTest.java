@@ -54,7 +54,7 @@ class LeanSerializationTest {
   }
 
   @Test
-  void tellsWhyAWatchEnds() {
+  void reportsWhyAWatchEnds() {
     assertThat(object("{\"kind\": \"Status\", \"apiVersion\": \"v1\", \"code\": 410}"))
         .isInstanceOfSatisfying(
             Status.class, status -> assertThat(status.getCode()).isEqualTo(410));

@@ -47,7 +47,7 @@ class OwnedFieldsTest {
   }
 
   @Test
-  void tellsWhichKeysOfAMapAreOwned() throws Exception {
+  void reportsWhichKeysOfAMapAreOwned() throws Exception {
     assertThat(owned().keys("metadata", "labels")).containsExactly("a");
     assertThat(owned().keys("metadata", "annotations")).isEmpty();
     assertThat(owned().keys("spec", "absent", "deeper")).isEmpty();

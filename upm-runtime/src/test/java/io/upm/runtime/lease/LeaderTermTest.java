@@ -92,7 +92,7 @@ class LeaderTermTest {
   }
 
   @Test
-  void neitherHoldsUpNorEndsWhoDoesNotLead() {
+  void aProcessThatDoesNotLeadIsNeitherDelayedNorEnded() {
     pass(Duration.ofHours(1));
     term.awaitActive();
     term.onRenewed(now.get(), term.lease());

@@ -19,7 +19,7 @@ class PlanTest {
   private final Forecasts forecasts = new Forecasts();
 
   @Test
-  void tellsWhatAnotherVersionAndAParameterDo() {
+  void reportsWhatAnotherVersionAndAParameterDo() {
     ObjectPlan plan = forecasts.newVersionAndParameter();
 
     assertThat(plan.units())
@@ -31,7 +31,7 @@ class PlanTest {
   }
 
   @Test
-  void tellsThatAParameterReplacesNothing() {
+  void reportsThatAParameterReplacesNothing() {
     ObjectPlan plan = forecasts.plan(Forecasts.TOPOLOGY, "spec/parameters={max_links: 7}");
 
     assertThat(plan.units()).extracting(UnitPlan::fate).containsOnly(Fate.KEPT);
@@ -43,14 +43,14 @@ class PlanTest {
   }
 
   @Test
-  void tellsThatOtherResourcesReplaceNothing() {
+  void reportsThatOtherResourcesReplaceNothing() {
     ObjectPlan plan = forecasts.plan(Forecasts.TOPOLOGY, "spec/resources/limits/cpu='3'");
 
     assertThat(plan.units()).extracting(UnitPlan::fate).containsOnly(Fate.RESIZED);
   }
 
   @Test
-  void tellsScalingAndPauseAndProblems() {
+  void reportsScalingAndPauseAndProblems() {
     ObjectPlan more = forecasts.plan(Forecasts.TOPOLOGY, "spec/units=4");
     assertThat(more.units().getLast()).isEqualTo(new UnitPlan("db-3", Fate.MADE, 1, ""));
     assertThat(more.notes()).contains("PVC db-3-data of 10Gi is created");
@@ -62,7 +62,7 @@ class PlanTest {
   }
 
   @Test
-  void tellsNewSets() {
+  void reportsNewSets() {
     var forecast =
         new SetForecast(forecasts.world(TestManifests.set(Forecasts.TOPOLOGY), List.of()));
 
@@ -110,7 +110,7 @@ class PlanTest {
   }
 
   @Test
-  void tellsLinesThatGoAndCome() {
+  void reportsLinesThatGoAndCome() {
     assertThat(LineChanges.between("a\nb\nc\n", "a\nx\nc\nd\n"))
         .containsExactly("- b", "+ x", "+ d");
     assertThat(LineChanges.between("a\n", "a\n")).isEmpty();

@@ -116,7 +116,7 @@ class DecidePluginTest {
   }
 
   @Test
-  void tellsHowMuchHasArrivedAndWhatWentWrong() {
+  void reportsHowMuchHasArrivedAndWhatWentWrong() {
     Plugin plugin = plugin("1.1.0", null, null, entry("1.0.0", 1));
 
     PluginDecision fetching =

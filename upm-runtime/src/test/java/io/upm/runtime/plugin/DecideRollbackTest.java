@@ -140,7 +140,7 @@ class DecideRollbackTest {
   }
 
   @Test
-  void onlyTellsWhenThereIsNothingToGoBackToOrItMayNotOrItIsLate() {
+  void onlyReportsWhenThereIsNothingToGoBackToOrItMayNotOrItIsLate() {
     VersionStatus[] both = {entry("1.1.0", 2), entry("1.0.0", 1)};
     List<PluginView> views =
         List.of(

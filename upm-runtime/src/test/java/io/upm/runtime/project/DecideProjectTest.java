@@ -146,7 +146,7 @@ class DecideProjectTest {
   }
 
   @Test
-  void neverTellsTheKey() {
+  void neverRevealsTheKey() {
     key = KeyState.USABLE;
     account = Optional.of(ProjectObjects.account(project));
 

@@ -101,7 +101,7 @@ final class AppliedTopologyObjectsTest {
   }
 
   @Test
-  void tellsTheStateWithoutThePlugin() {
+  void reportsTheStateWithoutThePlugin() {
     known = Optional.of(object("error"));
     long faults = plugins.engines().getFirst().faults();
 

@@ -79,7 +79,7 @@ class PrimaryPreferenceTest {
   }
 
   @Test
-  void leavesAKindAloneThatCannotBeTold() {
+  void leavesAKindAloneThatAcceptsNoPreference() {
     PrimaryPreference shards = preference("members: {a: [{name: db-0}, {name: db-1}]}");
     PrimaryPreference quorum = preference("members: [{name: db-0}, {name: db-1}]");
 

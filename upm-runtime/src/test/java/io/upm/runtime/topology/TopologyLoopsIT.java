@@ -93,7 +93,7 @@ final class TopologyLoopsIT extends TopologyScene {
   }
 
   @Test
-  void tellsOfStepsThatFollowEachOtherInOneWrite() {
+  void reportsStepsThatFollowEachOtherInOneWrite() {
     units("demo-0", "demo-1", "demo-2");
     var halfWay = new CopyOnWriteArrayList<String>();
     long began = System.nanoTime();

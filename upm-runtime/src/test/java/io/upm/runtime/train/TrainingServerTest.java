@@ -72,7 +72,7 @@ class TrainingServerTest {
   }
 
   @Test
-  void tellsWhoWatchesOfEachChange() {
+  void notifiesWatchersOfEachChange() {
     var maps = client.configMaps().inNamespace(NAMESPACE);
     client.resource(map("watched", "1")).create();
     try (var seen = maps.withName("watched").inform()) {

@@ -269,7 +269,7 @@ class DecideUnitTest {
   }
 
   @Test
-  void tellsThatAVersionIsNotServed() {
+  void reportsThatAVersionIsNotServed() {
     var views = new UnitViews("spec/template/spec/containers/0/image=acme");
 
     assertThat(views.decide().problems())

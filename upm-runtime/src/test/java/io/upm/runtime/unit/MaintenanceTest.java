@@ -79,7 +79,7 @@ class MaintenanceTest {
   }
 
   @Test
-  void tellsWhatSomebodyChangedInThePodAndLeavesItToHim() {
+  void reportsAndKeepsManualChangesOfThePod() {
     var views = new UnitViews();
     views.runPod();
     Pod pod = views.pod.orElseThrow();

@@ -43,7 +43,7 @@ class RestoreCallsTest {
   }
 
   @Test
-  void theAgentIsToldToAwaitIt() {
+  void theAgentIsInstructedToAwaitTheRestore() {
     views.runPod();
     assertThat(UnitDocuments.stored(views.view()).orElseThrow().awaitsRestore()).isTrue();
   }

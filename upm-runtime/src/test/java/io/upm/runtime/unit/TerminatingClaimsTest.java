@@ -28,7 +28,7 @@ class TerminatingClaimsTest {
   }
 
   @Test
-  void tellsThatAVolumeGoesWithThePodAndHowToKeepIt() {
+  void reportsThatAVolumeGoesWithThePodAndHowToKeepIt() {
     assertThat(Conditions.find(views.status().conditions(), ConditionTypes.VOLUMES_KEPT)).isEmpty();
 
     views.claims = Map.of("solo-0-data", pvc("2026-11-21T11:59:00Z"));

@@ -33,7 +33,7 @@ class UnitRulesTest {
   }
 
   @Test
-  void allMistakesAreToldAtOnce() {
+  void allMistakesAreReportedAtOnce() {
     Unit unit =
         TestManifests.unit(
             UnitViews.BY_HAND,

@@ -122,7 +122,7 @@ class DecideAddOnsTest {
   }
 
   @Test
-  void tellsPrometheusAboutTheUnitsUntilTheFieldGoes() {
+  void keepsThePodMonitorUntilTheFieldIsRemoved() {
     var world =
         world(
             "spec/podMonitor={enable: true, endpoints: [{port: metrics, interval: 30s,"

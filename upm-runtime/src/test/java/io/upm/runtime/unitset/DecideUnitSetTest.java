@@ -145,7 +145,7 @@ class DecideUnitSetTest {
   }
 
   @Test
-  void scalesOutAndTellsEveryUnitHowManyThereAre() {
+  void scalesOutAndUpdatesTheCountOfEveryUnit() {
     var world = new SetWorld();
     world.run();
 
@@ -206,7 +206,7 @@ class DecideUnitSetTest {
   }
 
   @Test
-  void tellsATopologyWhereClientsOutsideReachUnits() {
+  void passesExternalAddressesToTheTopology() {
     var world = new SetWorld("spec/topology={mode: quorum}", "spec/unitService={type: NodePort}");
     world.step();
     assertThat(outside(world)).as("without numbers").isEmpty();

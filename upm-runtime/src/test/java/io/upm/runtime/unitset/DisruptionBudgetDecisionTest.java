@@ -96,7 +96,7 @@ class DisruptionBudgetDecisionTest {
         "{matchExpressions: [{key: app, operator: DoesNotExist}]}",
         "{matchExpressions: [{key: unit-operator/unit.name, operator: NotIn, values: [db-0]}]}"
       })
-  void makesRoomForABudgetOfTheUsers(String selector) {
+  void yieldsToAUsersDisruptionBudget(String selector) {
     var world = new SetWorld();
     world.run();
     assertThat(world.budgets).containsOnlyKeys("db-pdb");

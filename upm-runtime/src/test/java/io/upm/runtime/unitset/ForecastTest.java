@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that a forecast matches what then happens. */
 class ForecastTest {
   @Test
-  void foretellsTheOrderInWhichUnitsGetAnotherVersion() {
+  void predictsTheOrderInWhichUnitsGetAnotherVersion() {
     String topology = "spec/topology={mode: pair}";
     var world = new SetWorld(topology);
     world.topology = Optional.of(new TopologyState(true, "", "db-1"));
@@ -34,7 +34,7 @@ class ForecastTest {
   }
 
   @Test
-  void foretellsThatAllAreReplacedWhenAnotherUnitCanTakeOver() {
+  void predictsThatAllAreReplacedWhenAnotherUnitCanTakeOver() {
     String topology = "spec/topology={mode: pair}";
     var world = new SetWorld(topology);
     world.topology = Optional.of(new TopologyState(true, "", "db-1"));
@@ -48,7 +48,7 @@ class ForecastTest {
   }
 
   @Test
-  void foretellsThatAUnitHandsOverAndGoes() {
+  void predictsThatAUnitHandsOverAndGoes() {
     String topology = "spec/topology={mode: pair}";
     var world = new SetWorld(topology);
     world.topology = Optional.of(new TopologyState(true, "", "db-2"));
@@ -62,7 +62,7 @@ class ForecastTest {
   }
 
   @Test
-  void foretellsThatNothingComesOfAParameterThatTheDataFix() {
+  void predictsThatNothingComesOfAParameterThatTheDataFix() {
     var world = new SetWorld("spec/parameters={page: 8K}");
     world.run();
 
@@ -77,7 +77,7 @@ class ForecastTest {
   }
 
   @Test
-  void foretellsNoTroubleForAParameterThatIsCorrectedBeforeThereAreData() {
+  void predictsNoTroubleForAParameterThatIsCorrectedBeforeThereAreData() {
     var world = new SetWorld("spec/parameters={page: 8K}");
     world.step();
 
@@ -88,7 +88,7 @@ class ForecastTest {
   }
 
   @Test
-  void foretellsNoTroubleForAParameterThatIsRevertedAfterAnOlderVersionTookIt() {
+  void predictsNoTroubleForAParameterThatIsRevertedAfterAnOlderVersionTookIt() {
     var world = new SetWorld("spec/parameters={page: 8K}");
     world.run();
     world.units.replaceAll((name, unit) -> told(unit, "32K"));
@@ -97,7 +97,7 @@ class ForecastTest {
   }
 
   @Test
-  void foretellsNoTroubleForAParameterThatIsRevertedAfterTheEngineRefusedIt() {
+  void predictsNoTroubleForAParameterThatIsRevertedAfterTheEngineRefusedIt() {
     var world = new SetWorld("spec/parameters={page: 32K}");
     world.run();
     ObservedSet reverted = world.edit("spec/parameters={page: 8K}").view();
@@ -125,7 +125,7 @@ class ForecastTest {
   }
 
   @Test
-  void foretellsThatNothingIsReplacedByAParameter() {
+  void predictsThatNothingIsReplacedByAParameter() {
     var world = new SetWorld();
     world.run();
     world.edit("spec/parameters={max_links: 7}");
@@ -138,7 +138,7 @@ class ForecastTest {
   }
 
   @Test
-  void foretellsRestartsForAParameterWhereTheyAreWanted() {
+  void predictsRestartsForAParameterWhereTheyAreWanted() {
     String policy = "spec/updateStrategy={parameterRestart: Automatic}";
     var world = new SetWorld(policy, "spec/parameters={buffer: 1G}");
     world.run();
@@ -150,7 +150,7 @@ class ForecastTest {
   }
 
   @Test
-  void foretellsWhichUnitsComeAndGo() {
+  void predictsWhichUnitsComeAndGo() {
     var world = new SetWorld();
     world.run();
 

@@ -67,7 +67,7 @@ class LegacyTemplatesTest {
   }
 
   @Test
-  void tellsAUnitWhoseNodeWasNeverFoundItsLabel() {
+  void passesTheLabelToAUnitWhoseNodeWasNeverFound() {
     var world = new SetWorld(PINNED);
     world.step();
     assertThat(node(world, 1)).isEqualTo("node-b");
@@ -81,7 +81,7 @@ class LegacyTemplatesTest {
 
   /** The Pod has lost its node, and a new Pod from the same template can't be scheduled. */
   @Test
-  void tellsTheLabelToAUnitWhoseNextPodFindsNoNode() {
+  void passesTheLabelToAUnitWhoseNextPodFindsNoNode() {
     var world = new SetWorld(PINNED);
     world.run();
     Unit unit = world.unit(1);

@@ -30,7 +30,7 @@ class SetRulesTest {
 
   @ParameterizedTest
   @MethodSource("io.upm.runtime.validation.BadSets#all")
-  void tellsFieldValueAndWhatIsAllowed(BadSets.Row row) {
+  void reportsFieldValueAndWhatIsAllowed(BadSets.Row row) {
     List<Problem> problems = check(row.changes().toArray(String[]::new));
 
     assertThat(problems)
@@ -77,7 +77,7 @@ class SetRulesTest {
   }
 
   @Test
-  void tellsAllProblemsAtOnce() {
+  void reportsAllProblemsAtOnce() {
     List<Problem> problems =
         check(
             "spec/units=0", "spec/version='9'", "spec/storages/0/size=10GB", "spec/secret/name=no");
@@ -88,7 +88,7 @@ class SetRulesTest {
   }
 
   @Test
-  void tellsOfEveryParameterAndOfWhatTheConfigurationLacks() {
+  void reportsEveryParameterAndOfWhatTheConfigurationLacks() {
     assertThat(
             check(
                 "spec/parameters={max_link: 7, buffer: some, verbose: 'ON'}",
@@ -99,7 +99,7 @@ class SetRulesTest {
   }
 
   @Test
-  void tellsWhatTheConfigurationLacksBesideWhatHasNothingToDoWithIt() {
+  void reportsWhatTheConfigurationLacksBesideWhatHasNothingToDoWithIt() {
     assertThat(
             check(
                 "metadata/name=db-",

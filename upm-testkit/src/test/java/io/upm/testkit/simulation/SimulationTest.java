@@ -50,7 +50,7 @@ class SimulationTest {
   }
 
   @Test
-  void tellsTheFirstSeedThatFailsWithTheFaultsThatAreNeeded() {
+  void reportsTheFirstSeedThatFailsWithTheFaultsThatAreNeeded() {
     Failure failure = of(SimulationTest::rash).run(1, 300).failure().orElseThrow();
 
     assertThat(failure.rule()).isEqualTo("both burn");

@@ -18,7 +18,7 @@ class ProblemFinderTest {
       new ProblemFinder.Subject("Unit", "shop", "orders-1");
 
   @Test
-  void readyIsToldOnlyWhenNothingElseIs() {
+  void readyIsReportedOnlyWhenNothingElseIs() {
     assertThat(types(condition("Ready", "False", "NoPod"))).containsExactly("Ready=False");
     assertThat(
             types(condition("Ready", "False", "x"), condition("EngineRunning", "False", "Crashed")))
@@ -26,7 +26,7 @@ class ProblemFinderTest {
   }
 
   @Test
-  void whatIsNotKnownIsNotToldBesideWhatIsWrong() {
+  void whatIsNotKnownIsNotReportedBesideWhatIsWrong() {
     assertThat(
             types(
                 condition("EngineRunning", "Unknown", "AgentNotConnected"),
@@ -38,7 +38,7 @@ class ProblemFinderTest {
   }
 
   @Test
-  void aLostNodeIsToldInPlaceOfTheSilenceThatFollows() {
+  void aLostNodeIsReportedInPlaceOfTheSilenceThatFollows() {
     assertThat(
             types(
                 condition("Ready", "False", "NodeNotReady"),
@@ -58,7 +58,7 @@ class ProblemFinderTest {
   }
 
   @Test
-  void readyIsNotToldWhereOthersExplainIt() {
+  void readyIsNotReportedWhereOthersExplainIt() {
     assertThat(
             ProblemFinder.inConditions(
                 UNIT, List.of(condition("Ready", "False", "UnitsNotReady")), true))
@@ -119,7 +119,7 @@ class ProblemFinderTest {
   }
 
   @Test
-  void sendsNobodyToLookForAServerThatAnswers() {
+  void doesNotAdviseCheckingAServerThatAnswers() {
     assertThat(nodeAdvice("Failed"))
         .isEqualTo("Fix any problems above first. If this persists, run: upm topology db -n shop");
     assertThat(nodeAdvice("Unknown")).isEqualTo("Check that a is running and reachable at a.db:1.");

@@ -22,7 +22,7 @@ class RootCauseFilterTest {
   }
 
   @Test
-  void aWrongFieldIsToldOnce() {
+  void aWrongFieldIsReportedOnce() {
     Concern degraded = concern("UnitSet a", "Degraded=True", "InvalidSpec", "nothing is done", "");
     Concern invalid = concern("UnitSet a", "Valid=False", "InvalidSpec", "spec.x", "");
 
@@ -80,7 +80,7 @@ class RootCauseFilterTest {
   }
 
   @Test
-  void aDecisionThatIsTheUsersIsAlwaysTold() {
+  void aDecisionThatIsTheUsersIsAlwaysReported() {
     Concern waits =
         concern("Replication a", "waiting", "a-1 can be reached", "", "or upm promote a --to a-0");
     Concern other = Concern.ofNode("Replication a", "a-10", "refuses connections", "");
@@ -89,7 +89,7 @@ class RootCauseFilterTest {
   }
 
   @Test
-  void aHaltedRollOutIsToldBesideTheUnitThatHaltsIt() {
+  void aHaltedRollOutIsReportedBesideTheUnitThatHaltsIt() {
     Concern slow = concern("UnitSet a", "Degraded=True", "UnitNotReady", "any words", "");
     var rollingOut = new RootCauseFilter.SetState(Set.of("a-1"), "a-1", true);
 

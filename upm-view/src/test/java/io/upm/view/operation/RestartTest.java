@@ -91,7 +91,7 @@ class RestartTest {
   }
 
   @Test
-  void restartsNoUnitWhileAnotherIsAwayUnlessForced() {
+  void restartsNoUnitWhileAnotherIsUnavailableUnlessForced() {
     Target whole = set(TestManifests.set(), "db-0");
     Unit away = unit(1, "Running");
     var target =

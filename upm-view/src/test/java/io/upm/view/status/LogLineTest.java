@@ -20,7 +20,7 @@ class LogLineTest {
   private static final List<String> LINES = List.of(AGENT, ENGINE, SLOW, LAUNCHER, OWN_JSON, CUT);
 
   @Test
-  void tellsAgentEngineAndFilesApart() {
+  void distinguishesAgentEngineAndFiles() {
     assertThat(shown("agent")).containsExactly(AGENT, LAUNCHER);
     assertThat(shown("engine")).containsExactly(ENGINE, "SELECT \"x\";", OWN_JSON, CUT);
     assertThat(shown("slow")).containsExactly("SELECT \"x\";");

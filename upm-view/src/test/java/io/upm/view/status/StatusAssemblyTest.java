@@ -105,7 +105,7 @@ class StatusAssemblyTest {
   }
 
   @Test
-  void aFencedUnitIsToldWithTheWayBack() {
+  void aFencedUnitIsReportedWithTheWayBack() {
     Snapshot snapshot = Snapshots.healthy();
     snapshot
         .topologies()
@@ -121,7 +121,7 @@ class StatusAssemblyTest {
   }
 
   @Test
-  void aCrashedUnitIsToldOnceWithItsCause() {
+  void aCrashedUnitIsReportedOnceWithItsCause() {
     StatusView view = StatusAssembly.assemble(Snapshots.crashed());
 
     assertThat(view.concerns())
@@ -233,7 +233,7 @@ class StatusAssemblyTest {
   }
 
   @Test
-  void aUserThatWaitsIsToldAndHidesNothing() {
+  void aUserThatWaitsIsReportedAndHidesNothing() {
     StatusView view = StatusAssembly.assemble(Snapshots.attached());
 
     assertThat(view.declared())

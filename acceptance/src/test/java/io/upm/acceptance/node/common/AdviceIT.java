@@ -96,7 +96,7 @@ class AdviceIT {
   }
 
   @Test
-  void whatIsAdvisedMendsSetsThatDoNotStart() {
+  void theAdviceFixesSetsThatDoNotStart() {
     Stories.atOnce(this::refused, this::unplaced, this::unmounted, this::withoutContainer);
   }
 

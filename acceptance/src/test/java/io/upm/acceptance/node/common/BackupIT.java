@@ -97,7 +97,7 @@ class BackupIT {
   }
 
   @Test
-  void itIsWholeAndTellsWhatItIs() throws IOException {
+  void aBackupIsCompleteAndDescribesItself() throws IOException {
     assertThat(backup.get("gtidExecuted")).asString().matches("[0-9a-f-]{36}:1-\\d+");
     assertThat(backup.get("backup"))
         .asString()
@@ -340,7 +340,7 @@ class BackupIT {
   }
 
   @Test
-  void whatIsMissingOrWrongIsSaidInOneSentence() {
+  void aMissingOrWrongInputGetsOneMessage() {
     Map.of(
             "destination: \"ftp://x\"",
             "spec.parameters.destination: \"ftp://x\" is not allowed: text, a location such as"

@@ -92,7 +92,7 @@ class CliIT {
 
   @Test
   @Order(3)
-  void foretellsWhatAParameterDoesAndRestartsWhatNeedsIt(@TempDir Path folder)
+  void predictsWhatAParameterDoesAndRestartsWhatNeedsIt(@TempDir Path folder)
       throws IOException, SQLException {
     Map<String, String> pods = podUids();
     String changed =
@@ -161,7 +161,7 @@ class CliIT {
 
   @Test
   @Order(4)
-  void foretellsWhichPodsAreReplacedAndInWhatOrder(@TempDir Path folder) throws IOException {
+  void predictsWhichPodsAreReplacedAndInWhatOrder(@TempDir Path folder) throws IOException {
     Map<String, String> before = podUids();
     String changed = manifest().replace("  env:\n", "  env:\n    - {name: NOTE, value: changed}\n");
     assertThat(changed).isNotEqualTo(manifest());

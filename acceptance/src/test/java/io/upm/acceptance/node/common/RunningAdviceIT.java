@@ -76,7 +76,7 @@ class RunningAdviceIT {
   }
 
   @Test
-  void whatIsAdvisedMendsSetsThatRan(@TempDir Path folder) throws IOException {
+  void theAdviceFixesSetsThatRan(@TempDir Path folder) throws IOException {
     String host = URI.create(cluster.client.getConfiguration().getMasterUrl()).getHost();
     try (var store = HostStore.start(host, folder)) {
       Stories.atOnce(

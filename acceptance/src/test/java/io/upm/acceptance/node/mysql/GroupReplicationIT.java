@@ -62,7 +62,7 @@ class GroupReplicationIT {
   /** Switches over to another member, and back. */
   @Test
   @Order(1)
-  void anotherMemberTakesTheWritesWhenTheToolIsTold() {
+  void theToolSwitchesOverToAnotherMember() {
     var upm = new Tool(cluster.namespace);
     String first = primary();
     String other = UNITS.stream().filter(unit -> !unit.equals(first)).findFirst().orElseThrow();

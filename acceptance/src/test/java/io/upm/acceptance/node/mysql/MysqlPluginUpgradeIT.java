@@ -144,7 +144,7 @@ class MysqlPluginUpgradeIT {
 
   @Test
   @Order(3)
-  void andSoItIsOnTheWayBack() throws Exception {
+  void aRollbackKeepsThePodsAndTheirClients() throws Exception {
     exchange.underWrites(NEW, OLD);
     assertThat(description()).doesNotContain("As of " + NEW);
   }

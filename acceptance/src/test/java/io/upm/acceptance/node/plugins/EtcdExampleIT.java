@@ -130,7 +130,7 @@ class EtcdExampleIT {
   /** The unit gets the removed member's volume, and must not rejoin with its stale data. */
   @Test
   @Order(3)
-  void aMemberThatWasRemovedJoinsAnew() throws IOException {
+  void aRemovedMemberRejoins() throws IOException {
     scale(4);
 
     cluster.awaitReady(SET, 4);

@@ -39,7 +39,7 @@ class DocumentStoreTest {
   }
 
   @Test
-  void isToldWithoutAnotherRevisionThatThereHaveBeenData() throws IOException {
+  void learnsOfEarlierDataWithoutANewRevision() throws IOException {
     ParsedDocument had =
         ParsedDocument.read(InstanceDocuments.write(document(5, "demo-0").awaitingRestore()));
     DocumentStore running = recovered(Optional.of(written(5, "demo-0")));

@@ -99,7 +99,7 @@ class MalformedCallsIT {
   }
 
   @Test
-  void aPushThatIsRefusedAtOnceLeavesRoomForOtherCallsOnItsConnection() throws Exception {
+  void aRefusedPushDoesNotBlockOtherCallsOnItsConnection() throws Exception {
     try (var pod = Pod.ready()) {
       ManagedChannel channel = pod.container().channel(pod.ca().forRuntime());
       byte[] chunk =

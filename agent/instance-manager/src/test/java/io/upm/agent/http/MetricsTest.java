@@ -23,7 +23,7 @@ class MetricsTest {
       MetricFamily.counter("e_commands_total", "", "Commands \\ by kind.", "command");
 
   @Test
-  void tellsHowFarTheEngineIsBehind() {
+  void exportsTheReplicationLag() {
     String text = Metrics.text(facts(lag("12")));
 
     assertThat(text)
@@ -32,13 +32,13 @@ class MetricsTest {
   }
 
   @Test
-  void tellsNoLagWhereThereIsNone() {
+  void reportsNoLagWhereThereIsNone() {
     assertThat(Metrics.text(facts(Status.NONE))).doesNotContain("upm_replication_lag_seconds");
     assertThat(Metrics.text(facts(lag("unknown")))).doesNotContain("upm_replication_lag_seconds");
   }
 
   @Test
-  void tellsWhatTheEngineSaid() {
+  void exportsTheEnginesSamples() {
     var scrape =
         new EngineScrape(
             true, 0.25, List.of(COMMANDS.sample(7, "select"), COMMANDS.sample(0.5, "a\"b\\c\nd")));
@@ -61,7 +61,7 @@ class MetricsTest {
   }
 
   @Test
-  void tellsThatTheEngineCouldNotBeAskedAndNothingOld() {
+  void reportsThatTheEngineCouldNotBeAskedAndNothingOld() {
     var scrape = new EngineScrape(false, 4, List.of());
 
     assertThat(
@@ -74,7 +74,7 @@ class MetricsTest {
   }
 
   @Test
-  void tellsHowFullTheVolumesAre() {
+  void reportsHowFullTheVolumesAre() {
     var volumes =
         List.of(new VolumeUsage("data", 1L << 40, 1L << 30), new VolumeUsage("log", 10, 9));
 

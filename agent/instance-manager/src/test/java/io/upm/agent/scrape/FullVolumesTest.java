@@ -27,7 +27,7 @@ class FullVolumesTest {
   }
 
   @Test
-  void tellsAnotherAmountOnlyWhenItIsClearlyAnother() {
+  void reportsOnlyAClearChangeOfFreeSpace() {
     observe(17 * MEBI);
     assertThat(full).containsExactly(new FullVolume("data", SIZE, 32 * MEBI));
     observe(8 * MEBI);
@@ -43,7 +43,7 @@ class FullVolumesTest {
   }
 
   @Test
-  void tellsOnlyOfThoseThatAreFull() {
+  void reportsOnlyFullVolumes() {
     var uses =
         List.of(
             new VolumeUsage("data", SIZE, SIZE / 2),

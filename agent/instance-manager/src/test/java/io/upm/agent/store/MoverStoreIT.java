@@ -125,7 +125,7 @@ class MoverStoreIT {
   }
 
   @Test
-  void orByTwoOfWhichTheSecondReadsWhatTheFirstMakesOfIt() {
+  void anObjectCanBeReadByAPipelineOfTwoPrograms() {
     Stored stored = store.put("row", ENCODING, Feed.of(shell("seq 3")), bytes -> {});
     Path copy = directory.resolve("row");
 

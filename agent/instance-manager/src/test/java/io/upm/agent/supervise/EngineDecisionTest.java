@@ -107,7 +107,7 @@ class EngineDecisionTest {
   }
 
   @Test
-  void agentEndsOnlyWhenToldToAndWithoutAnEngine() {
+  void theAgentExitsOnlyOnRequestAndWithoutAnEngine() {
     assertThat(ALL)
         .filteredOn(situation -> EngineDecision.next(situation) == EngineStep.FINISH)
         .isNotEmpty()

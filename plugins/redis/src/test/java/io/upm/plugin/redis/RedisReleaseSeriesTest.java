@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class RedisReleaseSeriesTest {
   @Test
-  void tellsThatAReplicaMayBeTooOldForItsSource() {
+  void reportsThatAReplicaMayBeTooOldForItsSource() {
     assertThat(RedisReleaseSeries.describeLinkDown("8.6.2", Optional.of("8.8.0")))
         .isEqualTo(
             "it is not connected to its source; Redis 8.6.2 may not be able to read what 8.8.0 sends");

@@ -52,7 +52,7 @@ class CredentialsTest {
     "*, r.acme.io/mysql",
     "r.acme.io.example.com, r.acme.io"
   })
-  void anEntryOfAnotherPlaceIsNotTold(String entry, String where) {
+  void anEntryOfAnotherPlaceIsNotReported(String entry, String where) {
     assertThat(Credentials.find(file(entry), where)).isEqualTo(Credentials.NONE);
   }
 

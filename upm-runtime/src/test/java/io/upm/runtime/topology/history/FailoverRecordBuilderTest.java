@@ -24,7 +24,7 @@ final class FailoverRecordBuilderTest {
   private final FailoverRecordBuilder chronicle = FailoverRecordBuilder.resume(begun());
 
   @Test
-  void tellsHowLongWhatTook() {
+  void recordsTheDurationOfEachPhase() {
     chronicle.recordStep(FENCE, Duration.ofMillis(40), Optional.empty(), after(100));
     chronicle.recordStep(
         new Step("fence", "db-2", Map.of(), "nobody is to acknowledge"),
@@ -54,7 +54,7 @@ final class FailoverRecordBuilderTest {
   }
 
   @Test
-  void whatFailsAgainAndAgainIsToldOnce() {
+  void whatFailsAgainAndAgainIsReportedOnce() {
     for (int time = 1; time <= 300; time++) {
       chronicle.recordStep(FENCE, Duration.ofMillis(1), Optional.of("no answer"), after(time));
     }

@@ -48,7 +48,7 @@ class KafkaGuardTest {
   }
 
   @Test
-  void neitherCanAfterAFailedObservationUnlessNoNodeIsReady() {
+  void noNodeCanBeSparedAfterAFailedObservationUnlessNoneIsReady() {
     assertThat(
             manager.report(three, observation(Set.of(1, 2), Set.of(0, 1, 2), false), KNOWN).nodes())
         .extracting(node -> node.details().get(NodeReport.NEEDED))

@@ -132,7 +132,7 @@ class VolumeLossTest {
   }
 
   @Test
-  void nobodyIsToldToEmptyTheOnlyCopies() {
+  void neverAdvisesEmptyingTheOnlyCopies() {
     for (int id = 0; id < 3; id++) {
       note(id, new KafkaVolumeState("used", "theirs", "none", ",,0,0", "d" + id, false));
       add(id, KafkaVolumeState.OWNER, "ev-%s.ev-headless-svc.prod.svc".formatted(id));

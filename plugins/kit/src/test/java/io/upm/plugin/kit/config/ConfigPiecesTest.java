@@ -39,7 +39,7 @@ class ConfigPiecesTest {
   }
 
   @Test
-  void whatFollowsFromAProblemIsNotTold() {
+  void whatFollowsFromAProblemIsNotReported() {
     assertThat(fields(1, "x")).containsExactly("spec.resources.limits.memory", "socket");
     assertThat(fields(64, "x")).containsExactly("spec.parameters.size", "socket");
     assertThat(fields(64, "2")).containsExactly("sizing", "socket");

@@ -20,7 +20,7 @@ class SpecProblemsTest {
   }
 
   @Test
-  void eachMistakeIsToldWithItsField() {
+  void eachMistakeIsReportedWithItsField() {
     var problems = new SpecProblems();
     problems.servers(
         List.of(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 interface AboutAccounts extends Asked {
   /** {@code MysqlLivePasswords} rotates passwords this way. Manual, 8.2.15. */
   @Test
-  default void anAccountTakesTwoPasswordsUntilTheFormerIsDiscarded() throws SQLException {
+  default void anAccountAcceptsTwoPasswordsUntilThePreviousOneIsDiscarded() throws SQLException {
     server().run("CREATE USER assumed IDENTIFIED BY 'one'");
     server().run("ALTER USER assumed IDENTIFIED BY 'two' RETAIN CURRENT PASSWORD");
     server().session("assumed", "one").close();

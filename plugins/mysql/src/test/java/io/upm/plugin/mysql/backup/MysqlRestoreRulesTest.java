@@ -17,7 +17,7 @@ class MysqlRestoreRulesTest {
 
   @ParameterizedTest
   @CsvSource({"8.0.41, 8.0.33", "8.0.33, 8.4.5", "8.4.5, 9.7.4", "9.7.4, 8.0.33"})
-  void andToNoOther(String backup, String here) {
+  void aBackupIsRefusedByEarlierVersionsAndOtherSeries(String backup, String here) {
     assertThatThrownBy(() -> MysqlRestoreRules.checkVersion(backup, EngineVersion.parse(here)))
         .hasMessageContaining("a backup of MySQL %s can be restored".formatted(backup))
         .hasMessageContaining("but not on " + here);
@@ -32,7 +32,7 @@ class MysqlRestoreRulesTest {
 
   @ParameterizedTest
   @CsvSource({"8.0.41, 8.0.33", "9.7.4, 8.4.5"})
-  void andToNoEarlierOne(String backup, String here) {
+  void aBackupOfADatabaseIsRefusedByEarlierVersions(String backup, String here) {
     assertThatThrownBy(() -> MysqlRestoreRules.checkNotOlder(backup, EngineVersion.parse(here)))
         .hasMessage(
             "spec.parameters.source: a backup of MySQL %s can be restored on %s and later, but not on %s",

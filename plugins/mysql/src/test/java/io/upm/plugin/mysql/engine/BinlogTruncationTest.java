@@ -109,7 +109,7 @@ class BinlogTruncationTest {
 
   /** Durability that was relaxed at runtime doesn't show in any configuration file. */
   @Test
-  void soIsOneThatKeptThemLooselyForAWhile() throws IOException {
+  void aServerThatOnceHadRelaxedDurabilityIsLeftAlone() throws IOException {
     Files.createFile(layout.server().resolveSibling("late-writes"));
 
     assertThat(new HeldStart().holdStatus(instance)).isEmpty();
@@ -144,7 +144,7 @@ class BinlogTruncationTest {
   }
 
   @Test
-  void soIsOneThatWasStartedSinceOrHasTablesInANewDatabase() throws IOException {
+  void aServerThatWasStartedSinceOrHasTablesInANewDatabaseIsLeftAlone() throws IOException {
     assertThatThrownBy(() -> BinlogTruncation.run(layout, A + "/binlog.000006", KNOWN, NOW))
         .hasMessage("the server has been started since");
     Files.writeString(layout.server().resolve("late/t.ibd"), "");

@@ -13,7 +13,7 @@ class SilentSourceTest {
 
   /** The source may freeze at any moment between two heartbeats, and between two probes. */
   @Test
-  void isToldAsSoonAsEnoughHeartbeatsAreMissing() {
+  void isReportedAsSoonAsEnoughHeartbeatsAreMissing() {
     for (Duration heard = Duration.ZERO;
         heard.compareTo(ServerReader.HEARTBEAT) <= 0;
         heard = heard.plus(STEP)) {

@@ -332,7 +332,7 @@ class GroupDecideTest {
   }
 
   @Test
-  void aPrimaryThatTakesNoWritesIsTold() {
+  void aPrimaryThatTakesNoWritesIsReported() {
     running();
     model.server("a").closed = true;
 

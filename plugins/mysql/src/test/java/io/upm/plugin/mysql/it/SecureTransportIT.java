@@ -70,7 +70,7 @@ class SecureTransportIT {
 
   @ParameterizedTest
   @MethodSource("images")
-  void areWellWithoutAnythingElseAndCanBeToldOtherwiseWhileItRuns(String image, @TempDir Path usual)
+  void secureTransportNeedsNoOtherSettingAndCanChangeAtRuntime(String image, @TempDir Path usual)
       throws IOException {
     MysqlUnit.Plan plan = MysqlUnit.Plan.of(image, MysqlEngine.SEMI_SYNC, 0);
     try (MysqlUnit unit =

@@ -44,7 +44,7 @@ class GrantChangeTest {
   }
 
   @Test
-  void readsWhatTheServerTells() {
+  void readsWhatTheServerReports() {
     assertThat(
             GrantChange.parseCurrent(
                 List.of(

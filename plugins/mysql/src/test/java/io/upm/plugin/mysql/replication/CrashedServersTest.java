@@ -131,7 +131,7 @@ class CrashedServersTest extends DecideScene {
   }
 
   @Test
-  void withoutAutomaticFailoverTheUserIsToldWhichPromotionLosesNothing() {
+  void withoutAutomaticFailoverStatusNamesThePromotionThatLosesNothing() {
     var manual = new Failover(false, 5);
     configure(manual, new Promotion("b", 0, false));
     crash("a");

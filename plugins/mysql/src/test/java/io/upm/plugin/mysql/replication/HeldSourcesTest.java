@@ -57,7 +57,7 @@ class HeldSourcesTest extends DecideScene {
   }
 
   @Test
-  void soItIsWhereNobodyCanTakeOver() {
+  void aHeldSourceStartsWithAllItsDataIfNoReplicaCanTakeOver() {
     lose("b");
     model.server("b").gone = true;
 
@@ -96,7 +96,7 @@ class HeldSourcesTest extends DecideScene {
   }
 
   @Test
-  void soItIsInTheMidstOfASwitchover() {
+  void aHeldSourceBecomesTheSourceAgainDuringASwitchover() {
     running("rpl_semi_sync");
     model.spec = MysqlModel.preferring("b", model.spec);
     model.apply(next());
@@ -155,7 +155,7 @@ class HeldSourcesTest extends DecideScene {
 
   /** A user may want to recover data that only this server has. */
   @Test
-  void soDoesOneThatIsIsolated() {
+  void anIsolatedServerKeepsAllItsData() {
     setGracePeriod(0);
     settles();
     MysqlReplicationSpec spec =

@@ -234,7 +234,7 @@ class MysqlFailoverTest extends DecideScene {
    * unreachable.
    */
   @Test
-  void oneThatWasFencedIsNotToldToReceiveFromASourceThatIsUnavailable() {
+  void aFencedServerIsNotPointedAtAnUnavailableSource() {
     MysqlReplicationSpec all = model.spec;
     model.spec = spec("rpl_semi_sync", "c");
     settles();
@@ -285,7 +285,7 @@ class MysqlFailoverTest extends DecideScene {
   }
 
   @Test
-  void alsoWhileItTakesConnectionsAndDoesNotAnswerYet() {
+  void aRestartedSourceGetsTimeWhileItAcceptsConnectionsWithoutAnswering() {
     lose("a");
     model.server("a").gone = true;
     begins();
@@ -294,7 +294,7 @@ class MysqlFailoverTest extends DecideScene {
   }
 
   @Test
-  void butNotForEver() {
+  void theWaitForARestartedSourceEnds() {
     lose("a");
     model.server("a").gone = true;
     begins();

@@ -38,7 +38,7 @@ class MysqlReportTest {
   }
 
   @Test
-  void tellsWhatIsThere() {
+  void reportsTheObservedState() {
     TopologyReport report = report();
 
     assertThat(report.ready()).isTrue();

@@ -326,7 +326,7 @@ class MysqlSwitchoverTest extends DecideScene {
   }
 
   @Test
-  void tellsWhatItIsUntilWhen() {
+  void reportsTheSwitchoverAndItsDeadline() {
     model.apply(model.decide());
 
     Intent intent = model.memory.intent().orElseThrow();

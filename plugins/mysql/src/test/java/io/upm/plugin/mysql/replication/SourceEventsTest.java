@@ -67,7 +67,7 @@ final class SourceEventsTest extends DecideScene {
   }
 
   @Test
-  void whatIsToldOfAServerThatWasThereBeforeCountsForNothing() {
+  void ignoresEventsOfAPreviousServer() {
     running("rpl_semi_sync");
     known();
     Map<String, String> facts = model.memory.facts();

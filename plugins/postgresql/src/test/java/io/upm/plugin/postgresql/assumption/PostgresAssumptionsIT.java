@@ -82,7 +82,7 @@ class PostgresAssumptionsIT {
   /** {@code PostgresLiveSettings} relies on this. Manual, "pg_file_settings". */
   @ParameterizedTest
   @MethodSource("series")
-  void tellsOfAWrongValueInAFileBeforeAReload(int major) {
+  void reportsAWrongValueInAFileBeforeAReload(int major) {
     PostgresUnit unit = SERVERS.get(major);
     SettingsFile.write(
         unit.layout().liveSettings(), Map.of("TimeZone", "Mars/Base", "require_tls", "on"));

@@ -80,7 +80,7 @@ class PostgresUnitIT {
   }
 
   @Test
-  void setsAllVariablesOrNoneAndTellsTheDrift() {
+  void setsAllVariablesOrNoneAndReportsTheDrift() {
     assertThatThrownBy(() -> set(Map.of("jit_above_cost", 5, "timezone", "Mars/Base")))
         .hasMessageContaining("Mars/Base");
     assertThatThrownBy(() -> set(Map.of("max_connections", 200)))

@@ -165,7 +165,7 @@ class InSyncStandbyTest {
   }
 
   @Test
-  void fillsEachStandbyThoughACallNeverSucceedsAndAsksAgainEverMoreSeldom() {
+  void retriesFailedClonesWithBackoff() {
     ModelPostgres primary = fenced("a", List.of());
     primary.promote(2);
     primary.awaited = "ANY 1 (upm_b,upm_c)";

@@ -291,7 +291,7 @@ class PostgresOutageTest {
   }
 
   @Test
-  void tellsServersApartThatStartedAtTheSameInstant() {
+  void distinguishesServersThatStartedAtTheSameInstant() {
     servers.forEach(one -> one.startTime = "1700000000");
 
     assertThat(decide()).isInstanceOf(Nothing.class);

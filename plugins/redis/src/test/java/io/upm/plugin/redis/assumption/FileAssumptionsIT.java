@@ -70,7 +70,7 @@ final class FileAssumptionsIT {
    * server.c, processCommand: a loading server runs commands with the flag "loading", such as INFO.
    */
   @Test
-  void aServerThatReadsItsFilesTellsSomeKeysAndAnotherHistory() throws RedisFailure {
+  void aServerThatReadsItsFilesReportsSomeKeysAndAnotherHistory() throws RedisFailure {
     AskedRedis server = bench.start("--rdbcompression", "no");
     for (int at = 0; at < KEYS; at++) {
       server.call("SET", "k" + at, "v".repeat(1000));

@@ -116,7 +116,7 @@ final class ServerAssumptionsIT {
 
   /** notify.c, keyspaceEventsFlagsToString: the server returns the flags in its own order. */
   @Test
-  void eventsAreToldOtherwiseThanTheyWereSet() throws RedisFailure {
+  void eventsAreReportedOtherwiseThanTheyWereSet() throws RedisFailure {
     server.call("CONFIG", "SET", "notify-keyspace-events", "KEA");
 
     assertThat(server.call("CONFIG", "GET", "notify-keyspace-events")).contains("AKE");
@@ -153,7 +153,7 @@ final class ServerAssumptionsIT {
 
   /** redis-check-rdb.c, redis_check_rdb: the format version is checked first. */
   @Test
-  void theCheckProgramTellsWhetherAFormatIsKnown() throws Exception {
+  void theCheckProgramReportsWhetherAFormatIsKnown() throws Exception {
     server.call("SAVE");
     String own = head(server.directory().resolve("dump.rdb")).substring(0, 9);
 

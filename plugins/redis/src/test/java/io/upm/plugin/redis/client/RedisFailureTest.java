@@ -17,7 +17,7 @@ class RedisFailureTest {
         "ERR max number of clients reached, true",
         "ERR CONFIG SET failed (possibly related to argument 'hz') - argument couldn't be parsed, false"
       })
-  void notNowIsNoVerdict(String answer, boolean passes) {
+  void aTemporaryRefusalIsNotFinal(String answer, boolean passes) {
     RedisFailure failure = RedisFailure.of(new JedisDataException(answer));
 
     assertThat(failure.kind()).isEqualTo(RedisFailure.Kind.REFUSED);

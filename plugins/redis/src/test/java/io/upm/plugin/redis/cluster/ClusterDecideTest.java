@@ -137,7 +137,7 @@ class ClusterDecideTest {
   }
 
   @Test
-  void tellsClientsOutsideWhereServersAreForThem() {
+  void announcesExternalAddressesToExternalClients() {
     model.outside =
         Map.of(
             "db-0",

@@ -12,7 +12,7 @@ class ClusterSpecRulesTest {
   private final ClusterModel model = new ClusterModel(3);
 
   @Test
-  void saysWhatIsWrongWithWhereClientsAreTold() {
+  void rejectsInvalidAnnouncedAddresses() {
     assertThat(problems(Optional.of("192.0.2.7"), Optional.of(31000), Optional.of("10.96.0.7")))
         .isEmpty();
     assertThat(problems(Optional.of("fd00::7"), Optional.empty(), Optional.empty()))

@@ -28,7 +28,7 @@ class MissedPingDetectorTest {
   }
 
   @Test
-  void aSourceThatPingsSeldomHasAsLong() {
+  void aLongerPingIntervalExtendsTheTimeout() {
     after(0, "up", 14, 10);
     assertThat(after(10_000, "up", 14, 10)).isFalse();
     assertThat(after(200, "up", 14, 10)).isTrue();

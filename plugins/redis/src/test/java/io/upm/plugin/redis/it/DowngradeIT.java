@@ -108,7 +108,7 @@ final class DowngradeIT {
   }
 
   @Test
-  void soDoesAReplicaInACluster() {
+  void aClusterReplicaIsReseededFromASourceThatItCanRead() {
     try {
       start(RedisEngine.CLUSTER_MODE, 6);
       List<RedisUnit> members = new ArrayList<>(units);

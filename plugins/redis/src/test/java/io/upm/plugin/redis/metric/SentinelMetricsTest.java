@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class SentinelMetricsTest {
   @Test
-  void tellsOfEachSourceThatItWatches() {
+  void reportsEachSourceThatItWatches() {
     RedisInfo info =
         RedisInfo.parse(
             """

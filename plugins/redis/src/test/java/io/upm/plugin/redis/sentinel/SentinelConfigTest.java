@@ -28,7 +28,7 @@ class SentinelConfigTest {
    * Otherwise they would never match what the Sentinel reports, and would be set again and again.
    */
   @Test
-  void optionsAreWrittenAsASentinelTellsThem() {
+  void optionsAreWrittenAsASentinelReportsThem() {
     assertThat(
             SentinelParameters.options(
                 Map.of("Down_After_Milliseconds", " 08000 ", "loglevel", "debug")))

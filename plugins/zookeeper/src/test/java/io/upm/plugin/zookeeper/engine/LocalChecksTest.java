@@ -181,7 +181,7 @@ class LocalChecksTest {
   }
 
   @Test
-  void tellsNobodyOfSessionsByDefault() {
+  void hidesSessionsByDefault() {
     assertThat(
             new ZookeeperConfig()
                 .render(new ConfigInput(instance("", 0), Map.of()))

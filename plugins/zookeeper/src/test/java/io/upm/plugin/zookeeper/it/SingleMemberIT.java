@@ -136,7 +136,7 @@ class SingleMemberIT {
 
   @Test
   @Order(LAST)
-  void tellsAClientOfADeletedSetThatItsSessionHasExpired() throws Exception {
+  void notifiesAClientOfADeletedSetThatItsSessionHasExpired() throws Exception {
     var client = new ZnodeClient(unit);
     assertThat(client.create("before")).isTrue();
     unit.loseVolume();

@@ -24,13 +24,13 @@ class BinlogRecoveryTargetTest {
   }
 
   @Test
-  void orItIsOneTransaction() {
+  void aTargetCanBeOneTransaction() {
     assertThat(BinlogRecoveryTarget.parse(GTID))
         .contains(new BinlogRecoveryTarget.Transaction(GtidSet.parse(GTID)));
   }
 
   @Test
-  void orNothing() {
+  void aTargetCanBeAbsent() {
     assertThat(BinlogRecoveryTarget.parse(null)).isEmpty();
     assertThat(BinlogRecoveryTarget.parse(" ")).isEmpty();
   }

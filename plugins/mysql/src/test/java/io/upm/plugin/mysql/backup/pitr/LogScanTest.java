@@ -57,7 +57,7 @@ class LogScanTest {
   }
 
   @Test
-  void soIsWhatIsNoLog() {
+  void aFileThatIsNoBinaryLogIsRefused() {
     assertThatThrownBy(() -> read(new byte[] {(byte) 0xfd, 'b', 'i', 'n'}))
         .hasMessage("it is not a binary log, or it is encrypted");
   }

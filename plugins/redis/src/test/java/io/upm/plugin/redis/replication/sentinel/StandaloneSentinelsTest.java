@@ -288,7 +288,7 @@ class StandaloneSentinelsTest {
   }
 
   @Test
-  void aSourceThatWasToldToFollowItselfIsMadeWritableAgain() {
+  void aSourceThatReplicatesFromItselfIsMadeWritableAgain() {
     server(0, Optional.of(own(0)), RedisServerState.DISCONNECTED);
     all(knowing(own(0), at(1), at(2)));
     assertThat(next()).isEqualTo("reset-sentinel s-0");
