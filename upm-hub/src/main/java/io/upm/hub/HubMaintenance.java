@@ -9,7 +9,7 @@ import io.upm.hub.store.StoreMigration;
 import io.upm.hub.store.StoreRestore;
 import io.upm.hub.store.StoreSettings;
 import io.upm.hub.tickets.RestoredTickets;
-import io.upm.hub.workflows.RestoredRuns;
+import io.upm.hub.workflows.run.RestoredRuns;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -8,7 +8,7 @@ import io.upm.api.Database;
 import io.upm.api.EngineSpec;
 import io.upm.api.ProxySpec;
 import io.upm.cli.command.LocalPlugins;
-import io.upm.cli.command.StatusCommand;
+import io.upm.cli.status.StatusCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;

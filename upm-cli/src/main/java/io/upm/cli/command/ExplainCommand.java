@@ -1,4 +1,5 @@
 package io.upm.cli.command;
+import io.upm.cli.status.StatusCommand;
 import java.util.stream.Stream;
 
 import io.fabric8.kubernetes.client.utils.Serialization;

@@ -14,7 +14,7 @@ import java.util.List;
  * Parses the manifests of one file. As with kubectl, the syntax is YAML 1.1 or JSON, and values
  * keep their types: an unquoted 17.10 reaches the API server as a number.
  */
-final class ManifestFile {
+public final class ManifestFile {
   private static final JsonMapper JSON = new JsonMapper();
 
   /**
@@ -22,7 +22,7 @@ final class ManifestFile {
    *
    * @param place the file, and the line at which the object's document starts
    */
-  record Manifest(String place, GenericKubernetesResource object) {}
+  public record Manifest(String place, GenericKubernetesResource object) {}
 
   private ManifestFile() {}
 
@@ -31,7 +31,7 @@ final class ManifestFile {
    *
    * @throws CliException with the file, the position and the cause of an error
    */
-  static List<Manifest> read(String file, String text) {
+  public static List<Manifest> read(String file, String text) {
     var found = new ArrayList<Manifest>();
     new YamlDocuments(file, text, ExitCodes.FAILURE)
         .forEach(document -> add(document.value(), document, found));

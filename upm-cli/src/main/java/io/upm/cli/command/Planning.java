@@ -1,4 +1,6 @@
 package io.upm.cli.command;
+import io.upm.cli.status.StatusCommand;
+
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Unit;
 import io.upm.api.VolumeNames;
-import io.upm.cli.command.StatusCommand;
+import io.upm.cli.status.StatusCommand;
 import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Plugin;
 import io.upm.cli.command.Planning;
-import io.upm.cli.command.StatusCommand;
+import io.upm.cli.status.StatusCommand;
 import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;

@@ -1,4 +1,5 @@
 package io.upm.cli.command;
+import io.upm.cli.status.KnownKinds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

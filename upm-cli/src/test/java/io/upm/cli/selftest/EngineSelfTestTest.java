@@ -2,7 +2,7 @@ package io.upm.cli.selftest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.cli.command.StatusCommand;
+import io.upm.cli.status.StatusCommand;
 import io.upm.cli.text.SelfTestReport;
 import io.upm.cli.text.SelfTestReport.EngineResult;
 import io.upm.cli.text.SelfTestReport.Outcome;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.BackupStoreSpec;
-import io.upm.cli.command.StatusCommand;
+import io.upm.cli.status.StatusCommand;
 import io.upm.testkit.engine.S3Server;
 import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredBackup.Content;

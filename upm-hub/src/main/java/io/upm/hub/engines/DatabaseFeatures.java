@@ -1,4 +1,23 @@
 package io.upm.hub.engines;
+import io.upm.hub.engines.database.RestoreRequest;
+import io.upm.hub.engines.backup.BackupRoutes;
+import io.upm.hub.engines.database.FleetListRoutes;
+import io.upm.hub.engines.telemetry.ActivityRoutes;
+import io.upm.hub.engines.database.ConnectionRoutes;
+import io.upm.hub.engines.move.MoveSourceRoutes;
+import io.upm.hub.engines.database.ProvisionRoutes;
+import io.upm.hub.engines.telemetry.LogRoutes;
+import io.upm.hub.engines.move.MoveTargetRoutes;
+import io.upm.hub.engines.backup.BackupStoreRoutes;
+import io.upm.hub.engines.set.RequestedSet;
+import io.upm.hub.engines.telemetry.MetricRoutes;
+import io.upm.hub.engines.database.UnitSetRoutes;
+import io.upm.hub.engines.set.SetStatusReader;
+import io.upm.hub.engines.database.OperationRoutes;
+import io.upm.hub.engines.telemetry.AgentMetrics;
+import io.upm.hub.engines.telemetry.TimelineRoutes;
+import io.upm.hub.engines.telemetry.PrometheusMetrics;
+import io.upm.hub.engines.database.ParameterRoutes;
 
 import io.upm.hub.api.AuditTrail;
 import io.upm.hub.fleet.ClusterFleet;

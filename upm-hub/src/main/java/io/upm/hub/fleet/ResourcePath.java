@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
  * The place of a kind in the API server. A name that could leave its path segment is never sent.
  */
 public record ResourcePath(String apiVersion, String kind, String plural) {
+  public static final int MAX_NAME_LENGTH = 50;
+
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
 
   public static ResourcePath of(Class<? extends HasMetadata> type) {

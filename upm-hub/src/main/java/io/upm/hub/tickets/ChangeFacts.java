@@ -1,6 +1,6 @@
 package io.upm.hub.tickets;
 
-import io.upm.hub.workflows.RunPlan;
+import io.upm.hub.workflows.run.RunPlan;
 import io.upm.view.plan.Risk;
 import java.util.List;
 import java.util.Objects;

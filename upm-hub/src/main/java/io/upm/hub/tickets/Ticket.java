@@ -1,7 +1,7 @@
 package io.upm.hub.tickets;
 
 import io.upm.hub.api.AccountDirectory.Account;
-import io.upm.hub.workflows.RunState;
+import io.upm.hub.workflows.run.RunState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

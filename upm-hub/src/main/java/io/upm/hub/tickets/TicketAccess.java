@@ -9,7 +9,7 @@ import io.upm.hub.fleet.AccessReviews;
 import io.upm.hub.fleet.ClusterFleet;
 import io.upm.hub.fleet.FleetCluster;
 import io.upm.hub.fleet.FleetServices;
-import io.upm.hub.workflows.RunState;
+import io.upm.hub.workflows.run.RunState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

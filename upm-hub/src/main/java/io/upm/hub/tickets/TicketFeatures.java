@@ -5,7 +5,7 @@ import io.upm.hub.api.ApiRoutes;
 import io.upm.hub.fleet.ChangeExecutor;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.FleetServices;
-import io.upm.hub.workflows.Runs;
+import io.upm.hub.workflows.run.Runs;
 import io.upm.hub.workflows.WorkflowFeatures;
 import java.net.InetAddress;
 

@@ -1,5 +1,6 @@
 package io.upm.hub.tickets;
 
+import io.upm.hub.workflows.definition.WorkflowCatalog;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
@@ -13,9 +14,9 @@ import io.upm.hub.fleet.ChangeExecutor;
 import io.upm.hub.fleet.ChangeRequest;
 import io.upm.hub.fleet.FleetServices;
 import io.upm.hub.fleet.PlannedChange;
-import io.upm.hub.workflows.RunPlan;
-import io.upm.hub.workflows.RunRequest;
-import io.upm.hub.workflows.Runs;
+import io.upm.hub.workflows.run.RunPlan;
+import io.upm.hub.workflows.run.RunRequest;
+import io.upm.hub.workflows.run.Runs;
 import io.upm.view.plan.Risk;
 import java.time.Duration;
 import java.time.Instant;
@@ -137,7 +138,7 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history)
   private static RunRequest readRequest(ApiCall call) {
     RequestFields fields = fieldsOf(call);
     String workflow = fields.requiredText("workflow").toLowerCase(Locale.ROOT);
-    if (workflow.equals(RunRequest.CHANGE)) {
+    if (workflow.equals(WorkflowCatalog.CHANGE)) {
       throw ApiProblem.invalid(
           "workflow",
           "Only the hub requests %s. Send the change to its own route, which creates a ticket if it needs one."

@@ -2,7 +2,7 @@ package io.upm.hub.tickets;
 
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiProblem.Reason;
-import io.upm.hub.workflows.RunSupervisor.Verdict;
+import io.upm.hub.workflows.run.RunSupervisor.Verdict;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

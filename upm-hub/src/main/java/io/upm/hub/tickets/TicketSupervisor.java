@@ -1,10 +1,10 @@
 package io.upm.hub.tickets;
 
 import io.upm.hub.fleet.FleetServices;
-import io.upm.hub.workflows.RunPlan;
-import io.upm.hub.workflows.RunState;
-import io.upm.hub.workflows.RunSupervisor;
-import io.upm.hub.workflows.RunSupervisor.Verdict;
+import io.upm.hub.workflows.run.RunPlan;
+import io.upm.hub.workflows.run.RunState;
+import io.upm.hub.workflows.run.RunSupervisor;
+import io.upm.hub.workflows.run.RunSupervisor.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

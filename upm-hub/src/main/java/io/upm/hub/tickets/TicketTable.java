@@ -1,7 +1,7 @@
 package io.upm.hub.tickets;
 
 import io.upm.hub.api.ApiProblem;
-import io.upm.hub.workflows.RunPlan;
+import io.upm.hub.workflows.run.RunPlan;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

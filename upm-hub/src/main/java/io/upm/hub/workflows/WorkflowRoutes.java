@@ -1,4 +1,9 @@
 package io.upm.hub.workflows;
+import io.upm.hub.workflows.definition.WorkflowCatalog;
+import io.upm.hub.workflows.definition.StepRoutes;
+import io.upm.hub.workflows.definition.Workflow;
+import io.upm.hub.workflows.definition.WorkflowParser;
+import io.upm.hub.workflows.definition.WorkflowYaml;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.api.ApiCall;

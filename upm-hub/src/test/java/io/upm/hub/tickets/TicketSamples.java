@@ -2,7 +2,7 @@ package io.upm.hub.tickets;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.api.RequestFields;
-import io.upm.hub.workflows.RunPlan;
+import io.upm.hub.workflows.run.RunPlan;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.hub.api.AccountDirectory.Account;
 import io.upm.hub.api.Caller;
-import io.upm.hub.workflows.RunState;
-import io.upm.hub.workflows.RunSupervisor.Verdict;
+import io.upm.hub.workflows.run.RunState;
+import io.upm.hub.workflows.run.RunSupervisor.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,0 +1,195 @@
+package io.upm.cli.backup;
+import io.upm.cli.command.LocalPlugins;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.Backup;
+import io.upm.api.BackupSchedule;
+import io.upm.api.BackupStatus;
+import io.upm.api.Names;
+import io.upm.api.TrialStatus;
+import io.upm.api.UnitSet;
+import io.upm.cli.support.BaseCommand;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.WaitOptions;
+import io.upm.cli.text.BackupText;
+import io.upm.view.DurationText;
+import io.upm.view.ViewException;
+import io.upm.view.operation.Poller;
+import io.upm.view.planner.BackupPlanner;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code upm backup}. */
+@Command(
+    name = "backup",
+    description = {
+      "Backs up a UnitSet now. If the set has spec.backup, the backup is like its scheduled ones, and expires with them."
+    },
+    exitCodeList = {
+      ExitCodes.HELP_OK,
+      "1:it failed, or was not finished within --timeout",
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
+    },
+    footer = {"  upm backup demo", "  upm backup demo --name before-upgrade --keep --verify"})
+public final class BackupCommand extends BaseCommand {
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  @Mixin private final Connection connection = new Connection();
+  @Mixin private final WaitOptions waiting = new WaitOptions();
+  @Mixin private final LocalPlugins plugins = new LocalPlugins();
+
+  @Parameters(paramLabel = "SET", description = "Name of the UnitSet.")
+  private String setName;
+
+  @Option(names = "--store", paramLabel = "NAME", description = StoreOptions.DESCRIPTION)
+  private @Nullable String store;
+
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = "Name of the Backup. Default: the set's name and the time.")
+  private @Nullable String name;
+
+  @Option(
+      names = "--action",
+      paramLabel = "ACTION",
+      description = "Backup action. Default: that of the set's full backups.")
+  private @Nullable String action;
+
+  @Option(
+      names = {"-p", "--parameter"},
+      paramLabel = "NAME=VALUE",
+      description = "Parameter of the action. Can be repeated.")
+  private Map<String, String> parameters = Map.of();
+
+  @Option(names = "--keep", description = "Exempts the backup from the set's retention.")
+  private boolean keep;
+
+  @Option(
+      names = "--verify",
+      description = "Restores the backup into a temporary set, and checks its data.")
+  private boolean verify;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    try (KubernetesClient client = connection.open()) {
+      String namespace = connection.namespace(client);
+      UnitSet set =
+          StoreOptions.liveSet(client, namespace, setName)
+              .orElseThrow(() -> ViewException.notFound("UnitSet", setName, namespace));
+      String owner = set.getMetadata().getName();
+      String type = set.getSpec().type();
+      var planner =
+          new BackupPlanner(
+              set,
+              Optional.ofNullable(
+                  client
+                      .resources(BackupSchedule.class)
+                      .inNamespace(namespace)
+                      .withName(Names.backupSchedule(owner))
+                      .get()),
+              () ->
+                  plugins
+                      .describe(client, type, set.getSpec().pluginVersion())
+                      .orElseThrow(() -> plugins.notFound(type)));
+      var request =
+          new BackupPlanner.Request(
+              Objects.requireNonNullElse(name, BackupPlanner.defaultName(owner, Instant.now())),
+              StoreOptions.find(client, namespace, store, Optional.of(set)).getMetadata().getName(),
+              Optional.ofNullable(action),
+              new JsonMapper().valueToTree(parameters),
+              keep,
+              verify);
+      Backup backup =
+          client
+              .resource(
+                  client
+                      .getKubernetesSerialization()
+                      .convertValue(planner.plan(request), Backup.class))
+              .create();
+      print("created Backup " + backup.getMetadata().getName());
+      if (waiting.waits()) {
+        await(client, backup);
+      }
+      return ExitCodes.OK;
+    }
+  }
+
+  private void await(KubernetesClient client, Backup backup) throws InterruptedException {
+    Poller.Result<Backup> result =
+        new Poller(() -> Thread.sleep(POLL_INTERVAL), spec.commandLine().getErr())
+            .pollUntilDone(
+                waiting.timeout(),
+                () ->
+                    progress(
+                        Optional.ofNullable(client.resource(backup).get())
+                            .orElseThrow(() ->
+                                new CliException(
+                                    ExitCodes.FAILURE,
+                                    "Backup %s was deleted"
+                                        .formatted(backup.getMetadata().getName())))));
+    BackupStatus status = result.value().getStatus();
+    if (!result.done() || status == null) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "timed out after %s. The backup continues; to check it, run: kubectl get backup %s -n %s"
+              .formatted(
+                  DurationText.format(waiting.timeout()),
+                  backup.getMetadata().getName(),
+                  backup.getMetadata().getNamespace()));
+    }
+    if (status.phase() != BackupStatus.Phase.SUCCEEDED) {
+      throw new CliException(ExitCodes.FAILURE, "the backup failed: " + status.message());
+    }
+    // The message names what the backup lacks or may change.
+    spec.commandLine().getErr().println(status.message());
+    print(
+        "stored %s in %s"
+            .formatted(
+                BackupText.size(Objects.requireNonNullElse(status.storedBytes(), 0L)),
+                status.location()));
+    TrialStatus trial = status.trial();
+    if (trial != null && !Boolean.TRUE.equals(trial.passed())) {
+      throw new CliException(ExitCodes.FAILURE, "the test restore failed: " + trial.message());
+    }
+    if (trial != null) {
+      print(String.valueOf(trial.message()));
+    }
+  }
+
+  private Poller.Result<Backup> progress(Backup backup) {
+    BackupStatus status = backup.getStatus();
+    if (status == null) {
+      return new Poller.Result<>(backup, false, "starting");
+    }
+    if (!status.finished()) {
+      return new Poller.Result<>(
+          backup, false, RestoreWait.progressText(status.message(), status.progress()));
+    }
+    TrialStatus trial = status.trial();
+    boolean done =
+        !verify
+            || status.phase() != BackupStatus.Phase.SUCCEEDED
+            || (trial != null && trial.ended());
+    return new Poller.Result<>(
+        backup, done, done || trial == null ? "" : "test restore: " + trial.message());
+  }
+
+  private void print(String line) {
+    spec.commandLine().getOut().println(line);
+    spec.commandLine().getOut().flush();
+  }
+}

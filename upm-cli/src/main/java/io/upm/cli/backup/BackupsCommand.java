@@ -1,0 +1,93 @@
+package io.upm.cli.backup;
+import io.upm.cli.status.StatusCommand;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.BackupStore;
+import io.upm.cli.support.BaseCommand;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.text.BackupText;
+import io.upm.view.backup.StoredSet;
+import java.io.PrintWriter;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code upm backups}. */
+@Command(
+    name = "backups",
+    description = {
+      "Lists the backups in a BackupStore's bucket, also those of sets and clusters that no longer exist."
+    },
+    exitCodeList = {
+      ExitCodes.HELP_OK,
+      "1:the bucket can't be read",
+      ExitCodes.HELP_USAGE,
+      "3:the store was not found, or has no backups of the named set",
+      ExitCodes.HELP_NO_CLUSTER
+    },
+    footer = {"  upm backups", "  upm backups shop/demo --store s3 -o json"})
+public final class BackupsCommand extends BaseCommand {
+  /** The output formats. */
+  enum Format {
+    TEXT,
+    JSON,
+    YAML
+  }
+
+  @Mixin private final Connection connection = new Connection();
+  @Mixin private final StoreOptions stores = new StoreOptions();
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "[NAMESPACE/]SET",
+      description =
+          "Lists only the backups of this set. Default: all sets of all namespaces in the bucket.")
+  private String selector = "";
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FORMAT",
+      description = "text (default), json or yaml.")
+  private Format output = Format.TEXT;
+
+  @Override
+  public Integer call() {
+    try (KubernetesClient client = connection.open()) {
+      String namespace = connection.namespace(client);
+      BackupStore store =
+          stores.find(client, namespace, StoreOptions.liveSet(client, namespace, selector));
+      List<StoredSet> sets = stores.read(client, store, selector, spec.commandLine().getErr());
+      if (sets.isEmpty() && !selector.isEmpty()) {
+        throw noBackups(store, selector);
+      }
+      PrintWriter out = spec.commandLine().getOut();
+      switch (output) {
+        case JSON -> out.print(StatusCommand.json(sets));
+        case YAML -> out.print(Serialization.asYaml(sets));
+        case TEXT ->
+            (sets.isEmpty()
+                    ? List.of("%s has no backups.".formatted(store.getSpec().destination()))
+                    : BackupText.lines(sets))
+                .forEach(out::println);
+      }
+      out.flush();
+      return ExitCodes.OK;
+    }
+  }
+
+  static CliException noBackups(BackupStore store, String selector) {
+    return new CliException(
+        ExitCodes.NOT_FOUND,
+        "%s has no backups of \"%s\". To list all, run: upm backups --store %s -n %s"
+            .formatted(
+                store.getSpec().destination(),
+                selector,
+                store.getMetadata().getName(),
+                store.getMetadata().getNamespace()));
+  }
+}

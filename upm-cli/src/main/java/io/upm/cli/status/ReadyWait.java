@@ -1,0 +1,55 @@
+package io.upm.cli.status;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.cli.support.ChangeSignal;
+import io.upm.view.Snapshot;
+import io.upm.view.operation.Poller;
+import io.upm.view.operation.WaitMessages;
+import io.upm.view.status.ClusterReader;
+import io.upm.view.status.StatusAssembly;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Supplier;
+
+/** Waits until a UnitSet or topology is ready, and prints progress. */
+public final class ReadyWait {
+  private final KubernetesClient client;
+  private final ClusterReader reader;
+  private final PrintWriter progress;
+
+  public ReadyWait(KubernetesClient client, ClusterReader reader, PrintWriter progress) {
+    this.client = client;
+    this.reader = reader;
+    this.progress = progress;
+  }
+
+  /**
+   * Waits until the object is ready or the timeout expires.
+   *
+   * @return the snapshot that ended the wait, so that a change a moment later doesn't affect the
+   *     result
+   */
+  public Snapshot await(String namespace, String name, Duration timeout) throws InterruptedException {
+    try (var changes = new ChangeSignal(client, namespace)) {
+      return await(
+          new Poller(changes::await, progress), timeout, name, () -> reader.read(namespace, name));
+    }
+  }
+
+  public static Snapshot await(Poller poller, Duration timeout, String name, Supplier<Snapshot> snapshots)
+      throws InterruptedException {
+    var messages = new WaitMessages(name, Instant.now());
+    return poller
+        .pollUntilDone(
+            timeout,
+            () -> {
+              Snapshot snapshot = snapshots.get();
+              boolean ready =
+                  snapshot.found() && StatusAssembly.assemble(snapshot).readyDespiteWarnings();
+              return new Poller.Result<>(
+                  snapshot, ready, ready ? "" : messages.next(snapshot, Instant.now()));
+            })
+        .value();
+  }
+}

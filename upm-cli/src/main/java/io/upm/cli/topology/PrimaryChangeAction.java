@@ -1,0 +1,154 @@
+package io.upm.cli.topology;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.api.FailoverRecord;
+import io.upm.api.FailoverRecordSpec;
+import io.upm.api.FailoverRecordSpec.Result;
+import io.upm.cli.support.ChangeSignal;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.WaitOptions;
+import io.upm.cli.text.TopologyText;
+import io.upm.view.DurationText;
+import io.upm.view.Fields;
+import io.upm.view.operation.Poller;
+import io.upm.view.operation.TopologyEdit;
+import io.upm.view.operation.TopologyFinder;
+import io.upm.view.operation.TopologyFinder.Found;
+import io.upm.view.operation.TopologyProgress;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The shared implementation of {@code upm switchover} and {@code upm promote}. */
+final class PrimaryChangeAction {
+  /** Builds the spec change for the command. */
+  interface EditFactory {
+    TopologyEdit edit(GenericKubernetesResource topology, String to);
+  }
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  @Mixin private final Connection connection = new Connection();
+  @Mixin private final WaitOptions waiting = new WaitOptions();
+
+  @Parameters(paramLabel = "NAME", description = "Name of the UnitSet or topology.")
+  private String name;
+
+  /**
+   * @param requested the new primary; empty to choose the best replica
+   */
+  int run(Optional<String> requested, EditFactory editFactory) throws InterruptedException {
+    try (KubernetesClient client = connection.open()) {
+      String namespace = connection.namespace(client);
+      var finder = new TopologyFinder(client, namespace);
+      Found topology = finder.findByName(name);
+      TopologyProgress before = finder.progress(topology);
+      String to = requested.orElseGet(before::bestSwitchoverTarget);
+      if (before.isReadySource(to)) {
+        if (before.hasPendingSwitchoverAwayFrom(to)) {
+          finder.apply(topology, TopologyEdit.switchover(topology.object(), to));
+          print("the pending switchover is withdrawn");
+        }
+        print("%s is already the primary".formatted(to));
+        return ExitCodes.OK;
+      }
+      requireNotPaused(topology);
+      long epoch = epoch(topology.object());
+      finder.apply(topology, editFactory.edit(topology.object(), to));
+      print("%s: making %s the primary".formatted(topology.displayName(), to));
+      if (!waiting.waits()) {
+        return ExitCodes.OK;
+      }
+      PrintWriter progress = spec.commandLine().getErr();
+      try (var changes = new ChangeSignal(client, namespace)) {
+        var result =
+            new Poller(changes::await, progress)
+                .pollUntilDone(
+                    waiting.timeout(),
+                    () -> checkProgress(finder, finder.refresh(topology), to, epoch));
+        return result.done() ? ExitCodes.OK : reportTimeout();
+      }
+    }
+  }
+
+  /**
+   * Checks progress, and fails if the operation has been abandoned or superseded since it was
+   * requested.
+   */
+  private Poller.Result<TopologyProgress> checkProgress(
+      TopologyFinder finder, Found now, String to, long startEpoch) {
+    Poller.Result<TopologyProgress> result = finder.progress(now).ofPrimaryChange(to);
+    if (result.done()) {
+      return result;
+    }
+    Optional<FailoverRecordSpec> abandoned =
+        findAbandoned(
+            finder.records(now).stream()
+                .map(FailoverRecord::getSpec)
+                .filter(record -> record.epoch() > startEpoch)
+                .toList(),
+            to);
+    if (abandoned.isPresent()) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "%s did not become the primary: %s. To see what happens next, run: upm status %s -n %s"
+              .formatted(
+                  to, abandoned.get().message(), name, now.object().getMetadata().getNamespace()));
+    }
+    result.value().requireNotSuperseded(to, startEpoch);
+    return result;
+  }
+
+  /**
+   * An abandoned operation doesn't count if the target has become the primary all the same, and a
+   * later one starts from it.
+   */
+  static Optional<FailoverRecordSpec> findAbandoned(List<FailoverRecordSpec> records, String to) {
+    return records.stream()
+        .filter(record -> record.result() == Result.ABANDONED)
+        .filter(record ->
+            records.stream()
+                .noneMatch(later -> later.epoch() >= record.epoch() && to.equals(later.from())))
+        .findFirst();
+  }
+
+  private static long epoch(GenericKubernetesResource topology) {
+    Long epoch = Fields.number(Fields.at(topology, "status", "epoch"));
+    return epoch == null ? 0 : epoch;
+  }
+
+  static void requireNotPaused(Found topology) {
+    Optional<Condition> paused = TopologyText.paused(topology.object());
+    if (paused.isPresent()) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "%s is paused, so the request would have no effect (%s)"
+              .formatted(topology.displayName(), paused.get().getMessage()));
+    }
+  }
+
+  private void print(String line) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.println(line);
+    out.flush();
+  }
+
+  private int reportTimeout() {
+    PrintWriter err = spec.commandLine().getErr();
+    err.printf(
+        "upm: timed out after %s. The operation continues; to check it, run: upm"
+            + " topology %s%n",
+        DurationText.format(waiting.timeout()), name);
+    err.flush();
+    return ExitCodes.FAILURE;
+  }
+}

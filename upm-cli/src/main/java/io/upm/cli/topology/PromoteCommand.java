@@ -1,0 +1,54 @@
+package io.upm.cli.topology;
+
+import io.upm.cli.support.ExitCodes;
+import io.upm.view.operation.TopologyEdit;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code upm promote}. */
+@Command(
+    name = "promote",
+    description = {
+      "Promotes a unit while the primary is unavailable. Use it when UPM doesn't"
+          + " fail over automatically, because it can't prove that the unit has all"
+          + " writes or that the old primary has stopped. The request is used once, and"
+          + " only in the topology's current epoch."
+    },
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = ExitCodes.HEADING,
+    exitCodeList = {
+      ExitCodes.HELP_OK,
+      "1:not finished within --timeout, abandoned, or the topology is paused",
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
+    },
+    footerHeading = "%nExample:%n",
+    footer = {"  upm promote demo --to demo-1 --accept-data-loss"})
+public final class PromoteCommand implements Callable<Integer> {
+  @Mixin private final PrimaryChangeAction takeOver = new PrimaryChangeAction();
+
+  @Option(
+      names = "--to",
+      paramLabel = "UNIT",
+      required = true,
+      description = "Unit that becomes the primary.")
+  private String to;
+
+  @Option(
+      names = "--accept-data-loss",
+      description =
+          "Promotes the unit even if it may lack acknowledged writes. Without this, it is"
+              + " promoted only if it provably has all of them.")
+  private boolean acceptDataLoss;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    return takeOver.run(
+        Optional.of(to),
+        (topology, unit) -> TopologyEdit.promotion(topology, unit, acceptDataLoss));
+  }
+}

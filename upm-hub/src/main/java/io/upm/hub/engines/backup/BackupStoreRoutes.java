@@ -1,0 +1,235 @@
+package io.upm.hub.engines.backup;
+import io.upm.hub.engines.database.NewSetRequest;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.upm.api.BackupStore;
+import io.upm.api.BackupStoreSpec;
+import io.upm.api.Conditions;
+import io.upm.api.Names;
+import io.upm.api.UnitSet;
+import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.ApiReply;
+import io.upm.hub.api.HubJson;
+import io.upm.hub.api.RequestFields;
+import io.upm.hub.fleet.ClusterFleet;
+import io.upm.hub.fleet.ClusterRoutes;
+import io.upm.hub.fleet.ClusterWrite;
+import io.upm.hub.fleet.PlannedChange;
+import io.upm.hub.fleet.ResourcePath;
+import io.upm.hub.fleet.ShellCommand;
+import io.upm.hub.fleet.UserCluster;
+import io.upm.view.backup.StoredBackup;
+import io.upm.view.backup.StoredSet;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The buckets of a project. */
+public record BackupStoreRoutes(ClusterFleet fleet) {
+  private static final String STORES = ClusterRoutes.PROJECT + "/backup-stores";
+
+  private record StoreItem(
+      String name,
+      String bucket,
+      @Nullable String prefix,
+      @Nullable String endpoint,
+      @Nullable String region,
+      boolean encrypted,
+      @Nullable String problem) {}
+
+  private record StoredItem(
+      String path, String engine, int backups, Instant newest, boolean pointInTime) {}
+
+  public void addTo(ClusterRoutes routes) {
+    routes.get(
+        STORES,
+        call ->
+            ApiReply.items(
+                fleet.of(call).list(BackupStore.class, call.path("project")).stream()
+                    .map(BackupStoreRoutes::item)
+                    .toList()));
+    routes.post(STORES, this::create);
+    routes.put(STORES + "/{id}/keys", this::replaceKeys);
+    routes.get(STORES + "/{id}/content", this::content);
+    routes.delete(STORES + "/{id}", this::delete);
+  }
+
+  public static List<String> storeNames(UserCluster cluster, String project) {
+    return cluster.list(BackupStore.class, project).stream()
+        .map(store -> store.getMetadata().getName())
+        .toList();
+  }
+
+  private static StoreItem item(BackupStore store) {
+    BackupStoreSpec spec = store.getSpec();
+    return new StoreItem(
+        store.getMetadata().getName(),
+        spec.bucket(),
+        spec.prefix(),
+        spec.endpoint(),
+        spec.region(),
+        spec.encrypts(),
+        Stream.ofNullable(store.getStatus())
+            .flatMap(status -> status.conditions().stream())
+            .filter(condition -> Conditions.FALSE.equals(condition.getStatus()))
+            .findFirst()
+            .map(Condition::getMessage)
+            .orElse(null));
+  }
+
+  private PlannedChange create(ApiCall call) {
+    RequestFields fields =
+        call.fields(
+            "name",
+            "bucket",
+            "prefix",
+            "endpoint",
+            "region",
+            "accessKey",
+            "secretKey",
+            "caCertificate",
+            "encryptionKey");
+    UserCluster cluster = fleet.of(call);
+    String project = call.path("project");
+    String name = ResourcePath.newName(fields, "name", ResourcePath.MAX_NAME_LENGTH);
+    if (cluster.find(BackupStore.class, project, name).isPresent()) {
+      throw ApiProblem.invalid("name", "%s exists already.".formatted(name));
+    }
+    ObjectNode store = ResourcePath.of(BackupStore.class).manifest(project, name);
+    String[] bucketAndFolder =
+        fields.requiredText("bucket").replaceFirst("(?i)^s3://", "").split("/", 2);
+    ObjectNode spec = store.putObject("spec").put("bucket", bucketAndFolder[0]);
+    Stream.concat(Stream.of(bucketAndFolder).skip(1), fields.text("prefix").stream())
+        .filter(folder -> !folder.isEmpty())
+        .reduce((outer, inner) -> outer + "/" + inner)
+        .ifPresent(prefix -> spec.put("prefix", prefix));
+    Stream.of("endpoint", "region")
+        .forEach(field -> fields.text(field).ifPresent(value -> spec.put(field, value)));
+    fields.text("encryptionKey").ifPresent(_ -> spec.put("encryption", "AES256"));
+
+    var change =
+        new PlannedChange(cluster, "backup-store.create", project, name)
+            .blame("spec.", "")
+            .blame("metadata.name", "name")
+            .describe(
+                "Create the backup store %s for the bucket %s.".formatted(name, bucketAndFolder[0]),
+                ShellCommand.applyManifest());
+    ObjectNode keys = keys(fields);
+    if (!keys.isEmpty()) {
+      // The Secret of a deleted store may hold the only key of its backups, so a new store never
+      // reuses it.
+      String secret =
+          Stream.iterate(1, number -> number + 1)
+              .map(number -> name + "-store" + (number == 1 ? "" : "-" + number))
+              .filter(candidate -> cluster.find(Secret.class, project, candidate).isEmpty())
+              .findFirst()
+              .orElseThrow();
+      spec.putObject("secretRef").put("name", secret);
+      change.write(
+          ClusterWrite.create(
+              Secret.class,
+              ResourcePath.of(Secret.class).manifest(project, secret).set("stringData", keys)));
+    }
+    if (keys.has("encryptionKey")) {
+      change.warn(
+          "Keep a copy of the encryption key outside of this cluster. Without it, no backup can be restored.");
+    }
+    return change.write(ClusterWrite.create(BackupStore.class, store));
+  }
+
+  private static ObjectNode keys(RequestFields fields) {
+    ObjectNode keys = HubJson.object();
+    Stream.of("accessKey", "secretKey", "encryptionKey")
+        .forEach(field -> fields.text(field).ifPresent(value -> keys.put(field, value)));
+    fields
+        .text("caCertificate")
+        .ifPresent(value -> keys.put(Names.KEY_CA_CERTIFICATE, value + "\n"));
+    if (keys.has("accessKey") != keys.has("secretKey")) {
+      throw ApiProblem.invalid(
+          keys.has("accessKey") ? "secretKey" : "accessKey",
+          "Set both keys, or neither to use the Pods' role.");
+    }
+    return keys;
+  }
+
+  private ApiReply content(ApiCall call) {
+    var items = new ArrayList<StoredItem>();
+    for (StoredSet set :
+        new StoreBucket(fleet.of(call), call.path("project"), call.path("id"))
+            .read(/* selector= */ "")) {
+      List<StoredBackup> bases = set.backups().stream().filter(StoredBackup::startsSet).toList();
+      if (!bases.isEmpty()) {
+        items.add(
+            new StoredItem(
+                set.path(),
+                bases.getLast().type(),
+                bases.size(),
+                bases.getLast().time(),
+                set.logArchive() || set.logsUntil().isPresent()));
+      }
+    }
+    return ApiReply.items(items);
+  }
+
+  /** The Secret is changed in place, because another one would replace the Pods that mount it. */
+  private PlannedChange replaceKeys(ApiCall call) {
+    RequestFields fields = call.fields("accessKey", "secretKey");
+    ObjectNode patch = HubJson.object();
+    patch
+        .putObject("stringData")
+        .put("accessKey", fields.requiredText("accessKey"))
+        .put("secretKey", fields.requiredText("secretKey"));
+    patch.putObject("data").putNull("sessionToken");
+    UserCluster cluster = fleet.of(call);
+    String project = call.path("project");
+    String name = call.path("id");
+    String secret =
+        cluster
+            .require(BackupStore.class, project, name)
+            .getSpec()
+            .secretName()
+            .orElseThrow(() ->
+                ApiProblem.conflict(
+                    "%s uses the Pods' identity, and has no keys.".formatted(name)));
+    return new PlannedChange(cluster, "backup-store.change", project, name)
+        .write(ClusterWrite.merge(Secret.class, project, secret, patch))
+        .warn(
+            "Running Pods get the new keys within two minutes. Keep the previous ones valid until then.")
+        .describe(
+            "Replace the access keys of %s.".formatted(name),
+            ShellCommand.kubectl("edit", "secret", secret).in(project));
+  }
+
+  private PlannedChange delete(ApiCall call) {
+    UserCluster cluster = fleet.of(call);
+    String project = call.path("project");
+    String name = call.path("id");
+    BackupStore store = cluster.require(BackupStore.class, project, name);
+    List<String> users =
+        cluster.list(UnitSet.class, project).stream()
+            .filter(set ->
+                Optional.ofNullable(set.getSpec().backup())
+                    .filter(policy -> policy.store().equals(name))
+                    .isPresent())
+            .map(set -> set.getMetadata().getName())
+            .toList();
+    if (!users.isEmpty()) {
+      throw ApiProblem.conflict(
+          "The backups of %s go to %s. Change their schedules first."
+              .formatted(String.join(", ", users), name));
+    }
+    return new PlannedChange(cluster, "backup-store.delete", project, name)
+        .write(ClusterWrite.delete(store))
+        .warn(
+            "The bucket's content and the store's Secret are kept. Its backups can be restored again once a store of this name exists.")
+        .describe(
+            "Delete the backup store %s.".formatted(name),
+            ShellCommand.kubectl("delete", "backupstore", name).in(project));
+  }
+}

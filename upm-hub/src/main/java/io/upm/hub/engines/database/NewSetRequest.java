@@ -1,0 +1,279 @@
+package io.upm.hub.engines.database;
+import io.upm.hub.engines.backup.BackupRoutes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.upm.api.Database;
+import io.upm.api.EngineEdition;
+import io.upm.api.EngineSpec;
+import io.upm.api.UnitSet;
+import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.HubJson;
+import io.upm.hub.api.RequestFields;
+import io.upm.hub.fleet.ClusterWrite;
+import io.upm.hub.fleet.EngineCatalog;
+import io.upm.hub.fleet.KubernetesErrors;
+import io.upm.hub.fleet.PlannedChange;
+import io.upm.hub.fleet.ResourcePath;
+import io.upm.hub.fleet.ShellCommand;
+import io.upm.hub.fleet.UserCluster;
+import io.upm.view.operation.QuantityText;
+import io.upm.view.planner.CreatePlanner;
+import io.upm.view.planner.KnownEngine;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Turns the create wizard's fields into a short manifest, as {@code upm create} does. */
+public final class NewSetRequest {
+  static final int MAX_UNITS = 999;
+
+  /** The fields that {@code upm create} has no option for. */
+  private static final List<String> ONLY_IN_MANIFESTS =
+      List.of("nodeSelector", "antiAffinity", "serviceType", "backup", "proxy", "spec");
+
+  private static final Map<String, String> FIELD_OF_MANIFEST =
+      Map.ofEntries(
+          Map.entry("metadata.name", "name"),
+          Map.entry("spec.", ""),
+          Map.entry("spec.type", "engine"),
+          Map.entry("spec.topology", "mode"),
+          Map.entry("spec.topology.service", "serviceType"),
+          Map.entry("spec.storages", "storageSize"),
+          Map.entry("spec.storageClassName", "storageClass"),
+          Map.entry("spec.resources", "memory"),
+          Map.entry("spec.resources.requests.cpu", "cpu"),
+          Map.entry("spec.resources.limits.cpu", "cpu"),
+          Map.entry("spec.name", "database"));
+
+  private final UserCluster cluster;
+  private final String project;
+  private final RequestFields fields;
+  private final String name;
+  private final EngineSpec engine;
+  private final List<EngineEdition> editions;
+  private final ObjectNode spec = HubJson.object();
+  private final ShellCommand command;
+
+  NewSetRequest(UserCluster cluster, String project, ApiCall call, EngineCatalog engines) {
+    this.cluster = cluster;
+    this.project = project;
+    this.fields =
+        call.fields(
+            "name",
+            "engine",
+            "edition",
+            "version",
+            "mode",
+            "units",
+            "storageSize",
+            "storageClass",
+            "memory",
+            "cpu",
+            "parameters",
+            "nodeSelector",
+            "antiAffinity",
+            "serviceType",
+            "backup",
+            "database",
+            "owner",
+            "proxy",
+            "spec");
+    this.name = ResourcePath.newName(fields, "name", ResourcePath.MAX_NAME_LENGTH);
+    String type = fields.requiredText("engine");
+    this.engine =
+        engines
+            .find(cluster, type, "")
+            .filter(one -> one.proxyFor() == null)
+            .orElseThrow(() ->
+                ApiProblem.notAllowed(
+                    "engine",
+                    type,
+                    "one of "
+                        + engines.active(cluster).stream()
+                            .filter(one -> one.proxyFor() == null)
+                            .map(EngineSpec::type)
+                            .collect(Collectors.joining(", "))));
+    this.editions = engines.editions(cluster, engine);
+    this.command = ShellCommand.upm("create", engine.type(), name);
+  }
+
+  PlannedChange plan() {
+    addChoices();
+    addPlacement();
+    if (fields.has("backup")) {
+      RequestFields backup = fields.object("backup");
+      spec.set(
+          "backup",
+          BackupRoutes.policy(backup)
+              .put("store", BackupRoutes.existingStore(cluster, project, backup)));
+    }
+    fields
+        .text("proxy")
+        .ifPresent(type -> spec.putObject("proxy").put("type", type.toLowerCase(Locale.ROOT)));
+    mergeInto(spec, fields.object("spec").tree());
+    var change = new PlannedChange(cluster, "unitset.create", project, name).takingTime();
+    change.write(
+        ClusterWrite.create(
+            UnitSet.class,
+            ResourcePath.of(UnitSet.class).manifest(project, name).set("spec", spec)));
+    addDatabase(change);
+    FIELD_OF_MANIFEST.forEach(change::blame);
+    missingStorageClass().ifPresent(change::warn);
+    CreatePlanner.existingData(name, spec, UnitSetRoutes.claimsOf(cluster, project, name))
+        .ifPresent(change::warn);
+    return change.describe(
+        "Create the %s database %s in project %s."
+            .formatted(
+                declaredEdition().map(EngineEdition::displayName).orElse(engine.displayName()),
+                name,
+                project),
+        ONLY_IN_MANIFESTS.stream().anyMatch(fields::has)
+            ? ShellCommand.applyManifest()
+            : command.in(project));
+  }
+
+  /** It is no error, because PersistentVolumes that were created by hand may name any class. */
+  private Optional<String> missingStorageClass() {
+    return fields
+        .text("storageClass")
+        .filter(wanted ->
+            cluster.listJson(ResourcePath.of(StorageClass.class).collection("")).stream()
+                .noneMatch(one -> one.at("/metadata/name").asText().equals(wanted)))
+        .map(
+            "There is no storage class %s. The units won't start until it exists, or PersistentVolumes with that class do."
+                ::formatted);
+  }
+
+  /** For an engine that declares no editions, any edition is a suffix of the image's tag. */
+  private Optional<String> edition() {
+    return editions.isEmpty()
+        ? fields.text("edition").map(text -> text.toLowerCase(Locale.ROOT))
+        : fields.choice(
+            "edition",
+            Stream.concat(Stream.of("community"), editions.stream().map(EngineEdition::name))
+                .toList());
+  }
+
+  private Optional<EngineEdition> declaredEdition() {
+    return edition()
+        .flatMap(chosen -> editions.stream().filter(one -> one.name().equals(chosen)).findFirst());
+  }
+
+  private void addChoices() {
+    Optional<String> version = fields.version("version");
+    if (version.isEmpty() && engine.defaults() == null && declaredEdition().isEmpty()) {
+      throw fields.missing("version");
+    }
+    var tuning =
+        new CreatePlanner.Tuning(
+            size(fields, "memory"), cpu(fields, "cpu"), fields.textMap("parameters"));
+    var request =
+        new CreatePlanner.Request(
+            engine.type(),
+            edition(),
+            version,
+            fields.choice("mode", engine.modes().stream().map(EngineSpec.Mode::name).toList()),
+            fields.integer("units", 1, MAX_UNITS),
+            size(fields, "storageSize"),
+            fields.text("storageClass"),
+            /* image= */ Optional.empty(),
+            tuning);
+    spec.setAll(CreatePlanner.spec(request, Optional.of(new KnownEngine(engine, editions, Optional.empty()))));
+    command
+        .option("--edition", edition())
+        .option("--version", version)
+        .option("--mode", request.mode())
+        .add(
+            "--units",
+            spec.path("units").asText(),
+            "--storage-size",
+            spec.path("storageSize").asText())
+        .option("--storage-class", request.storageClass())
+        .option("--memory", tuning.memory())
+        .option("--cpu", tuning.cpu());
+    tuning.parameters().forEach((key, value) -> command.add("-p", key + "=" + value));
+  }
+
+  private void addPlacement() {
+    fields
+        .textMap("nodeSelector")
+        .forEach((key, value) -> spec.withObjectProperty("nodeSelector").put(key, value));
+    fields
+        .choice("antiAffinity", List.of("soft", "hard"))
+        .ifPresent(value -> spec.put("podAntiAffinityPreset", value));
+    boolean hasTopology =
+        spec.has("topology")
+            ? engine.modes().stream()
+                .anyMatch(mode ->
+                    mode.name().equals(spec.at("/topology/mode").asText())
+                        && mode.topologyKind() != null)
+            : Optional.ofNullable(engine.defaults())
+                .map(EngineSpec.Defaults::singleUnitMode)
+                .isPresent();
+    fields
+        .choice("serviceType", List.of("ClusterIP", "NodePort", "LoadBalancer"))
+        .filter(type -> !hasTopology || !type.equals("ClusterIP"))
+        .ifPresent(type ->
+            spec.withObject(hasTopology ? "/topology/service" : "/externalService")
+                .put("type", type));
+  }
+
+  private void addDatabase(PlannedChange change) {
+    Optional<String> database = fields.text("database");
+    if (database.isEmpty()) {
+      if (fields.text("owner").isPresent()) {
+        throw ApiProblem.invalid("owner", "An owner needs a database.");
+      }
+      return;
+    }
+    EngineSpec.Provisioning support =
+        Optional.ofNullable(engine.databases())
+            .orElseThrow(() ->
+                ApiProblem.invalid(
+                    "database",
+                    "%s has no declared databases. Omit this field."
+                        .formatted(engine.displayName())));
+    ObjectNode manifest = ProvisionRoutes.manifest(Database.class, project, name, database.get());
+    fields
+        .text("owner")
+        .or(() -> database.filter(_ -> support.owner()))
+        .ifPresent(owner -> manifest.withObjectProperty("spec").put("owner", owner));
+    command.option("--database", database).option("--owner", fields.text("owner"));
+    if (CreatePlanner.needsDatabase(
+        manifest.path("spec"),
+        cluster.find(Database.class, project, manifest.at("/metadata/name").asText()))) {
+      change.write(ClusterWrite.create(Database.class, manifest));
+    }
+  }
+
+  private static void mergeInto(ObjectNode target, ObjectNode patch) {
+    for (Map.Entry<String, JsonNode> field : patch.properties()) {
+      if (field.getValue() instanceof ObjectNode nested
+          && target.get(field.getKey()) instanceof ObjectNode existing) {
+        mergeInto(existing, nested);
+      } else if (field.getValue().isNull()) {
+        target.remove(field.getKey());
+      } else {
+        target.set(field.getKey(), field.getValue());
+      }
+    }
+  }
+
+  static Optional<String> size(RequestFields fields, String name) {
+    return fields
+        .text(name)
+        .map(text -> KubernetesErrors.forField(fields.path(name), () -> QuantityText.size(text)));
+  }
+
+  static Optional<String> cpu(RequestFields fields, String name) {
+    return fields
+        .text(name)
+        .map(text -> KubernetesErrors.forField(fields.path(name), () -> QuantityText.cpu(text)));
+  }
+}

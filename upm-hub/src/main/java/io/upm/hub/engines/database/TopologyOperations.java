@@ -1,0 +1,268 @@
+package io.upm.hub.engines.database;
+import io.upm.hub.engines.set.RequestedSet;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.EngineSpec;
+import io.upm.api.GrpcCall;
+import io.upm.hub.api.HubPermission;
+import io.upm.hub.api.RequestFields;
+import io.upm.hub.fleet.ClusterWrite;
+import io.upm.hub.fleet.PlannedChange;
+import io.upm.hub.fleet.ResourcePath;
+import io.upm.hub.fleet.ShellCommand;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.view.Fields;
+import io.upm.view.Snapshot;
+import io.upm.view.operation.Rebuild;
+import io.upm.view.operation.TopologyEdit;
+import io.upm.view.operation.TopologyProgress;
+import io.upm.view.status.ServiceRows;
+import io.upm.view.status.StatusAssembly;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The operations that change roles: switchover, promotion, fencing and rebuilding. */
+final class TopologyOperations {
+  private final RequestedSet set;
+  private final GenericKubernetesResource topology;
+  private final EngineSpec.Topology kind;
+  private final TopologyProgress progress;
+  private final List<String> nodes;
+  private final List<String> replicas;
+  private final Optional<String> paused;
+
+  private TopologyOperations(
+      RequestedSet set,
+      Snapshot snapshot,
+      GenericKubernetesResource topology,
+      EngineSpec.Topology kind) {
+    this.set = set;
+    this.topology = topology;
+    this.kind = kind;
+    this.progress =
+        new TopologyProgress(
+            topology,
+            endpoints(snapshot, "readwriteService"),
+            endpoints(snapshot, "readonlyService"));
+    this.nodes = List.copyOf(Fields.entries(Fields.at(topology, "status", "topology")).keySet());
+    this.replicas = nodes.stream().filter(node -> !node.equals(primary(topology))).toList();
+    this.paused =
+        Conditions.find(Fields.conditions(topology), ConditionTypes.PAUSED)
+            .filter(one -> Conditions.TRUE.equals(one.getStatus()))
+            .map(one -> "The topology is paused: " + one.getMessage());
+  }
+
+  /**
+   * If several topologies name the set's units, the one with a primary counts, because the others
+   * only follow it.
+   */
+  static List<SetOperation> of(RequestedSet set, Snapshot snapshot) {
+    return snapshot.topologies().stream()
+        .sorted(Comparator.comparing(topology -> primary(topology).isEmpty()))
+        .flatMap(topology ->
+            set.engine().stream()
+                .flatMap(engine -> engine.topologies().stream())
+                .filter(kind -> kind.kind().equals(topology.getKind()))
+                .map(kind -> new TopologyOperations(set, snapshot, topology, kind)))
+        .findFirst()
+        .map(TopologyOperations::all)
+        .orElse(List.of());
+  }
+
+  private List<SetOperation> all() {
+    var operations = new ArrayList<SetOperation>();
+    if (kind.switchover()) {
+      operations.add(switchover());
+    }
+    if (kind.promotion()) {
+      operations.add(promotion());
+    }
+    if (kind.fencing()) {
+      List<String> fenced = StatusAssembly.fencedNodes(topology);
+      operations.add(
+          fencing(
+              "fence",
+              replicas.stream().filter(node -> !fenced.contains(node)).toList(),
+              "Takes a replica out of service: it gets no clients, doesn't replicate and is never promoted.",
+              "There is no replica to fence."));
+      operations.add(
+          fencing(
+              "unfence", fenced, "Puts a fenced replica back into service.", "No unit is fenced."));
+    }
+    if (set.requireEngine().actions().stream()
+        .anyMatch(action -> action.name().equals(ActionDescriptor.CLONE))) {
+      operations.add(rebuild());
+    }
+    return operations;
+  }
+
+  private SetOperation switchover() {
+    Optional<String> obstacle =
+        paused.or(() -> SetOperation.refusalOf(progress::bestSwitchoverTarget));
+    OperationForm form =
+        new OperationForm()
+            .choice(
+                "to",
+                replicas,
+                "The new primary. Defaults to the ready replica with the smallest lag.")
+            .withDefault(
+                obstacle.isEmpty()
+                    ? Optional.of(progress.bestSwitchoverTarget())
+                    : Optional.empty());
+    return operation(
+        "switchover",
+        "Makes a replica the primary. No data is lost.",
+        /* mayLoseData= */ false,
+        form,
+        obstacle,
+        fields -> {
+          String to = fields.choice("to", replicas).orElseGet(progress::bestSwitchoverTarget);
+          return edit("switchover", TopologyEdit.switchover(topology, to))
+              .describe(
+                  "Switch the primary of %s over from %s to %s."
+                      .formatted(set.name(), primary(topology), to),
+                  ShellCommand.upm("switchover", name(), "--to", to).in(set.project()))
+              .warn("Writes pause during the switchover, and clients must reconnect.");
+        });
+  }
+
+  private SetOperation promotion() {
+    OperationForm form =
+        new OperationForm()
+            .choice("to", nodes, "The new primary.")
+            .required()
+            .flag("acceptDataLoss", "Promotes the unit even if it may lack acknowledged writes.");
+    Optional<String> obstacle =
+        paused
+            .or(() ->
+                SetOperation.when(
+                    progress.isReadySource(primary(topology)),
+                    "The primary is healthy. Use a switchover instead."))
+            .or(() -> SetOperation.when(nodes.isEmpty(), "The topology has no units yet."));
+    return operation(
+        "promote",
+        "Promotes a unit while the primary is unavailable and UPM can't fail over safely.",
+        /* mayLoseData= */ true,
+        form,
+        obstacle,
+        fields -> {
+          String to = fields.choice("to", nodes).orElseThrow(() -> fields.missing("to"));
+          boolean acceptDataLoss = fields.flag("acceptDataLoss").orElse(false);
+          PlannedChange change =
+              edit("promote", TopologyEdit.promotion(topology, to, acceptDataLoss))
+                  .describe(
+                      "Promote %s to the primary of %s.".formatted(to, set.name()),
+                      ShellCommand.upm("promote", name(), "--to", to)
+                          .flag("--accept-data-loss", acceptDataLoss)
+                          .in(set.project()));
+          return acceptDataLoss
+              ? change
+                  .losesData(to)
+                  .warn("Acknowledged writes that %s doesn't have are lost.".formatted(to))
+              : change;
+        });
+  }
+
+  private SetOperation fencing(
+      String id, List<String> candidates, String description, String withoutCandidates) {
+    boolean isolated = id.equals("fence");
+    return operation(
+        id,
+        description,
+        /* mayLoseData= */ false,
+        new OperationForm().choice("unit", candidates, "The replica.").required(),
+        SetOperation.when(candidates.isEmpty(), withoutCandidates),
+        fields -> {
+          String unit = fields.choice("unit", candidates).orElseThrow(() -> fields.missing("unit"));
+          PlannedChange change =
+              edit(id, TopologyEdit.fencing(topology, unit, isolated))
+                  .describe(
+                      "%s %s.".formatted(isolated ? "Fence" : "Unfence", unit),
+                      ShellCommand.upm(id, unit).in(set.project()));
+          paused.ifPresent(change::warn);
+          return change;
+        });
+  }
+
+  private SetOperation rebuild() {
+    OperationForm form =
+        new OperationForm()
+            .choice("unit", replicas, "The replica whose data is replaced.")
+            .required()
+            .choice(
+                "from",
+                nodes,
+                "The unit to copy from. Defaults to a ready replica, or else the primary.");
+    return operation(
+        "rebuild",
+        "Re-clones a replica from another unit.",
+        /* mayLoseData= */ true,
+        form,
+        SetOperation.when(replicas.isEmpty(), "There is no replica to rebuild."),
+        fields -> {
+          String unit = fields.choice("unit", replicas).orElseThrow(() -> fields.missing("unit"));
+          Optional<String> from =
+              fields.choice("from", nodes.stream().filter(node -> !node.equals(unit)).toList());
+          GrpcCall call = Rebuild.cloneCall(progress, set.spec().type(), unit, from.orElse(""));
+          return set.change("operation.rebuild")
+              .write(ClusterWrite.create(call))
+              .losesData(unit)
+              .takingTime()
+              .describe(
+                  "Rebuild %s from %s."
+                      .formatted(
+                          unit,
+                          call.getSpec().parameterTree().path(ActionDescriptor.DONOR).asText()),
+                  ShellCommand.upm("rebuild", unit).option("--from", from).in(set.project()))
+              .warn("%s is stopped during the copy, and its data is replaced.".formatted(unit));
+        });
+  }
+
+  private static SetOperation operation(
+      String id,
+      String description,
+      boolean mayLoseData,
+      OperationForm form,
+      Optional<String> obstacle,
+      Function<RequestFields, PlannedChange> planner) {
+    return new SetOperation(
+        id,
+        SetOperation.Group.TOPOLOGY,
+        HubPermission.OPERATE,
+        description,
+        mayLoseData,
+        form,
+        obstacle,
+        planner);
+  }
+
+  private PlannedChange edit(String id, TopologyEdit edit) {
+    return set.change("operation." + id)
+        .takingTime()
+        .write(
+            new ClusterWrite(
+                ClusterWrite.Verb.EDIT,
+                new ResourcePath(topology.getApiVersion(), kind.kind(), kind.plural()),
+                set.project(),
+                name(),
+                edit.patch()));
+  }
+
+  private String name() {
+    return topology.getMetadata().getName();
+  }
+
+  private List<String> endpoints(Snapshot snapshot, String statusField) {
+    return ServiceRows.endpoints(
+        snapshot.slices(), Fields.text(Fields.at(topology, "status", statusField)));
+  }
+
+  private static String primary(GenericKubernetesResource topology) {
+    return Fields.text(Fields.at(topology, "status", "source"));
+  }
+}

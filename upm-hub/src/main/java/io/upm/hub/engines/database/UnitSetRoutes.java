@@ -1,0 +1,221 @@
+package io.upm.hub.engines.database;
+import io.upm.hub.engines.set.RequestedSet;
+import io.upm.hub.engines.set.SetStatusReader;
+import io.upm.hub.engines.set.UnitSetRow;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.upm.api.Names;
+import io.upm.api.ProxySpec;
+import io.upm.api.UnitSet;
+import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.ApiReply;
+import io.upm.hub.api.HubJson;
+import io.upm.hub.api.HubPermission;
+import io.upm.hub.api.RequestFields;
+import io.upm.hub.fleet.ClusterRoutes;
+import io.upm.hub.fleet.ClusterWrite;
+import io.upm.hub.fleet.ManifestText;
+import io.upm.hub.fleet.PlannedChange;
+import io.upm.hub.fleet.ResourcePath;
+import io.upm.hub.fleet.ShellCommand;
+import io.upm.hub.fleet.UserCluster;
+import io.upm.link.FeedItem;
+import io.upm.link.gateway.ObjectFacts;
+import io.upm.view.Snapshot;
+import io.upm.view.StatusView;
+import io.upm.view.operation.MoveMark;
+import io.upm.view.operation.SetDeletion;
+import io.upm.view.operation.SetEdit;
+import io.upm.view.operation.SetRollout;
+import io.upm.view.operation.UndrainedSet;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** One UnitSet: its status, and creating, changing and deleting it. */
+public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
+  private record Detail(
+      UnitSetRow row,
+      String writable,
+      StatusView status,
+      ObjectNode spec,
+      @Nullable String pluginVersion,
+      @Nullable String managedBy,
+      @Nullable String proxyOf,
+      List<HubPermission> permissions) {}
+
+  public void addTo(ClusterRoutes routes) {
+    routes.get(
+        ClusterRoutes.UNIT_SET,
+        call ->
+            call.header("accept").orElse("").startsWith("application/yaml")
+                ? yaml(call)
+                : detail(call));
+    routes.post(
+        ClusterRoutes.PROJECT + "/unitsets",
+        call ->
+            new NewSetRequest(sets.fleet().of(call), call.path("project"), call, sets.engines())
+                .plan());
+    routes.get(ClusterRoutes.UNIT_SET + "/rollout", this::rollout);
+    routes.patch(ClusterRoutes.UNIT_SET, this::patch);
+    routes.preview(ClusterRoutes.UNIT_SET + "/plan", "PATCH", ClusterRoutes.UNIT_SET, this::patch);
+    routes.delete(ClusterRoutes.UNIT_SET, this::delete);
+  }
+
+  private ApiReply yaml(ApiCall call) {
+    JsonNode object =
+        sets.fleet()
+            .of(call)
+            .findJson(
+                ResourcePath.of(UnitSet.class).object(call.path("project"), call.path("name")))
+            .orElseThrow(() -> ApiProblem.notFound("UnitSet", call.path("name")));
+    byte[] text = ManifestText.yaml(ManifestText.authored(object)).getBytes(StandardCharsets.UTF_8);
+    return ApiReply.streamed("application/yaml", output -> output.write(text));
+  }
+
+  private ApiReply detail(ApiCall call) {
+    UserCluster cluster = sets.fleet().of(call);
+    String project = call.path("project");
+    String name = call.path("name");
+    Snapshot snapshot = statuses.snapshot(cluster, project, name);
+    UnitSet set = snapshot.set().orElseThrow(() -> ApiProblem.notFound("UnitSet", name));
+    StatusView status = statuses.status(cluster, snapshot);
+    if (set.getSpec().proxy() != null) {
+      Snapshot proxy = statuses.snapshot(cluster, project, name + ProxySpec.SUFFIX);
+      status = proxy.found() ? status.withProxy(statuses.status(cluster, proxy)) : status;
+    }
+    String key = project + "/" + name;
+    ObjectNode json = UserCluster.toJson(set);
+    FeedItem.Related related =
+        Optional.ofNullable(cluster.cluster().sets().get(key))
+            .map(FeedItem.SetSummary::related)
+            .orElse(FeedItem.Related.NONE);
+    String pinned = set.getSpec().pluginVersion();
+    UnitSetRow row =
+        UnitSetRow.of(cluster.cluster(), key, ObjectFacts.set(json).with(related), Instant.now());
+    return ApiReply.ok(
+        new Detail(
+            SetStatusReader.switchover(snapshot, Instant.now())
+                .map(wait -> row.changing(wait.message()))
+                .orElse(row),
+            SetStatusReader.writable(snapshot, status),
+            status,
+            UserCluster.toJson(set.copyWith(set.effectiveSpec())).withObjectProperty("spec"),
+            pinned.isEmpty() ? null : pinned,
+            ManifestText.gitOpsTool(json).orElse(null),
+            SetEdit.databaseOf(set).orElse(null),
+            cluster
+                .cluster()
+                .reviews()
+                .permissions(call.caller(), HubPermission.Scope.PROJECT, project)));
+  }
+
+  private ApiReply rollout(ApiCall call) {
+    String name = call.path("name");
+    Snapshot snapshot = statuses.snapshot(sets.fleet().of(call), call.path("project"), name);
+    if (snapshot.set().isEmpty()) {
+      throw ApiProblem.notFound("UnitSet", name);
+    }
+    return ApiReply.ok(SetRollout.of(snapshot));
+  }
+
+  private PlannedChange patch(ApiCall call) {
+    RequestFields fields = call.fields("spec");
+    if (!fields.has("spec")) {
+      throw fields.missing("spec");
+    }
+    ObjectNode spec = fields.object("spec").tree();
+    RequestedSet set = sets.of(call);
+    SetEdit.databaseOf(set.set())
+        .ifPresent(database -> {
+          throw ApiProblem.conflict(
+              "%s is the proxy of %s, which would revert this change. Change spec.proxy there."
+                  .formatted(set.name(), database));
+        });
+    MoveMark.of(set.set())
+        .filter(_ -> set.spec().hibernate() && spec.has("hibernate"))
+        .filter(_ -> !spec.path("hibernate").asBoolean())
+        .ifPresent(mark -> {
+          throw ApiProblem.conflict(
+              "%s hibernates because it was moved to %s. Use the operation start, which checks that database first."
+                  .formatted(set.name(), mark.target()));
+        });
+    ObjectNode patch = HubJson.object().set("spec", spec);
+    PlannedChange change =
+        set.change("unitset.change")
+            .describe(
+                "Change the spec of %s.".formatted(set.name()),
+                ShellCommand.patch("unitset", set.name(), patch).in(set.project()))
+            .write(set.patch(patch))
+            .takingTime();
+    return set.warnOfScaleIn(
+        change,
+        spec.path("units").asInt(Integer.MAX_VALUE),
+        Optional.ofNullable(
+            spec.at("/persistentVolumeClaimRetentionPolicy/whenScaled").textValue()));
+  }
+
+  private PlannedChange delete(ApiCall call) {
+    boolean deleteVolumes = call.flag("deleteVolumes");
+    RequestedSet set = sets.of(call);
+    PlannedChange change =
+        set.change("unitset.delete")
+            .confirmWith(set.name())
+            .takingTime()
+            .describe(
+                "Delete %s%s.".formatted(set.name(), deleteVolumes ? " with its volumes" : ""),
+                ShellCommand.upm("delete", set.name())
+                    .flag("--delete-volumes", deleteVolumes)
+                    .in(set.project()));
+    Optional<String> database = SetEdit.databaseOf(set.set());
+    if (database.isPresent()) {
+      return change
+          .write(set.edit(SetEdit::removeProxy))
+          .warn(
+              "This removes spec.proxy from %s, and disconnects the proxy's clients. The database keeps its data."
+                  .formatted(database.get()));
+    }
+    List<String> claims = claimsOf(set.cluster(), set.project(), set.name());
+    Snapshot snapshot = statuses.snapshot(set.cluster(), set.project(), set.name());
+    UndrainedSet.check(set.cluster().client(), snapshot, deleteVolumes).ifPresent(change::warn);
+    // The request of anyone but an owner must get as far as its audited refusal.
+    SetDeletion deletion =
+        SetDeletion.of(
+            snapshot,
+            claims,
+            deleteVolumes,
+            secret ->
+                set.may(HubPermission.OWN)
+                    ? set.cluster().find(Secret.class, set.project(), secret)
+                    : Optional.empty());
+    deletion.deleted().forEach(line -> change.warn("Deleted: " + line));
+    deletion.kept().forEach(line -> change.warn("Kept: " + line));
+    change.write(ClusterWrite.delete(set.set()));
+    deletion
+        .pvcs()
+        .forEach(pvc ->
+            change.write(ClusterWrite.delete(PersistentVolumeClaim.class, set.project(), pvc)));
+    deletion
+        .passwords()
+        .ifPresent(
+            secret -> change.write(ClusterWrite.delete(Secret.class, set.project(), secret)));
+    return deletion.losesData() ? change.losesData(set.name()) : change;
+  }
+
+  public static List<String> claimsOf(UserCluster cluster, String project, String set) {
+    return cluster
+        .listJson(
+            ResourcePath.of(PersistentVolumeClaim.class)
+                .labelled(project, Names.LABEL_SET + "=" + set))
+        .stream()
+        .map(claim -> claim.at("/metadata/name").asText())
+        .sorted()
+        .toList();
+  }
+}

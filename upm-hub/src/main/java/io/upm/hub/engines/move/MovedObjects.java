@@ -1,0 +1,223 @@
+package io.upm.hub.engines.move;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.upm.api.DatabaseUser;
+import io.upm.api.DatabaseUserSpec;
+import io.upm.api.DefaultsStatus;
+import io.upm.api.EngineSpec;
+import io.upm.api.Names;
+import io.upm.api.Owners;
+import io.upm.api.SecretSpec;
+import io.upm.api.UnitSet;
+import io.upm.hub.fleet.ResourcePath;
+import io.upm.hub.fleet.UserCluster;
+import io.upm.spi.action.BackupDescriptor;
+import io.upm.view.Snapshot;
+import io.upm.view.backup.SetDefinition;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The manifests of a UnitSet and its objects in the project that it moves to. It does no I/O.
+ *
+ * @param source the objects of the set that moves
+ * @param origin that set, as {@code CLUSTER/PROJECT/NAME}
+ * @param engine the engine in the target cluster
+ * @param store the BackupStore in the target project
+ * @param storageClass replaces the storage classes of the source
+ */
+record MovedObjects(
+    Snapshot source,
+    String origin,
+    String project,
+    EngineSpec engine,
+    String store,
+    Optional<String> storageClass) {
+  /** These annotations describe the state of the original object. */
+  private static final List<String> LOCAL_ANNOTATIONS =
+      List.of(
+          
+          "upm.io/",
+          "unit-operator/",
+          "kubectl.kubernetes.io/",
+          "meta.helm.sh/");
+
+  /**
+   * A test restore has no clients and no replicas, writes nothing to the bucket, and has its own
+   * passwords.
+   */
+  private static final List<String> NOT_IN_TEST =
+      List.of(
+          "backup",
+          "proxy",
+          "externalService",
+          "unitService",
+          "topology",
+          "podMonitor",
+          "secret",
+          "storagePolicy",
+          "deletionProtection",
+          "finalBackup",
+          "maintenanceWindow");
+
+  private UnitSet set() {
+    return source.set().orElseThrow();
+  }
+
+  /**
+   * Returns the UnitSet, which starts from the source's backup and logs.
+   *
+   * @param until where the recovery ends
+   */
+  ObjectNode unitSet(String backupLocation, String until) {
+    ObjectNode manifest = copyOf(set());
+    manifest.withObject("/metadata/annotations").put(Names.ANNOTATION_MOVED_FROM, origin);
+    ObjectNode spec = manifest.withObjectProperty("spec").remove(List.of("hibernate", "pause"));
+    pinDefaults(spec);
+    storageClass.ifPresent(name -> {
+      if (spec.has("storageSize")) {
+        spec.put("storageClassName", name);
+      }
+      spec.path("storages").forEach(one -> ((ObjectNode) one).put("storageClassName", name));
+    });
+    spec.withObjectProperty("backup").put("store", store);
+    spec.putObject("restoreFrom")
+        .put("store", store)
+        .putObject("parameters")
+        .put(BackupDescriptor.SOURCE, backupLocation)
+        .put("until", until);
+    return manifest;
+  }
+
+  /** The target cluster may have other defaults than those that the source was created with. */
+  private void pinDefaults(ObjectNode spec) {
+    ObjectNode effective =
+        UserCluster.toJson(set().copyWith(set().effectiveSpec())).withObjectProperty("spec");
+    Stream.of("version", "resources")
+        .filter(effective::has)
+        .forEach(field -> spec.set(field, effective.get(field)));
+    DefaultsStatus defaults = set().recordedDefaults().orElse(DefaultsStatus.NONE);
+    if (!defaults.volumeSizes().isEmpty()) {
+      SetDefinition.useGrownSizes(spec, set().effectiveSpec().storages());
+    }
+    if (defaults.tls() != null
+        && !spec.has("certificateSecret")
+        && !spec.has("certificateProfile")) {
+      spec.withObjectProperty("tls").putIfAbsent("enabled", spec.booleanNode(defaults.tls()));
+    }
+    // A set without a mode of its own changes it when it is scaled, and should keep doing so.
+    boolean getsDefaultMode = spec.has("storageSize") || !spec.has("secret");
+    Optional<String> usualMode =
+        Optional.ofNullable(engine.defaults())
+            .filter(_ -> getsDefaultMode)
+            .map(one -> set().getSpec().units() == 1 ? one.singleUnitMode() : one.replicatedMode());
+    Optional.ofNullable(effective.at("/topology/mode").textValue())
+        .filter(mode -> !usualMode.equals(Optional.of(mode)))
+        .ifPresent(mode -> spec.withObjectProperty("topology").put("mode", mode));
+  }
+
+  /** Returns a UnitSet with one unit that restores all that is archived so far. */
+  ObjectNode testSet(String name, String backupLocation) {
+    ObjectNode spec = unitSet(backupLocation, "latest").withObjectProperty("spec");
+    spec.remove(NOT_IN_TEST)
+        .put("units", 1)
+        .putObject("persistentVolumeClaimRetentionPolicy")
+        .put("whenDeleted", "Delete");
+    ObjectNode manifest = ResourcePath.of(UnitSet.class).manifest(project, name);
+    manifest
+        .withObject("/metadata/labels")
+        .put(Names.LABEL_MOVE_TEST, set().getMetadata().getName());
+    manifest.withObject("/metadata/annotations").put(Names.ANNOTATION_MOVED_FROM, origin);
+    return manifest.set("spec", spec);
+  }
+
+  /**
+   * Returns the DatabaseUsers and Databases. Users come first, because a Database creates its owner
+   * unless that is declared.
+   */
+  List<HasMetadata> declarations() {
+    return Stream.<HasMetadata>concat(
+            source.related().users().stream().filter(user -> Owners.controllerOf(user).isEmpty()),
+            source.related().databases().stream())
+        .filter(object -> !object.isMarkedForDeletion())
+        .toList();
+  }
+
+  /** Returns the names of the Secrets with the passwords of UPM's accounts and of all users. */
+  SortedSet<String> passwordSecrets() {
+    var names = new TreeSet<String>();
+    Optional<SecretSpec> accounts = Optional.ofNullable(set().effectiveSpec().secret());
+    accounts.map(SecretSpec::name).ifPresent(names::add);
+    accounts.map(SecretSpec::cipher).map(SecretSpec.CipherSpec::name).ifPresent(names::add);
+    for (DatabaseUser user : source.related().users()) {
+      if (!user.isMarkedForDeletion()) {
+        names.add(
+            Optional.ofNullable(user.getSpec().secretRef())
+                .map(DatabaseUserSpec.PasswordReference::name)
+                .orElseGet(() -> Names.userPasswordSecret(user.getMetadata().getName())));
+      }
+    }
+    return names;
+  }
+
+  /** Returns the names of the other Secrets that the Pods need. They are not copied. */
+  SortedSet<String> requiredSecrets() {
+    JsonNode spec = UserCluster.toJson(set()).path("spec");
+    var names = new TreeSet<String>();
+    Stream.of(
+            spec.findValues("secretKeyRef"),
+            spec.path("extraVolume").findValues("secret"),
+            spec.path("imagePullSecrets").valueStream().toList(),
+            List.of(spec.path("certificateSecret")))
+        .flatMap(List::stream)
+        .filter(reference -> !reference.path("optional").asBoolean())
+        .map(reference -> reference.path("secretName").asText(reference.path("name").asText()))
+        .filter(name -> !name.isEmpty())
+        .forEach(names::add);
+    names.removeAll(passwordSecrets());
+    return names;
+  }
+
+  /** Returns a Secret with its values. Its label lets the runtime adopt a generated one. */
+  ObjectNode secret(Secret original) {
+    ObjectNode manifest = copyOf(original).put("type", original.getType());
+    original.getData().forEach(manifest.putObject("data")::put);
+    return manifest;
+  }
+
+  /** Returns a Secret with its keys only, for a plan. */
+  ObjectNode secretWithoutValues(Secret original) {
+    ObjectNode manifest = secret(original);
+    original.getData().keySet().forEach(key -> manifest.withObjectProperty("data").put(key, ""));
+    return manifest;
+  }
+
+  /** Returns an object with its name, labels, annotations and spec in the target project. */
+  ObjectNode copyOf(HasMetadata original) {
+    ObjectNode manifest =
+        ResourcePath.of(original.getClass()).manifest(project, original.getMetadata().getName());
+    original
+        .getMetadata()
+        .getLabels()
+        .forEach((key, value) -> manifest.withObject("/metadata/labels").put(key, value));
+    // The annotations of a Secret may repeat its values.
+    if (!(original instanceof Secret)) {
+      original
+          .getMetadata()
+          .getAnnotations()
+          .forEach((key, value) -> {
+            if (LOCAL_ANNOTATIONS.stream().noneMatch(key::startsWith)) {
+              manifest.withObject("/metadata/annotations").put(key, value);
+            }
+          });
+      manifest.set("spec", UserCluster.toJson(original).path("spec"));
+    }
+    return manifest;
+  }
+}

@@ -1,0 +1,139 @@
+package io.upm.hub.engines.set;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.upm.api.ClaimRetentionSpec;
+import io.upm.api.EngineEdition;
+import io.upm.api.EngineSpec;
+import io.upm.api.Names;
+import io.upm.api.SetTopologySpec;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
+import io.upm.hub.api.ApiCall;
+import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.HubPermission;
+import io.upm.hub.fleet.ClusterFleet;
+import io.upm.hub.fleet.ClusterWrite;
+import io.upm.hub.fleet.EngineCatalog;
+import io.upm.hub.fleet.PlannedChange;
+import io.upm.hub.fleet.UserCluster;
+import io.upm.view.operation.SetEdit;
+import io.upm.view.planner.KnownEngine;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The UnitSet in a request's path, which the caller may read. */
+public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engines) {
+  /** Finds the UnitSet of a request. */
+  public record Finder(ClusterFleet fleet, EngineCatalog engines) {
+    public RequestedSet of(ApiCall call) {
+      UserCluster cluster = fleet.of(call);
+      return new RequestedSet(
+          cluster,
+          cluster.require(UnitSet.class, call.path("project"), call.path("name")),
+          engines);
+    }
+  }
+
+  public String project() {
+    return set.getMetadata().getNamespace();
+  }
+
+  public String name() {
+    return set.getMetadata().getName();
+  }
+
+  public UnitSetSpec spec() {
+    return set.effectiveSpec();
+  }
+
+  /** Returns empty if the engine's plugin is not installed. */
+  public Optional<EngineSpec> engine() {
+    return engines.find(cluster, spec().type(), spec().pluginVersion());
+  }
+
+  /** Returns the engine's release series that belong to the set's edition. */
+  public List<EngineSpec.Series> seriesOfEdition(EngineSpec engine) {
+    List<EngineEdition> editions = engines.editions(cluster, engine);
+    Optional<EngineEdition> own =
+        editions.stream().filter(one -> one.name().equals(spec().edition())).findFirst();
+    return engine.series().stream()
+        .filter(series ->
+            editions.stream()
+                .filter(one -> one.series().contains(series.name()))
+                .findFirst()
+                .equals(own))
+        .toList();
+  }
+
+  public EngineSpec requireEngine() {
+    return engine()
+        .orElseThrow(() ->
+            ApiProblem.conflict(
+                "No plugin for %s is active in cluster %s. An administrator can install it on the page Plugins."
+                    .formatted(spec().type(), cluster.name())));
+  }
+
+  /** Returns the set's mode. Without one, the engine's first applies. */
+  public Optional<EngineSpec.Mode> mode() {
+    String name = Optional.ofNullable(spec().topology()).map(SetTopologySpec::mode).orElse("");
+    return knownEngine().flatMap(engine -> engine.mode(name));
+  }
+
+  public boolean may(HubPermission permission) {
+    return cluster.may(permission, project());
+  }
+
+  /** Needs the right to read Secrets. */
+  public boolean isImporting() {
+    return cluster
+        .find(Secret.class, project(), Names.importSecret(name()))
+        .filter(secret -> secret.hasOwnerReferenceFor(set))
+        .isPresent();
+  }
+
+  public PlannedChange change(String action) {
+    return new PlannedChange(cluster, action, project(), name());
+  }
+
+  /**
+   * Adds what happens to the volumes if a change removes units.
+   *
+   * @param whenScaled the retention policy that the change sets; empty if it sets none
+   */
+  public PlannedChange warnOfScaleIn(PlannedChange change, int units, Optional<String> whenScaled) {
+    if (units >= spec().units()) {
+      return change;
+    }
+    boolean deletes =
+        whenScaled
+            .map("Delete"::equals)
+            .orElseGet(() ->
+                ClaimRetentionSpec.orDefault(spec().persistentVolumeClaimRetentionPolicy())
+                    .deletesWhenScaled());
+    return deletes
+        ? change.warn("The volumes of the removed units are deleted.").losesData(name())
+        : change.warn("The volumes of the removed units are kept.");
+  }
+
+  public ClusterWrite patch(JsonNode patch) {
+    return ClusterWrite.merge(UnitSet.class, project(), name(), patch);
+  }
+
+  public ClusterWrite edit(Consumer<SetEdit> change) {
+    var edit = new SetEdit(set);
+    change.accept(edit);
+    return ClusterWrite.merge(UnitSet.class, project(), edit.editedSet(), edit.patch());
+  }
+
+  public boolean hasUnit(@Nullable String unit) {
+    return unit != null && unit.matches(Pattern.quote(name()) + "-\\d{1,3}");
+  }
+
+  public Optional<KnownEngine> knownEngine() {
+    return engines.describe(cluster, spec().type(), spec().pluginVersion());
+  }
+}
