@@ -18,7 +18,7 @@ import { findMode, hasLogBackups, parseSpec, parseUnits, selectMode } from './dr
 
 export function SizeStep({ cluster, form: { values, bind, update }, engine }: StepProps) {
   const { t } = useTranslation();
-const modeName = useModeName();
+  const modeName = useModeName();
   const classes = useStorageClasses(cluster).data?.items ?? [];
   const defaultClass = classes.find(({ isDefault }) => isDefault)?.name;
   const units = parseUnits(values.units);
@@ -270,7 +270,7 @@ export function ReviewStep({
   request,
 }: StepProps & { request: NewUnitSet }) {
   const { t } = useTranslation();
-const modeName = useModeName();
+  const modeName = useModeName();
   const manyClusters = useHasManyClusters();
   const { backup } = request;
   const pairs = (map: Record<string, string> = {}) =>

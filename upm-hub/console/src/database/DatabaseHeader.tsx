@@ -27,8 +27,8 @@ function pickOffers(offers: OperationOffer[], pairs: string[][]): OperationOffer
 
 export function DatabaseHeader({ tab }: { tab: string }) {
   const { t } = useEngineTranslation();
-const tabTitle = t(`tab.${tab}`);
-const modeName = useModeName();
+  const tabTitle = t(`tab.${tab}`);
+  const modeName = useModeName();
   const { path, detail, open } = useDatabase();
   const { row, writable, status } = detail;
   const engine = useOwnEngine().data;

@@ -10,6 +10,7 @@ export function useEngineTranslation() {
   const term = t(`term.${word}.singular`, { defaultValue: word });
   const terms = t(`term.${word}.plural`, { defaultValue: `${word}s` });
   return {
-    t: (key: string, values?: Record<string, unknown>) => t(key, { term, terms, Term: capitalize(term), Terms: capitalize(terms), ...values }),
+    t: (key: string, values?: Record<string, unknown>) =>
+      t(key, { term, terms, Term: capitalize(term), Terms: capitalize(terms), ...values }),
   };
 }

@@ -19,7 +19,7 @@ interface Props {
 
 export function DatabaseTable({ rows, sort, onSort }: Props) {
   const { t } = useTranslation();
-const modeName = useModeName();
+  const modeName = useModeName();
   const manyClusters = useHasManyClusters();
   const by = (key: string) => onSort && key;
   const lastBackup = (row: UnitSetRow) =>

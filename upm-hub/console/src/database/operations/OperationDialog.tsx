@@ -52,9 +52,25 @@ function OfferDialog({ offer, preset, onClose }: Props & { offer: OperationOffer
     if (created?.kind !== 'GrpcCall') return;
     void navigate(`${databasePath(path, 'operations')}?run=${encodeURIComponent(created.name)}`);
   };
-const targets = schema.properties?.version?.['x-targets'] ?? [];
+  const targets = schema.properties?.version?.['x-targets'] ?? [];
   const form = (errors: FieldError[]) => (
-    <>{targets.length > 0 && <DataTable label={t('operations.targets')} rows={targets} rowKey={({ series }) => series} columns={[{ title: t('operations.series'), cell: ({ series }) => series }, { title: t('operations.path'), cell: ({ instead }) => instead ? t('operations.instead', { instead }) : t('operations.direct') }]} />}<SchemaForm schema={schema} value={parameters} onChange={setParameters} errors={errors} /></>
+    <>
+      {targets.length > 0 && (
+        <DataTable
+          label={t('operations.targets')}
+          rows={targets}
+          rowKey={({ series }) => series}
+          columns={[
+            { title: t('operations.series'), cell: ({ series }) => series },
+            {
+              title: t('operations.path'),
+              cell: ({ instead }) => (instead ? t('operations.instead', { instead }) : t('operations.direct')),
+            },
+          ]}
+        />
+      )}
+      <SchemaForm schema={schema} value={parameters} onChange={setParameters} errors={errors} />
+    </>
   );
   return (
     <ChangeDialog

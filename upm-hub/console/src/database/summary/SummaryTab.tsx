@@ -97,7 +97,7 @@ function Details() {
   const { path, detail } = useDatabase();
   const { row } = detail;
   const engine = useOwnEngine().data;
-const safeguards = useSafeguardFacts();
+  const safeguards = useSafeguardFacts();
   const hasBackups = engine?.actions.some((action) => action.purpose === 'backup');
   const backupsLink = (
     <Link to={databasePath(path, 'backups')}>
@@ -111,7 +111,7 @@ const safeguards = useSafeguardFacts();
           [t('summary.mode'), engine?.modes.find((mode) => mode.name === row.mode)?.description || row.mode],
           [t('summary.memory'), row.memory],
           [t('backups.last'), hasBackups && backupsLink],
-...safeguards,
+          ...safeguards,
           [t('summary.plugin'), engine && `${engine.plugin.id} ${engine.plugin.version}`],
           [t('summary.cluster'), path.cluster],
           [t('summary.created'), <Time key="created" value={row.created} absolute />],

@@ -43,5 +43,8 @@ it('has a place to look for a hint without a command', () => {
 it('gives a warning of a plugin one button for each command and field', () => {
   const message = 'Run upm backup orders, or upm run orders-1 rebuild-indexes. Raise spec.storagePolicy.growUpTo.';
   expect(remediesOf({ about: 'Unit orders-1', advice: message, message }, ['orders-1'])).toEqual([
-    { kind: 'operation', operation: 'action:rebuild-indexes', values: { unit: 'orders-1' } }, { kind: 'operation', operation: 'storage-policy', values: {} }, { kind: 'tab', tab: 'backups' }]);
+    { kind: 'operation', operation: 'action:rebuild-indexes', values: { unit: 'orders-1' } },
+    { kind: 'operation', operation: 'storage-policy', values: {} },
+    { kind: 'tab', tab: 'backups' },
+  ]);
 });

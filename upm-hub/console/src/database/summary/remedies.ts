@@ -4,33 +4,43 @@ export type Remedy =
   | { kind: 'tab'; tab: 'logs' | 'parameters' | 'backups' | 'access' | 'events' | 'activity'; unit?: string }
   | { kind: 'edit' };
 
-const OPERATIONS = /\bupm (switchover|promote|fence|unfence|rebuild|restart|start|stop|resume|scale|upgrade)((?: [\w/-][\w./-]*[\w]| \w)*)/g;
+const OPERATIONS =
+  /\bupm (switchover|promote|fence|unfence|rebuild|restart|start|stop|resume|scale|upgrade)((?: [\w/-][\w./-]*[\w]| \w)*)/g;
 
 const ACTIONS = /\bupm run (?:unit\/)?([\w-]+) ([\w-]+)|\baction ([a-z]+(?:-[a-z]+)+)/g;
 
 /** The operations that change a field of the spec. */
 const FIELDS: [RegExp, string][] = [
-  [/spec\.units/, 'scale'], [/spec\.version/, 'upgrade'], [/spec\.storagePolicy/, 'storage-policy'], [/spec\.maintenanceWindow/, 'maintenance-window'], [/spec\.(deletionProtection|finalBackup)/, 'deletion-protection'],
+  [/spec\.units/, 'scale'],
+  [/spec\.version/, 'upgrade'],
+  [/spec\.storagePolicy/, 'storage-policy'],
+  [/spec\.maintenanceWindow/, 'maintenance-window'],
+  [/spec\.(deletionProtection|finalBackup)/, 'deletion-protection'],
 ];
 
 /**
  * Returns the console's equivalents of the commands in a problem's hint. Only commands and names are read, because their syntax
  * is released, while the sentences around them may change. Every problem gets at least one remedy.
  */
-export function remediesOf(concern: { about: string; advice: string; message?: string; node?: string }, units: string[]): Remedy[] {
+export function remediesOf(
+  concern: { about: string; advice: string; message?: string; node?: string },
+  units: string[],
+): Remedy[] {
   // A plugin's warning has its advice in the message.
-const advice = `${concern.advice}\n${concern.message ?? ''}`;
+  const advice = `${concern.advice}\n${concern.message ?? ''}`;
   const remedies: Remedy[] = [...advice.matchAll(OPERATIONS)].map(([, operation = '', rest = '']) => ({
     kind: 'operation',
     operation,
     values: valuesOf(operation, rest.trim().split(' '), units),
   }));
-for (const [, target, command, named] of advice.matchAll(ACTIONS)) {
- const unit = units.find((name) => name === target);
- remedies.push({ kind: 'operation', operation: `action:${command ?? named}`, values: unit ? { unit } : {} });
-}
-for (const [field, operation] of FIELDS) { if (field.test(advice)) remedies.push({ kind: 'operation', operation, values: {} }); }
-if (/\bupm top\b/.test(advice)) remedies.push({ kind: 'tab', tab: 'activity' });
+  for (const [, target, command, named] of advice.matchAll(ACTIONS)) {
+    const unit = units.find((name) => name === target);
+    remedies.push({ kind: 'operation', operation: `action:${command ?? named}`, values: unit ? { unit } : {} });
+  }
+  for (const [field, operation] of FIELDS) {
+    if (field.test(advice)) remedies.push({ kind: 'operation', operation, values: {} });
+  }
+  if (/\bupm top\b/.test(advice)) remedies.push({ kind: 'tab', tab: 'activity' });
   const logged = /\bupm logs (?:unit\/)?([\w-]+)/.exec(advice)?.[1];
   if (logged) remedies.push({ kind: 'tab', tab: 'logs', unit: units.find((unit) => unit === logged) });
   if (/\b(get|upm) backups?\b/.test(advice)) remedies.push({ kind: 'tab', tab: 'backups' });
@@ -39,7 +49,7 @@ if (/\bupm top\b/.test(advice)) remedies.push({ kind: 'tab', tab: 'activity' });
     remedies.push({ kind: 'operation', operation: 'resize', values: {} });
   if (/\bedit unitset\b/.test(advice)) remedies.push({ kind: 'edit' });
   const distinct = [...new Map(remedies.map((remedy) => [JSON.stringify(remedy), remedy])).values()];
-return distinct.length > 0 ? distinct : [placeToLook(concern, units)];
+  return distinct.length > 0 ? distinct : [placeToLook(concern, units)];
 }
 
 function valuesOf(operation: string, words: string[], units: string[]): Record<string, unknown> {

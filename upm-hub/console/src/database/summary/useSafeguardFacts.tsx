@@ -19,15 +19,35 @@ export function useSafeguardFacts(): [string, ReactNode][] {
   const denialOf = useOfferDenial();
   const spec: Safeguards = detail.spec;
   const times = spec.maintenanceWindow;
-  const guards = (['deletionProtection', 'finalBackup'] as const).filter((field) => spec[field]).map((field) => t(`operation.deletion-protection.${field}.label`));
+  const guards = (['deletionProtection', 'finalBackup'] as const)
+    .filter((field) => spec[field])
+    .map((field) => t(`operation.deletion-protection.${field}.label`));
   const fact = (label: string, operation: string, value = ''): [string, ReactNode] => {
     const offer = offers?.find(({ id }) => id === operation);
     const text = value || t('summary.off');
-    return [label, offer && <ActionButton key={operation} variant="link" isInline aria-label={`${label}: ${text}`} disabledReason={denialOf(offer)} onClick={() => open({ kind: 'operation', operation })}>{text}</ActionButton>];
+    return [
+      label,
+      offer && (
+        <ActionButton
+          key={operation}
+          variant="link"
+          isInline
+          aria-label={`${label}: ${text}`}
+          disabledReason={denialOf(offer)}
+          onClick={() => open({ kind: 'operation', operation })}
+        >
+          {text}
+        </ActionButton>
+      ),
+    ];
   };
   return [
     fact(t('summary.protection'), 'deletion-protection', guards.join(', ')),
-    fact(t('summary.window'), 'maintenance-window', times && `${times.schedule} (${times.timeZone ?? 'UTC'}), ${times.duration}`),
+    fact(
+      t('summary.window'),
+      'maintenance-window',
+      times && `${times.schedule} (${times.timeZone ?? 'UTC'}), ${times.duration}`,
+    ),
     fact(t('summary.growth'), 'storage-policy', spec.storagePolicy?.growUpTo),
   ];
 }

@@ -1,18 +1,20 @@
 package io.upm.api;
+
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.util.List;
 import java.util.Map;
 
-import java.util.List;
-
 /**
- * What an Engine object says in an annotation, because hubs of version 0.2.0 refuse unknown fields in its spec.
+ * What an Engine object says in an annotation, because hubs of version 0.2.0 refuse unknown fields
+ * in its spec.
  *
  * @param databaseTerm the engine's word for what a Database declares
  * @param verifiableBackups the backup actions that support a test restore
  * @param series by the name of the release series
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record EngineTraits(String databaseTerm, List<String> verifiableBackups, Map<String, SeriesTraits> series) {
+public record EngineTraits(
+    String databaseTerm, List<String> verifiableBackups, Map<String, SeriesTraits> series) {
   public static final String ANNOTATION = Names.GROUP + "/traits";
 
   /**

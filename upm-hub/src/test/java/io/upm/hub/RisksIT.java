@@ -2,6 +2,10 @@ package io.upm.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.upm.api.EngineTraits;
+import io.upm.api.Names;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.recorded.RecordedCluster;
 import io.upm.hub.recorded.RecordedHub;
@@ -11,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -127,5 +132,83 @@ class RisksIT extends WithTickets {
       assertHas(
           named(viewer.get(ORDERS_SET + "/parameters"), "archive_timeout"), "{'effective':'1min'}");
     });
+  }
+
+  @Test
+  void aShorterRetentionNamesTheBackupsThatExpire() {
+    List<String> backups = owner.get(ORDERS_SET + "/backups").each("name");
+    for (int index = 0; index < 2; index++) {
+      String backup = "shop/backups/" + backups.get(index);
+      patch(
+          backup,
+          "{'metadata':{'labels':{'%s':'%s'}}}"
+              .formatted(Names.LABEL_BACKUP_SCHEDULE, Names.backupSchedule("orders")));
+      patch(
+          backup + "/status",
+          "{'status':{'trial':null,'completionTime':'202%d-01-01T00:00:00Z'}}".formatted(index));
+    }
+    assertThat(
+            owner
+                .patch(ORDERS_SET + "?dryRun=true", json("{'spec':{'backup':{'keepFor':'1h'}}}"))
+                .ok()
+                .path("risks")
+                .toString())
+        .contains("them: " + backups.getFirst() + ".");
+  }
+
+  @Test
+  void aSafeguardKeepsItsOtherFieldsAndCanBeRemoved() {
+    JsonNode before = stored("shop/unitsets/orders").path("spec");
+    assertThat(operate("maintenance-window", "'duration':'4h'").invalidField())
+        .isEqualTo("parameters.schedule");
+    operate("maintenance-window", "'schedule':'0 2 * * SUN','duration':'4h'").ok();
+    operate("maintenance-window", "'duration':'90m'").ok();
+    operate("storage-policy", "'growUpTo':'500 GiB'").ok();
+    operate("deletion-protection", "'deletionProtection':true").ok();
+    assertHas(
+        stored("shop/unitsets/orders").path("spec"),
+        "{'maintenanceWindow':{'schedule':'0 2 * * SUN','duration':'90m'},'storagePolicy':{'growUpTo':'500Gi'},'deletionProtection':true}");
+
+    operate("maintenance-window", "'turnOff':true").ok();
+    operate("storage-policy", "'turnOff':true").ok();
+    operate("deletion-protection", "'deletionProtection':false").ok();
+    assertThat(stored("shop/unitsets/orders").path("spec")).isEqualTo(before);
+  }
+
+  @Test
+  void anUpgradeFollowsTheTraitsOfItsEngine() {
+    Supplier<String> plan =
+        () ->
+            owner
+                .post(
+                    "/tickets?dryRun=true",
+                    json(
+                        "{'workflow':'upgrade-engine','parameters':{'cluster':'local','project':'shop','name':'orders','version':'17.11'}}"))
+                .ok()
+                .toString();
+    assertThat(plan.get()).contains("step verified-backup:").doesNotContain("step backup:");
+    String annotation = "{'metadata':{'annotations':{'" + EngineTraits.ANNOTATION + "':%s}}}";
+    patch(
+        "engines/postgresql-0.2.0",
+        annotation.formatted(
+            TextNode.valueOf(
+                json(
+                    "{'databaseTerm':'database','verifiableBackups':[],'series':{'17':{'since':'17','targets':[{'series':'18','instead':'a preparation'}]}}}"))));
+    try {
+      eventually(() ->
+          assertThat(plan.get()).contains("step backup:").doesNotContain("step verified-backup:"));
+      assertHas(
+          one(owner.get(ORDERS_SET + "/operations").ok().path("offers"), "id", "upgrade")
+              .at("/schema/properties/version/x-targets/0"),
+          "{'series':'18','instead':'a preparation'}");
+    } finally {
+      patch("engines/postgresql-0.2.0", annotation.formatted("null"));
+    }
+  }
+
+  private HubTestClient.Answer operate(String operation, String parameters) {
+    return owner.post(
+        ORDERS_SET + "/operations",
+        json("{'operation':'%s','parameters':{%s}}".formatted(operation, parameters)));
   }
 }

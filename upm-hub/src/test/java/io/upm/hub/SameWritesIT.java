@@ -1,6 +1,4 @@
 package io.upm.hub;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Makes each change through the hub, and again with the command that the hub shows for it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -60,18 +60,36 @@ class SameWritesIT extends OnRecordedHub {
   }
 
   @ParameterizedTest
-@ValueSource(strings = {"'stop'", "'hibernate'", "'scale','parameters':{'units':4}", "'resize','parameters':{'memory':'2Gi'}", "'upgrade','parameters':{'version':'17.11'}"})
-void operation(String request) { assertSameWrites(() -> {}, () -> operate(request)); }
+  @ValueSource(
+      strings = {
+        "'stop'",
+        "'hibernate'",
+        "'scale','parameters':{'units':4}",
+        "'resize','parameters':{'memory':'2Gi'}",
+        "'upgrade','parameters':{'version':'17.11'}"
+      })
+  void operation(String request) {
+    assertSameWrites(() -> {}, () -> operate(request));
+  }
 
-@Test void start() {
- assertSameWrites(() -> { patch("shop/units/orders-0", "{'spec':{'startup':false}}"); patch("shop/unitsets/orders", "{'spec':{'hibernate':true}}"); }, () -> operate("'start'"));
-}
+  @Test
+  void start() {
+    assertSameWrites(
+        () -> {
+          patch("shop/units/orders-0", "{'spec':{'startup':false}}");
+          patch("shop/unitsets/orders", "{'spec':{'hibernate':true}}");
+        },
+        () -> operate("'start'"));
+  }
 
-private HubTestClient.Answer operate(String request) {
- return owner.post(ApiProbe.ORDERS + "/operations?confirm=orders", json("{'operation':%s}".formatted(request)));
-}
+  private HubTestClient.Answer operate(String request) {
+    return owner.post(
+        ApiProbe.ORDERS + "/operations?confirm=orders",
+        json("{'operation':%s}".formatted(request)));
+  }
 
-@Test void delete() {
+  @Test
+  void delete() {
     assertSameWrites(
         () -> {},
         () -> owner.delete(ApiProbe.ORDERS + "?deleteVolumes=true&confirm=orders"),
@@ -150,7 +168,8 @@ private HubTestClient.Answer operate(String request) {
   /** A Backup's name has the time of its request, and a recreated PVC has another volume. */
   private List<String> objects() {
     return Stream.of(
-            "unitsets", "units",
+            "unitsets",
+            "units",
             "databases",
             "databaseusers",
             "backups",

@@ -264,6 +264,8 @@ public interface EnginePlugin {
     return false;
   }
 
-/** Returns the engine's word for what a Database declares, in the singular and in lower case. */
-default String databaseTerm() { return "database"; }
+  /** Returns the engine's word for what a Database declares, in the singular and in lower case. */
+  default String databaseTerm() {
+    return "database";
+  }
 }

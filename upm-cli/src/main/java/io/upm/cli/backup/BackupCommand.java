@@ -1,5 +1,4 @@
 package io.upm.cli.backup;
-import io.upm.cli.command.LocalPlugins;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -9,6 +8,7 @@ import io.upm.api.BackupStatus;
 import io.upm.api.Names;
 import io.upm.api.TrialStatus;
 import io.upm.api.UnitSet;
+import io.upm.cli.command.LocalPlugins;
 import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;

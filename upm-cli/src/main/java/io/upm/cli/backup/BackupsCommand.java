@@ -1,9 +1,9 @@
 package io.upm.cli.backup;
-import io.upm.cli.status.StatusCommand;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.BackupStore;
+import io.upm.cli.status.StatusCommand;
 import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;

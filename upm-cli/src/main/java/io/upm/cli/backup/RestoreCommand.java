@@ -1,6 +1,4 @@
 package io.upm.cli.backup;
-import io.upm.cli.command.ManifestFile;
-import io.upm.cli.command.LocalPlugins;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -15,6 +13,8 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.BackupStore;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
+import io.upm.cli.command.LocalPlugins;
+import io.upm.cli.command.ManifestFile;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;

@@ -1,5 +1,4 @@
 package io.upm.cli.backup;
-import io.upm.cli.status.ReadyWait;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -11,6 +10,7 @@ import io.upm.api.GrpcCallStatus.ProgressStatus;
 import io.upm.api.Names;
 import io.upm.api.RestoreFromSpec;
 import io.upm.api.UnitSet;
+import io.upm.cli.status.ReadyWait;
 import io.upm.cli.support.ChangeSignal;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;

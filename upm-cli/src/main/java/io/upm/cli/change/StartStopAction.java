@@ -1,11 +1,7 @@
 package io.upm.cli.change;
-import io.upm.view.planner.StartStopPlanner;
-import java.util.Map;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.upm.api.UnitSet;
 import io.upm.cli.support.ChangeSignal;
-import io.upm.cli.support.CliException;
 import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -15,16 +11,13 @@ import io.upm.view.DurationText;
 import io.upm.view.operation.MoveMark;
 import io.upm.view.operation.Patches;
 import io.upm.view.operation.Poller;
-import io.upm.view.operation.SetEdit;
 import io.upm.view.operation.StartStopProgress;
 import io.upm.view.operation.Target;
 import io.upm.view.operation.TargetReader;
+import io.upm.view.planner.StartStopPlanner;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.SortedMap;
+import java.util.Map;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -47,45 +40,62 @@ final class StartStopAction {
     try (KubernetesClient client = connection.open()) {
       Target target = new TargetReader(client, connection.namespace(client)).find(name);
       if (target.hibernates()) {
-  print("%s is hibernated already".formatted(target.setName()));
-  return ExitCodes.OK;
-}
-print("stopping %s: %s".formatted(target.displayName(), String.join(", ", replicasFirst(target))));
-for (var patch : StartStopPlanner.stop(target)) {
-  send(client, target, patch);
-  if (!await(client, target, now -> StartStopProgress.check(now, List.of(patch.name()), /* running= */ false))) { return ExitCodes.FAILURE; }
-}
-return ExitCodes.OK; } }
-
-/** Starts units together, because none of them needs to wait until another is ready. */
-int start(Confirmation confirmation, boolean acceptDataLoss) throws InterruptedException {
-  try (KubernetesClient client = connection.open()) {
-    Target target = new TargetReader(client, connection.namespace(client)).find(name);
-    Map<String, String> lost = acceptDataLoss ? StartStopProgress.unitsWithLostData(target) : Map.of();
-    List<StartStopPlanner.Patch> patches = StartStopPlanner.start(target, lost);
-    target.set().flatMap(MoveMark::of).ifPresent(mark -> {
-          PrintWriter err = spec.commandLine().getErr();
-          err.println(Printable.line(mark.startWarning(target.setName())));
-          err.flush();
-          confirmation.require(target.setName());
-        });
-    List<String> units = acceptDataLoss ? List.copyOf(lost.keySet()) : replicasFirst(target).reversed();
-    print("starting %s: %s".formatted(acceptDataLoss ? "without the lost data" : target.displayName(), String.join(", ", units)));
-    patches.forEach(patch -> send(client, target, patch));
-    return await(client, target, now -> StartStopProgress.check(now, units, /* running= */ true)) ? ExitCodes.OK : ExitCodes.FAILURE;
+        print("%s is hibernated already".formatted(target.setName()));
+        return ExitCodes.OK;
+      }
+      print(
+          "stopping %s: %s"
+              .formatted(target.displayName(), String.join(", ", replicasFirst(target))));
+      for (var patch : StartStopPlanner.stop(target)) {
+        send(client, target, patch);
+        if (!await(
+            client,
+            target,
+            now -> StartStopProgress.check(now, List.of(patch.name()), /* running= */ false))) {
+          return ExitCodes.FAILURE;
+        }
+      }
+      return ExitCodes.OK;
+    }
   }
-}
 
-private static List<String> replicasFirst(Target target) {
-  return target.replicasFirst().stream().map(unit -> unit.getMetadata().getName()).toList();
-}
+  /** Starts units together, because none of them needs to wait until another is ready. */
+  int start(Confirmation confirmation, boolean acceptDataLoss) throws InterruptedException {
+    try (KubernetesClient client = connection.open()) {
+      Target target = new TargetReader(client, connection.namespace(client)).find(name);
+      Map<String, String> lost =
+          acceptDataLoss ? StartStopProgress.unitsWithLostData(target) : Map.of();
+      List<StartStopPlanner.Patch> patches = StartStopPlanner.start(target, lost);
+      target
+          .set()
+          .flatMap(MoveMark::of)
+          .ifPresent(mark -> {
+            PrintWriter err = spec.commandLine().getErr();
+            err.println(Printable.line(mark.startWarning(target.setName())));
+            err.flush();
+            confirmation.require(target.setName());
+          });
+      List<String> units =
+          acceptDataLoss ? List.copyOf(lost.keySet()) : replicasFirst(target).reversed();
+      print(
+          "starting %s: %s"
+              .formatted(
+                  acceptDataLoss ? "without the lost data" : target.displayName(),
+                  String.join(", ", units)));
+      patches.forEach(patch -> send(client, target, patch));
+      return await(client, target, now -> StartStopProgress.check(now, units, /* running= */ true))
+          ? ExitCodes.OK
+          : ExitCodes.FAILURE;
+    }
+  }
 
-private static void send(KubernetesClient client, Target target, StartStopPlanner.Patch patch) {
-  new Patches(client, target.namespace()).patch(patch.kind(), patch.name(), patch.body());
-}
+  private static List<String> replicasFirst(Target target) {
+    return target.replicasFirst().stream().map(unit -> unit.getMetadata().getName()).toList();
+  }
 
-
-
+  private static void send(KubernetesClient client, Target target, StartStopPlanner.Patch patch) {
+    new Patches(client, target.namespace()).patch(patch.kind(), patch.name(), patch.body());
+  }
 
   /** Has the runtime shut the set down and delete its Pods. */
   int hibernate() throws InterruptedException {
@@ -106,21 +116,19 @@ private static void send(KubernetesClient client, Target target, StartStopPlanne
     }
   }
 
-
-
   private void print(String line) {
     PrintWriter out = spec.commandLine().getOut();
     out.println(line);
     out.flush();
   }
 
-
-
   private boolean await(
       KubernetesClient client, Target target, Function<Target, Poller.Result<Target>> check)
       throws InterruptedException {
-    if (!waiting.waits()) { return true; }
-var reader = new TargetReader(client, target.namespace());
+    if (!waiting.waits()) {
+      return true;
+    }
+    var reader = new TargetReader(client, target.namespace());
     PrintWriter err = spec.commandLine().getErr();
     try (var changes = new ChangeSignal(client, target.namespace())) {
       var result =

@@ -1,19 +1,22 @@
 package io.upm.cli.command;
-import picocli.CommandLine.Model.CommandSpec;
-import io.upm.runtime.engine.EngineManual;
-import io.fabric8.kubernetes.client.KubernetesClient;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.EngineResource;
 import io.upm.cli.support.Connection;
-import java.util.concurrent.TimeUnit;
+import io.upm.runtime.engine.EngineManual;
 import io.upm.view.planner.KnownEngine;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Model.CommandSpec;
 
-import java.util.List;
-
-/** Reads the cluster's Engine objects, because this machine may have another version of a plugin, or none. */
+/**
+ * Reads the cluster's Engine objects, because this machine may have another version of a plugin, or
+ * none.
+ */
 final class ClusterEngines {
   /** The manual must also be at hand without a cluster. */
   private static final int MANUAL_TIMEOUT_SECONDS = 5;
@@ -23,8 +26,13 @@ final class ClusterEngines {
   /** Returns none if the user has chosen local plugins. */
   static List<KnownEngine> list(KubernetesClient client, CommandSpec command) {
     try {
-      return prefersLocalPlugins(command) ? List.of() : client.resources(EngineResource.class).list().getItems().stream()
-          .map(engine -> KnownEngine.of(client.getKubernetesSerialization().convertValue(engine, JsonNode.class))).toList();
+      return prefersLocalPlugins(command)
+          ? List.of()
+          : client.resources(EngineResource.class).list().getItems().stream()
+              .map(engine ->
+                  KnownEngine.of(
+                      client.getKubernetesSerialization().convertValue(engine, JsonNode.class)))
+              .toList();
     } catch (KubernetesClientException e) {
       // A user with rights in one namespace can't read them, and release 0.1.0 has none.
       return List.of();
@@ -33,11 +41,23 @@ final class ClusterEngines {
 
   /** Returns the manual of the active plugin, or empty if no cluster provides it in time. */
   static Optional<EngineManual> manual(Connection connection, CommandSpec command, String type) {
-    if (prefersLocalPlugins(command)) { return Optional.empty(); }
-    return CompletableFuture.supplyAsync(() -> { try (KubernetesClient client = connection.open()) { return list(client, command); } }, Thread::startVirtualThread)
-      .orTimeout(MANUAL_TIMEOUT_SECONDS, TimeUnit.SECONDS).exceptionally(_ -> List.of()).join().stream()
-      .filter(engine -> engine.spec().type().equals(type) && engine.spec().plugin().active()).findFirst()
-      .flatMap(engine -> engine.traits().map(traits -> EngineManual.of(engine.spec(), traits)));
+    if (prefersLocalPlugins(command)) {
+      return Optional.empty();
+    }
+    return CompletableFuture.supplyAsync(
+            () -> {
+              try (KubernetesClient client = connection.open()) {
+                return list(client, command);
+              }
+            },
+            Thread::startVirtualThread)
+        .orTimeout(MANUAL_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        .exceptionally(_ -> List.of())
+        .join()
+        .stream()
+        .filter(engine -> engine.spec().type().equals(type) && engine.spec().plugin().active())
+        .findFirst()
+        .flatMap(engine -> engine.traits().map(traits -> EngineManual.of(engine.spec(), traits)));
   }
 
   private static boolean prefersLocalPlugins(CommandSpec command) {

@@ -1,8 +1,7 @@
 package io.upm.cli.command;
-import io.upm.cli.status.StatusCommand;
-import java.util.stream.Stream;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.cli.status.StatusCommand;
 import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
@@ -19,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -79,7 +79,11 @@ public final class ExplainCommand extends BaseCommand {
     Path work = Files.createTempDirectory("upm-explain");
     try (var directory = new PluginDirectory(planning.plugins(), work, ImageOverrides.NONE)) {
       Optional<Engine> local = directory.find(engine);
-explain(ClusterEngines.manual(planning.connection(), spec, engine).or(() -> local.map(EngineManual::of)).orElseThrow(() -> pluginNotFound(engine)), local);
+      explain(
+          ClusterEngines.manual(planning.connection(), spec, engine)
+              .or(() -> local.map(EngineManual::of))
+              .orElseThrow(() -> pluginNotFound(engine)),
+          local);
       return ExitCodes.OK;
     } finally {
       WorkDirectories.delete(work);
@@ -117,7 +121,13 @@ explain(ClusterEngines.manual(planning.connection(), spec, engine).or(() -> loca
     return text.describe(topic)
         .orElseThrow(() -> {
           List<String> suggestions = text.suggestions(topic);
-          Optional<String> instead = plugin.flatMap(local -> Stream.concat(EngineVersion.tryParse(version).stream(), Stream.of(text.firstVersion())).filter(local.descriptor()::serves).findFirst().flatMap(release -> local.insteadOfParameter(topic, release)));
+          Optional<String> instead =
+              plugin.flatMap(local ->
+                  Stream.concat(
+                          EngineVersion.tryParse(version).stream(), Stream.of(text.firstVersion()))
+                      .filter(local.descriptor()::serves)
+                      .findFirst()
+                      .flatMap(release -> local.insteadOfParameter(topic, release)));
           return new CliException(
               ExitCodes.NOT_FOUND,
               "no parameter, action or mode is named \"%s\" in version %s%s"

@@ -1,12 +1,6 @@
 package io.upm.cli.command;
-import java.util.List;
-import io.upm.runtime.publish.EngineSpecs;
-import org.jspecify.annotations.Nullable;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.api.EngineResource;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.host.plugin.PluginFault;
@@ -14,13 +8,16 @@ import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.plan.WorkDirectories;
+import io.upm.runtime.publish.EngineSpecs;
 import io.upm.spi.PluginException;
 import io.upm.view.planner.KnownEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -37,7 +34,7 @@ public final class LocalPlugins {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
-private @Nullable List<KnownEngine> ofCluster;
+  private @Nullable List<KnownEngine> ofCluster;
 
   /** Loads an engine's plugin for one question. The result is empty if there is no such plugin. */
   public <T> Optional<T> ask(String type, Function<Engine, T> question) {
@@ -53,8 +50,7 @@ private @Nullable List<KnownEngine> ofCluster;
                 .filter(version ->
                     version.active() && version.plugin().descriptor().engine().equals(type))
                 .findFirst()
-                .map(EngineSpecs::of)
-                );
+                .map(EngineSpecs::of));
   }
 
   /**
@@ -65,10 +61,18 @@ private @Nullable List<KnownEngine> ofCluster;
    */
   public Optional<KnownEngine> describe(
       KubernetesClient client, String type, String pluginVersion) {
-    if (ofCluster == null) { ofCluster = ClusterEngines.list(client, command); }
-return ofCluster.stream().filter(engine -> engine.spec().type().equals(type))
- .filter(engine -> pluginVersion.isEmpty() ? engine.spec().plugin().active() : engine.spec().plugin().version().equals(pluginVersion)).findFirst().or(() -> describe(type));
-}
+    if (ofCluster == null) {
+      ofCluster = ClusterEngines.list(client, command);
+    }
+    return ofCluster.stream()
+        .filter(engine -> engine.spec().type().equals(type))
+        .filter(engine ->
+            pluginVersion.isEmpty()
+                ? engine.spec().plugin().active()
+                : engine.spec().plugin().version().equals(pluginVersion))
+        .findFirst()
+        .or(() -> describe(type));
+  }
 
   private <T> Optional<T> withPlugins(
       String type, Function<PluginDirectory, Optional<T>> question) {

@@ -1,24 +1,15 @@
 package io.upm.cli.command;
-import picocli.CommandLine.Mixin;
-import io.upm.cli.support.Connection;
 
 import io.upm.cli.support.BaseCommand;
-import io.upm.cli.support.CliException;
+import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.ManualText;
-import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineManual;
-import io.upm.runtime.engine.ImageOverrides;
-import io.upm.runtime.engine.PluginDirectory;
-import io.upm.runtime.plan.WorkDirectories;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code upm parameters}. */
@@ -48,16 +39,20 @@ public final class ParametersCommand extends BaseCommand {
           "Engine version or release series, as in spec.version. Default: the newest" + " series.")
   private @Nullable String version;
 
-@Mixin private final Connection connection = new Connection();
-@Mixin private final LocalPlugins plugins = new LocalPlugins();
+  @Mixin private final Connection connection = new Connection();
+  @Mixin private final LocalPlugins plugins = new LocalPlugins();
 
-@Override public Integer call() {
- EngineManual manual = ClusterEngines.manual(connection, spec, type).or(() -> plugins.ask(type, EngineManual::of)).orElseThrow(() -> plugins.notFound(type));
- PrintWriter out = spec.commandLine().getOut();
- lines(manual, version).forEach(out::println);
- out.flush();
- return ExitCodes.OK;
-}
+  @Override
+  public Integer call() {
+    EngineManual manual =
+        ClusterEngines.manual(connection, spec, type)
+            .or(() -> plugins.ask(type, EngineManual::of))
+            .orElseThrow(() -> plugins.notFound(type));
+    PrintWriter out = spec.commandLine().getOut();
+    lines(manual, version).forEach(out::println);
+    out.flush();
+    return ExitCodes.OK;
+  }
 
   static List<String> lines(EngineManual manual, @Nullable String version) {
     return ManualText.of(manual, version).parameters().lines(Integer.MAX_VALUE);

@@ -1,6 +1,4 @@
 package io.upm.cli.command;
-import io.upm.cli.status.StatusCommand;
-
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -10,6 +8,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.UnitSet;
 import io.upm.api.VersionSkewModule;
 import io.upm.cli.command.ManifestFile.Manifest;
+import io.upm.cli.status.StatusCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
@@ -87,9 +86,11 @@ public final class Planning {
     return !files.isEmpty();
   }
 
-  Connection connection() { return connection; }
+  Connection connection() {
+    return connection;
+  }
 
-Path plugins() {
+  Path plugins() {
     return plugins;
   }
 

@@ -2,9 +2,9 @@ package io.upm.cli.selftest;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.EngineSpec;
+import io.upm.cli.backup.StoreOptions;
 import io.upm.cli.command.LocalPlugins;
 import io.upm.cli.status.StatusCommand;
-import io.upm.cli.backup.StoreOptions;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.DurationConverter;

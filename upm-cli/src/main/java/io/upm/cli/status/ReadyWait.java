@@ -30,14 +30,16 @@ public final class ReadyWait {
    * @return the snapshot that ended the wait, so that a change a moment later doesn't affect the
    *     result
    */
-  public Snapshot await(String namespace, String name, Duration timeout) throws InterruptedException {
+  public Snapshot await(String namespace, String name, Duration timeout)
+      throws InterruptedException {
     try (var changes = new ChangeSignal(client, namespace)) {
       return await(
           new Poller(changes::await, progress), timeout, name, () -> reader.read(namespace, name));
     }
   }
 
-  public static Snapshot await(Poller poller, Duration timeout, String name, Supplier<Snapshot> snapshots)
+  public static Snapshot await(
+      Poller poller, Duration timeout, String name, Supplier<Snapshot> snapshots)
       throws InterruptedException {
     var messages = new WaitMessages(name, Instant.now());
     return poller

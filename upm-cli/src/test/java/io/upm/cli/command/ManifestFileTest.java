@@ -1,5 +1,4 @@
 package io.upm.cli.command;
-import io.upm.cli.status.KnownKinds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

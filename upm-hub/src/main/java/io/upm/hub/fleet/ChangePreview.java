@@ -1,8 +1,7 @@
 package io.upm.hub.fleet;
-import java.time.Instant;
-import io.upm.api.Backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.Backup;
 import io.upm.hub.api.HubJson;
 import io.upm.link.GatewayRequest;
 import io.upm.link.GatewayResponse;
@@ -16,6 +15,7 @@ import io.upm.view.plan.Redaction;
 import io.upm.view.plan.Risk;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -280,7 +280,15 @@ public final class ChangePreview {
         risks.addAll(
             ObjectRisks.between(
                 effect.write().kind(), effect.write().name(), effect.before(), effect.after())));
-effects.stream().filter(effect -> effect.write().kind().equals("UnitSet")).forEach(effect -> ObjectRisks.ofExpiringBackups(effect.before(), effect.after(), () -> change.cluster().list(Backup.class, change.project()), Instant.now()).ifPresent(risks::add));
+    effects.stream()
+        .filter(effect -> effect.write().kind().equals("UnitSet"))
+        .forEach(effect ->
+            ObjectRisks.ofExpiringBackups(
+                    effect.before(),
+                    effect.after(),
+                    () -> change.cluster().list(Backup.class, change.project()),
+                    Instant.now())
+                .ifPresent(risks::add));
     if (change.mayLoseData()
         && risks.stream().noneMatch(risk -> risk.kind() == Risk.Kind.LOSES_DATA)) {
       risks.add(

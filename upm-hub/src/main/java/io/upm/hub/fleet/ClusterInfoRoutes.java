@@ -1,6 +1,4 @@
 package io.upm.hub.fleet;
-import io.upm.view.planner.KnownEngine;
-import io.upm.api.EngineTraits;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -11,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
+import io.upm.api.EngineTraits;
 import io.upm.api.Unit;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
@@ -18,6 +17,7 @@ import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.Caller;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.HubPermission;
+import io.upm.view.planner.KnownEngine;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +46,8 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
 
   private record EngineItem(
       @JsonUnwrapped EngineSpec spec,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EngineEdition> editions, String databaseTerm) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EngineEdition> editions,
+      String databaseTerm) {}
 
   private record NodeItem(
       String name,
@@ -222,6 +223,14 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
             .orElseThrow(() -> ApiProblem.notFound("Engine", call.path("engine"))));
   }
 
-private EngineItem engineItem(UserCluster cluster, EngineSpec spec) {
- return new EngineItem(spec, engines.editions(cluster, spec), engines.describe(cluster, spec.type(), spec.plugin().version()).flatMap(KnownEngine::traits).map(EngineTraits::databaseTerm).orElse("database")); }
+  private EngineItem engineItem(UserCluster cluster, EngineSpec spec) {
+    return new EngineItem(
+        spec,
+        engines.editions(cluster, spec),
+        engines
+            .describe(cluster, spec.type(), spec.plugin().version())
+            .flatMap(KnownEngine::traits)
+            .map(EngineTraits::databaseTerm)
+            .orElse("database"));
+  }
 }

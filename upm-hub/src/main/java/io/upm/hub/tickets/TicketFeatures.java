@@ -5,8 +5,8 @@ import io.upm.hub.api.ApiRoutes;
 import io.upm.hub.fleet.ChangeExecutor;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.FleetServices;
-import io.upm.hub.workflows.run.Runs;
 import io.upm.hub.workflows.WorkflowFeatures;
+import io.upm.hub.workflows.run.Runs;
 import java.net.InetAddress;
 
 /** The entry to this package. It starts and stops the workflows, too. */

@@ -1,6 +1,5 @@
 package io.upm.hub.tickets;
 
-import io.upm.hub.workflows.definition.WorkflowCatalog;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
@@ -14,6 +13,7 @@ import io.upm.hub.fleet.ChangeExecutor;
 import io.upm.hub.fleet.ChangeRequest;
 import io.upm.hub.fleet.FleetServices;
 import io.upm.hub.fleet.PlannedChange;
+import io.upm.hub.workflows.definition.WorkflowCatalog;
 import io.upm.hub.workflows.run.RunPlan;
 import io.upm.hub.workflows.run.RunRequest;
 import io.upm.hub.workflows.run.Runs;

@@ -20,8 +20,7 @@ record TicketSupervisor(FleetServices services, TicketHistory history) implement
 
   @Override
   public Verdict verdict(long number, int stage) {
-    Ticket ticket =
-        read(number);
+    Ticket ticket = read(number);
     TicketAccess access = TicketAccess.forTicket(services);
     // Labels are read after this check, so they are not those from before an outage.
     Optional<String> outage = access.unreachableClusterOf(ticket);
@@ -139,7 +138,16 @@ record TicketSupervisor(FleetServices services, TicketHistory history) implement
         TicketEvent.of(TicketEvent.Type.NOTIFIED, services.clock().instant(), null, message));
   }
 
-@Override public boolean isEmergency(long number) { return TicketAccess.forTicket(services).standingOf(read(number)).runsAsEmergency(); }
+  @Override
+  public boolean isEmergency(long number) {
+    return TicketAccess.forTicket(services).standingOf(read(number)).runsAsEmergency();
+  }
 
-private Ticket read(long number) { return services.database().read(handle -> TicketTable.find(handle, number)).orElseThrow().ticket(); }
+  private Ticket read(long number) {
+    return services
+        .database()
+        .read(handle -> TicketTable.find(handle, number))
+        .orElseThrow()
+        .ticket();
+  }
 }

@@ -1,15 +1,15 @@
 package io.upm.hub.workflows;
-import io.upm.hub.workflows.run.StoredRuns;
-import io.upm.hub.workflows.run.RunWorker;
-import io.upm.hub.workflows.run.RunStore;
-import io.upm.hub.workflows.definition.WorkflowCatalog;
-import io.upm.hub.workflows.run.Runs;
-import io.upm.hub.workflows.definition.StepRoutes;
-import io.upm.hub.workflows.run.RunSupervisor;
 
 import io.upm.hub.api.ApiRoutes;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.FleetServices;
+import io.upm.hub.workflows.definition.StepRoutes;
+import io.upm.hub.workflows.definition.WorkflowCatalog;
+import io.upm.hub.workflows.run.RunStore;
+import io.upm.hub.workflows.run.RunSupervisor;
+import io.upm.hub.workflows.run.RunWorker;
+import io.upm.hub.workflows.run.Runs;
+import io.upm.hub.workflows.run.StoredRuns;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

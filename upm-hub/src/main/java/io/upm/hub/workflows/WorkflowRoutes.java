@@ -1,9 +1,4 @@
 package io.upm.hub.workflows;
-import io.upm.hub.workflows.definition.WorkflowCatalog;
-import io.upm.hub.workflows.definition.StepRoutes;
-import io.upm.hub.workflows.definition.Workflow;
-import io.upm.hub.workflows.definition.WorkflowParser;
-import io.upm.hub.workflows.definition.WorkflowYaml;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.api.ApiCall;
@@ -13,6 +8,11 @@ import io.upm.hub.api.ApiRoutes;
 import io.upm.hub.api.AuditTrail;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.fleet.FleetServices;
+import io.upm.hub.workflows.definition.StepRoutes;
+import io.upm.hub.workflows.definition.Workflow;
+import io.upm.hub.workflows.definition.WorkflowCatalog;
+import io.upm.hub.workflows.definition.WorkflowParser;
+import io.upm.hub.workflows.definition.WorkflowYaml;
 import io.upm.view.plan.Redaction;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,5 @@
 package io.upm.runtime.backup;
 
-import io.upm.view.backup.Retention;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -42,6 +41,7 @@ import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.unit.UnitIndex;
 import io.upm.spi.Problem;
+import io.upm.view.backup.Retention;
 import io.upm.view.backup.SetDefinition;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,6 +1,5 @@
 package io.upm.runtime.backup;
 
-import io.upm.view.backup.Retention;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -35,6 +34,7 @@ import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.metrics.RuntimeMetrics.BackupAge;
 import io.upm.runtime.unit.UnitIndex;
 import io.upm.view.RecoveryWindow;
+import io.upm.view.backup.Retention;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.upm.runtime.backup;
 
-import io.upm.view.backup.Retention;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.Backup;
 import io.upm.api.BackupScheduleStatus;
@@ -9,6 +8,7 @@ import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.Conditions.DesiredCondition;
 import io.upm.spi.Problem;
+import io.upm.view.backup.Retention;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,5 @@
 package io.upm.runtime.backup;
 
-import io.upm.view.backup.Retention;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -23,6 +22,7 @@ import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.spi.action.BackupProfile;
 import io.upm.spi.engine.EngineSeries;
+import io.upm.view.backup.Retention;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

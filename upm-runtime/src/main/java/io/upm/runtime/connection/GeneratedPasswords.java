@@ -1,5 +1,4 @@
 package io.upm.runtime.connection;
-import io.upm.spi.engine.Account;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -15,6 +14,7 @@ import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.kube.ForeignObjectException;
 import io.upm.runtime.kube.SecretData;
 import io.upm.runtime.validation.AccountUsers;
+import io.upm.spi.engine.Account;
 import io.upm.spi.engine.EngineDescriptor;
 import java.security.SecureRandom;
 import java.util.List;
@@ -75,8 +75,10 @@ public final class GeneratedPasswords {
     Set<String> existing = SecretData.values(live).keySet();
     if (GeneratedSecrets.isGenerated(live)) {
       Optional<Account> administrator = engine.account("admin");
-if (administrator.isPresent()) { live = rotateIfRequested(set, live, AccountUsers.of(administrator.get(), set.getSpec())); }
-secrets.extend(live, missing(users, existing), owners(set, live));
+      if (administrator.isPresent()) {
+        live = rotateIfRequested(set, live, AccountUsers.of(administrator.get(), set.getSpec()));
+      }
+      secrets.extend(live, missing(users, existing), owners(set, live));
     } else if (!existing.containsAll(AccountUsers.required(engine, set.getSpec()))) {
       throw new ForeignObjectException(live);
     }
@@ -139,7 +141,8 @@ secrets.extend(live, missing(users, existing), owners(set, live));
   }
 
   /** One write has both the password and the request, so that each request takes effect once. */
-  private Secret rotateIfRequested(HasMetadata owner, Secret live, String key) { String requested = rotationOf(owner);
+  private Secret rotateIfRequested(HasMetadata owner, Secret live, String key) {
+    String requested = rotationOf(owner);
     if (requested.isEmpty() || requested.equals(rotationOf(live))) {
       return live;
     }

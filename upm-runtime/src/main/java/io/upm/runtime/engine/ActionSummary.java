@@ -1,14 +1,14 @@
 package io.upm.runtime.engine;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.EngineSpec;
-import java.util.Map;
-
 import io.upm.host.codec.RecordField;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.AgentAction;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * The user-facing description of an action.
@@ -37,10 +37,22 @@ public record ActionSummary(
         action.destructive());
   }
 
-static ActionSummary of(EngineSpec.Action action) {
- List<String> required = action.schema().path("required").valueStream().map(JsonNode::asText).toList();
- return new ActionSummary(action.name(), action.description(),
-   action.schema().path("properties").propertyStream().sorted(Comparator.comparingInt(field -> field.getValue().path("x-order").asInt())).map(Map.Entry::getKey)
-    .sorted(Comparator.comparing(name -> !required.contains(name))).map(name -> required.contains(name) ? name : "[" + name + "]").toList(), action.engineState(), action.destructive());
-}
+  static ActionSummary of(EngineSpec.Action action) {
+    List<String> required =
+        action.schema().path("required").valueStream().map(JsonNode::asText).toList();
+    return new ActionSummary(
+        action.name(),
+        action.description(),
+        action
+            .schema()
+            .path("properties")
+            .propertyStream()
+            .sorted(Comparator.comparingInt(field -> field.getValue().path("x-order").asInt()))
+            .map(Map.Entry::getKey)
+            .sorted(Comparator.comparing(name -> !required.contains(name)))
+            .map(name -> required.contains(name) ? name : "[" + name + "]")
+            .toList(),
+        action.engineState(),
+        action.destructive());
+  }
 }

@@ -1,10 +1,8 @@
 package io.upm.runtime.engine;
-import io.upm.api.EngineSpec;
-import java.util.Objects;
-import io.upm.spi.config.Impact;
-import java.util.Locale;
-import io.upm.api.EngineTraits;
 
+import io.upm.api.EngineSpec;
+import io.upm.api.EngineTraits;
+import io.upm.spi.config.Impact;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineDescriptor;
@@ -15,7 +13,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -124,17 +124,46 @@ public record EngineManual(
         settings(engine));
   }
 
-/** Builds the reference from an Engine object. */
-public static EngineManual of(EngineSpec engine, EngineTraits traits) {
- return new EngineManual(engine.type(), engine.displayName(), engine.plugin().id() + " " + engine.plugin().version(),
-  engine.series().stream().map(series -> new Series(series.name(), Objects.requireNonNull(traits.series().get(series.name())).since(), series.until())).toList(),
-  engine.modes().stream().map(mode -> new ModeEntry(mode.name(), mode.minimumUnits(), Objects.toString(mode.topologyKind(), ""), mode.description())).toList(),
-  engine.actions().stream().map(ActionSummary::of).toList(),
-  engine.parameters().stream().map(parameter -> new Setting(parameter.name(), parameter.allowed(), parameter.defaultValue(), inForce(Impact.valueOf(parameter.impact().toUpperCase(Locale.ROOT))), Objects.toString(parameter.since(), ""), Objects.toString(parameter.until(), ""), parameter.description(), parameter.series())).toList());
-}
+  /** Builds the reference from an Engine object. */
+  public static EngineManual of(EngineSpec engine, EngineTraits traits) {
+    return new EngineManual(
+        engine.type(),
+        engine.displayName(),
+        engine.plugin().id() + " " + engine.plugin().version(),
+        engine.series().stream()
+            .map(series ->
+                new Series(
+                    series.name(),
+                    Objects.requireNonNull(traits.series().get(series.name())).since(),
+                    series.until()))
+            .toList(),
+        engine.modes().stream()
+            .map(mode ->
+                new ModeEntry(
+                    mode.name(),
+                    mode.minimumUnits(),
+                    Objects.toString(mode.topologyKind(), ""),
+                    mode.description()))
+            .toList(),
+        engine.actions().stream().map(ActionSummary::of).toList(),
+        engine.parameters().stream()
+            .map(parameter ->
+                new Setting(
+                    parameter.name(),
+                    parameter.allowed(),
+                    parameter.defaultValue(),
+                    inForce(Impact.valueOf(parameter.impact().toUpperCase(Locale.ROOT))),
+                    Objects.toString(parameter.since(), ""),
+                    Objects.toString(parameter.until(), ""),
+                    parameter.description(),
+                    parameter.series()))
+            .toList());
+  }
 
-/** Returns a version that stands for the last release of a series. */
-public static EngineVersion lastRelease(EngineSeries series) { return series(series).lastRelease(); }
+  /** Returns a version that stands for the last release of a series. */
+  public static EngineVersion lastRelease(EngineSeries series) {
+    return series(series).lastRelease();
+  }
 
   /** Returns the newest release series of the standard edition. */
   public Series newestSeries() {
@@ -222,9 +251,11 @@ public static EngineVersion lastRelease(EngineSeries series) { return series(ser
 
   /** Describes when a changed value takes effect. */
   public static String inForce(Parameter parameter) {
-    return inForce(parameter.impact()); }
+    return inForce(parameter.impact());
+  }
 
-private static String inForce(Impact impact) { return switch (impact) {
+  private static String inForce(Impact impact) {
+    return switch (impact) {
       case DYNAMIC -> "at once";
       case RESTART -> "after a restart";
       case IMMUTABLE -> "in a new set";

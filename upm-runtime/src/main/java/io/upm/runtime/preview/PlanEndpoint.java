@@ -1,5 +1,4 @@
 package io.upm.runtime.preview;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import static java.net.HttpURLConnection.HTTP_BAD_METHOD;
 import static java.net.HttpURLConnection.HTTP_ENTITY_TOO_LARGE;
@@ -24,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,8 +112,9 @@ public final class PlanEndpoint implements HttpHandler {
   /** Releases the permit only at its real end, so work that outlasts its timeout still counts. */
   private void plan(HttpExchange exchange, CompletableFuture<String> result) {
     var permits = new AtomicInteger(1);
-Runnable release = () -> running.release(permits.getAndSet(0));
-try { byte[] body = exchange.getRequestBody().readNBytes((MAX_BODY_MIB << 20) + 1);
+    Runnable release = () -> running.release(permits.getAndSet(0));
+    try {
+      byte[] body = exchange.getRequestBody().readNBytes((MAX_BODY_MIB << 20) + 1);
       if (body.length > MAX_BODY_MIB << 20) {
         throw new RefusedRequestException(
             HTTP_ENTITY_TOO_LARGE, "The body is larger than %d MiB.".formatted(MAX_BODY_MIB));

@@ -62,14 +62,18 @@ public final class PlanRequests {
   }
 
   /**
- * Returns the answer as JSON.
- *
- * @param beforeWaiting runs if the request only waits for an agent, which must not delay plans
- */
-  String answer(byte[] body, Runnable beforeWaiting) throws RefusedRequestException, IOException, InterruptedException {
+   * Returns the answer as JSON.
+   *
+   * @param beforeWaiting runs if the request only waits for an agent, which must not delay plans
+   */
+  String answer(byte[] body, Runnable beforeWaiting)
+      throws RefusedRequestException, IOException, InterruptedException {
     JsonNode request = parse(body);
-    if (request.has("activity")) { beforeWaiting.run(); return readActivity(request.path("activity")); }
-return JSON.writeValueAsString(plan(request));
+    if (request.has("activity")) {
+      beforeWaiting.run();
+      return readActivity(request.path("activity"));
+    }
+    return JSON.writeValueAsString(plan(request));
   }
 
   private String readActivity(JsonNode request) throws RefusedRequestException {

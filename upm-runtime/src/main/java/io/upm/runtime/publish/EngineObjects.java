@@ -1,5 +1,4 @@
 package io.upm.runtime.publish;
-import io.upm.view.planner.KnownEngine;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -13,6 +12,7 @@ import io.upm.api.Names;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.kube.Informers;
 import io.upm.runtime.kube.ServedKinds;
+import io.upm.view.planner.KnownEngine;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.Comparator;

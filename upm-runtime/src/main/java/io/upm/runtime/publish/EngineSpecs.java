@@ -1,11 +1,9 @@
 package io.upm.runtime.publish;
-import io.upm.view.planner.KnownEngine;
-import java.util.TreeMap;
-import io.upm.api.EngineTraits;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
+import io.upm.api.EngineTraits;
 import io.upm.api.Names;
 import io.upm.host.codec.RecordCodec;
 import io.upm.host.plugin.LoadedPlugin;
@@ -24,12 +22,14 @@ import io.upm.spi.engine.Mode;
 import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.topology.TopologyDescriptor;
+import io.upm.view.planner.KnownEngine;
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +51,12 @@ public final class EngineSpecs {
         new EngineSpec.PluginInfo(
             loaded.key().id(), loaded.key().version(), version.active(), version.bundled());
     return loaded.call(
-        "describe", plugin -> new KnownEngine(of(plugin, loaded.codec(), info, version.defaultVersions()), editions(plugin, version.defaultVersions()), Optional.of(traits(plugin))));
+        "describe",
+        plugin ->
+            new KnownEngine(
+                of(plugin, loaded.codec(), info, version.defaultVersions()),
+                editions(plugin, version.defaultVersions()),
+                Optional.of(traits(plugin))));
   }
 
   static EngineSpec of(
@@ -100,20 +105,42 @@ public final class EngineSpecs {
         .toList();
   }
 
-static EngineTraits traits(EnginePlugin plugin) {
-  var series = new TreeMap<String, EngineTraits.SeriesTraits>();
-  plugin.descriptor().series().forEach(from -> series.put(from.name(), new EngineTraits.SeriesTraits(from.since().toString(), upgradeTargets(plugin, from))));
-  return new EngineTraits(plugin.databaseTerm(),
-     plugin.actions(new DetachedAgentContext()).stream().flatMap(action -> action.check().stream()).flatMap(check -> check.backups().stream()).sorted().toList(), series);
-}
+  static EngineTraits traits(EnginePlugin plugin) {
+    var series = new TreeMap<String, EngineTraits.SeriesTraits>();
+    plugin
+        .descriptor()
+        .series()
+        .forEach(from ->
+            series.put(
+                from.name(),
+                new EngineTraits.SeriesTraits(
+                    from.since().toString(), upgradeTargets(plugin, from))));
+    return new EngineTraits(
+        plugin.databaseTerm(),
+        plugin.actions(new DetachedAgentContext()).stream()
+            .flatMap(action -> action.check().stream())
+            .flatMap(check -> check.backups().stream())
+            .sorted()
+            .toList(),
+        series);
+  }
 
-/** A series is a direct target if its last release is one. */
-private static List<EngineTraits.UpgradeTarget> upgradeTargets(EnginePlugin plugin, EngineSeries from) {
-  return plugin.descriptor().series().stream()
-     .filter(to -> plugin.edition(to.since()).equals(plugin.edition(from.since())) && to.since().compareTo(from.since()) >= 0)
-     .map(to -> new EngineTraits.UpgradeTarget(to.name(), plugin.versionObstacle(from.since(), EngineManual.lastRelease(to)).flatMap(_ -> plugin.versionObstacle(from.since(), to.since())).orElse("")))
-     .toList();
-}
+  /** A series is a direct target if its last release is one. */
+  private static List<EngineTraits.UpgradeTarget> upgradeTargets(
+      EnginePlugin plugin, EngineSeries from) {
+    return plugin.descriptor().series().stream()
+        .filter(to ->
+            plugin.edition(to.since()).equals(plugin.edition(from.since()))
+                && to.since().compareTo(from.since()) >= 0)
+        .map(to ->
+            new EngineTraits.UpgradeTarget(
+                to.name(),
+                plugin
+                    .versionObstacle(from.since(), EngineManual.lastRelease(to))
+                    .flatMap(_ -> plugin.versionObstacle(from.since(), to.since()))
+                    .orElse("")))
+        .toList();
+  }
 
   private static List<String> seriesNames(EnginePlugin plugin, Edition edition) {
     return plugin.descriptor().series().stream()

@@ -97,7 +97,8 @@ final class SetAccess {
             .map(SecretKeys.Keys::version);
     return List.of(
         set.getMetadata().getGeneration(),
-        halted, GeneratedPasswords.rotationOf(set),
+        halted,
+        GeneratedPasswords.rotationOf(set),
         view.defaults(),
         view.references().ports(),
         passwordVersion,

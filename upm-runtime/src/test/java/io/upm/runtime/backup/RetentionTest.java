@@ -1,6 +1,5 @@
 package io.upm.runtime.backup;
 
-import io.upm.view.backup.Retention;
 import static io.upm.runtime.backup.Schedules.made;
 import static io.upm.runtime.backup.Schedules.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +10,7 @@ import io.upm.api.BackupStatus;
 import io.upm.api.BackupStatus.Phase;
 import io.upm.api.TrialStatus;
 import io.upm.spi.action.BackupDescriptor;
+import io.upm.view.backup.Retention;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

@@ -1,6 +1,5 @@
 package io.upm.runtime.backup;
 
-import io.upm.view.backup.Retention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.api.BackupSchedule;
@@ -14,6 +13,7 @@ import io.upm.api.UnitSetSpec;
 import io.upm.runtime.testing.AcmeEngine;
 import io.upm.spi.Problem;
 import io.upm.spi.action.BackupProfile;
+import io.upm.view.backup.Retention;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,6 +1,4 @@
 package io.upm.runtime.publish;
-import io.upm.view.planner.KnownEngine;
-import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -19,17 +17,20 @@ import io.upm.api.EngineResource;
 import io.upm.api.Names;
 import io.upm.host.archive.PluginArchive;
 import io.upm.host.plugin.LoadedPlugin;
+import io.upm.runtime.engine.EngineManual;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.engine.PluginInstallation;
 import io.upm.runtime.engine.ToyZip;
 import io.upm.runtime.kube.LeanClient;
 import io.upm.runtime.testing.TestCluster;
+import io.upm.view.planner.KnownEngine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -99,7 +100,9 @@ class EnginePublisherIT {
         objects.sync(
             List.of(
                 new KnownEngine(
-                    spec, List.of(new EngineEdition("fork", "Fork", version, List.of("fork-1"))), Optional.empty())));
+                    spec,
+                    List.of(new EngineEdition("fork", "Fork", version, List.of("fork-1"))),
+                    Optional.empty())));
       }
 
       assertThat(
@@ -135,7 +138,8 @@ class EnginePublisherIT {
     publisher.close();
     writes.clear();
 
-    var engines = plugins.loadedVersions().stream().map(version -> EngineSpecs.of(version).spec()).toList();
+    var engines =
+        plugins.loadedVersions().stream().map(EngineSpecs::of).toList();
     try (var objects = new EngineObjects(client, () -> {})) {
       objects.sync(engines);
       objects.sync(engines);
@@ -240,5 +244,12 @@ class EnginePublisherIT {
         writes.add(request.method() + " " + request.uri().getPath());
       }
     }
+  }
+
+  @Test
+  void theEngineObjectGivesTheSameManualAsThePlugin() {
+    KnownEngine published = EngineSpecs.of(plugins.loadedVersions().getFirst());
+    assertThat(EngineManual.of(published.spec(), published.traits().orElseThrow()))
+        .isEqualTo(EngineManual.of(plugins.find("toy").orElseThrow()));
   }
 }

@@ -26,9 +26,11 @@ public interface EngineMetrics {
    */
   List<MetricSample> collect(Instance instance, Duration limit);
 
-/**
- * Returns the latest samples of the metrics that the user has defined, without waiting for the engine. Their families need no declaration,
- * and their names start with {@code custom_}.
- */
-default List<MetricSample> custom() { return List.of(); }
+  /**
+   * Returns the latest samples of the metrics that the user has defined, without waiting for the
+   * engine. Their families need no declaration, and their names start with {@code custom_}.
+   */
+  default List<MetricSample> custom() {
+    return List.of();
+  }
 }

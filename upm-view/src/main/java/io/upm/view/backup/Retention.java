@@ -44,7 +44,8 @@ public final class Retention {
   }
 
   /** Returns the backups that are older than {@code keepFor}, including the last one. */
-  public static List<Backup> expiredByAge(List<Backup> backups, BackupScheduleSpec spec, Instant now) {
+  public static List<Backup> expiredByAge(
+      List<Backup> backups, BackupScheduleSpec spec, Instant now) {
     Instant since =
         Optional.ofNullable(spec.retention())
             .flatMap(RetentionSpec::keepDuration)
@@ -57,10 +58,11 @@ public final class Retention {
 
   /** Returns the backups that have expired. */
   public static List<Backup> expired(List<Backup> backups, BackupScheduleSpec spec, Instant now) {
-    return spec.retention() == null ? List.of() : expired(backups, spec.retention(), now); }
+    return spec.retention() == null ? List.of() : expired(backups, spec.retention(), now);
+  }
 
-/** Returns the backups that a rule doesn't keep, newest first. */
-public static List<Backup> expired(List<Backup> backups, RetentionSpec rule, Instant now) {
+  /** Returns the backups that a rule doesn't keep, newest first. */
+  public static List<Backup> expired(List<Backup> backups, RetentionSpec rule, Instant now) {
     List<Backup> succeeded = inPhase(backups, Phase.SUCCEEDED);
     List<Backup> good = succeeded.stream().filter(Retention::isGood).toList();
     Set<String> kept =

@@ -37,13 +37,9 @@ public final class Patches {
     patch(Unit.class, name, unitRestart(now));
   }
 
-
-
   public void setPause(String set, boolean pause) {
     patch(UnitSet.class, set, pause(pause));
   }
-
-
 
   /** Applies an edit of a set's spec. */
   public void apply(SetEdit edit) {
@@ -58,7 +54,9 @@ public final class Patches {
     return specField("template", setRestart(now));
   }
 
-public static ObjectNode passwordRotation(Instant now) { return annotation(Names.ANNOTATION_ROTATE_PASSWORD, now.toString()); }
+  public static ObjectNode passwordRotation(Instant now) {
+    return annotation(Names.ANNOTATION_ROTATE_PASSWORD, now.toString());
+  }
 
   public static ObjectNode startup(boolean running) {
     return specField("startup", BooleanNode.valueOf(running));

@@ -1,11 +1,4 @@
 package io.upm.view.plan;
-import io.upm.api.Backup;
-import java.util.stream.Collectors;
-import io.upm.view.backup.Retention;
-import java.util.function.Supplier;
-import java.time.Instant;
-import io.upm.api.BackupScheduleSpec;
-import java.util.Optional;
 
 import static io.upm.view.plan.Risk.Kind.INTERRUPTS_CLIENTS;
 import static io.upm.view.plan.Risk.Kind.LOSES_DATA;
@@ -13,11 +6,18 @@ import static io.upm.view.plan.Risk.Kind.REDUCES_RECOVERY;
 import static io.upm.view.plan.Risk.Kind.WIDENS_ACCESS;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.Backup;
+import io.upm.api.BackupScheduleSpec;
 import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
 import io.upm.spi.activity.EngineActivity;
+import io.upm.view.backup.Retention;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * Has no side effects.
  */
 public final class ObjectRisks {
-private static final int NAMED_BACKUPS = 10;
+  private static final int NAMED_BACKUPS = 10;
   private static final List<String> SERVICE_TYPES = List.of("NodePort", "LoadBalancer");
 
   private final String object;
@@ -68,17 +68,42 @@ private static final int NAMED_BACKUPS = 10;
     return List.copyOf(found.risks);
   }
 
-/** Names the backups that a UnitSet's shorter retention deletes at once. */
-public static Optional<Risk> ofExpiringBackups(JsonNode before, JsonNode after, Supplier<List<Backup>> backupsOfNamespace, Instant now) {
- String period = retention(after.path("spec"));
- if (!after.path("spec").has("backup") || before.isEmpty() || hours(period) == 0 || hours(period) >= hours(retention(before.path("spec")))) { return Optional.empty(); }
- String schedule = Names.backupSchedule(after.at("/metadata/name").asText());
- List<Backup> all = backupsOfNamespace.get();
- List<Backup> expired = Retention.expired(all.stream().filter(backup -> schedule.equals(backup.getMetadata().getLabels().get(Names.LABEL_BACKUP_SCHEDULE))).toList(), new BackupScheduleSpec.RetentionSpec(null, period), now);
- return expired.isEmpty() ? Optional.empty() : Optional.of(new Risk(REDUCES_RECOVERY, "These backups expire at once, unless a later one is based on them: %s%s.".formatted(
-   expired.stream().limit(NAMED_BACKUPS).map(backup -> backup.getMetadata().getName()).collect(Collectors.joining(", ")),
-   expired.size() > NAMED_BACKUPS ? ", and %d older ones".formatted(expired.size() - NAMED_BACKUPS) : "")));
-}
+  /** Names the backups that a UnitSet's shorter retention deletes at once. */
+  public static Optional<Risk> ofExpiringBackups(
+      JsonNode before, JsonNode after, Supplier<List<Backup>> backupsOfNamespace, Instant now) {
+    String period = retention(after.path("spec"));
+    if (!after.path("spec").has("backup")
+        || before.isEmpty()
+        || hours(period) == 0
+        || hours(period) >= hours(retention(before.path("spec")))) {
+      return Optional.empty();
+    }
+    String schedule = Names.backupSchedule(after.at("/metadata/name").asText());
+    List<Backup> all = backupsOfNamespace.get();
+    List<Backup> expired =
+        Retention.expired(
+            all.stream()
+                .filter(backup ->
+                    schedule.equals(
+                        backup.getMetadata().getLabels().get(Names.LABEL_BACKUP_SCHEDULE)))
+                .toList(),
+            new BackupScheduleSpec.RetentionSpec(null, period),
+            now);
+    return expired.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Risk(
+                REDUCES_RECOVERY,
+                "These backups expire at once, unless a later one is based on them: %s%s."
+                    .formatted(
+                        expired.stream()
+                            .limit(NAMED_BACKUPS)
+                            .map(backup -> backup.getMetadata().getName())
+                            .collect(Collectors.joining(", ")),
+                        expired.size() > NAMED_BACKUPS
+                            ? ", and %d older ones".formatted(expired.size() - NAMED_BACKUPS)
+                            : "")));
+  }
 
   private static boolean changesAnnotation(String key, JsonNode before, JsonNode after) {
     JsonNode value = after.at("/metadata/annotations").path(key);

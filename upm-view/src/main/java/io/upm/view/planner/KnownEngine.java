@@ -1,29 +1,34 @@
 package io.upm.view.planner;
-import io.upm.api.EngineTraits;
-import java.util.Arrays;
-import java.util.TreeMap;
-import java.util.Map;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
+import io.upm.api.EngineTraits;
 import io.upm.spi.engine.EngineVersion;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The content of an Engine object.
  *
  * @param traits empty if a runtime before 0.3.0 has published it
  */
-public record KnownEngine(EngineSpec spec, List<EngineEdition> editions, Optional<EngineTraits> traits) {
+public record KnownEngine(
+    EngineSpec spec, List<EngineEdition> editions, Optional<EngineTraits> traits) {
   private static final JsonMapper JSON = new JsonMapper();
 
   public static KnownEngine of(JsonNode object) {
     return new KnownEngine(
-        JSON.convertValue(object.path("spec"), EngineSpec.class), annotation(object, EngineEdition.ANNOTATION, EngineEdition[].class).map(Arrays::asList).orElse(List.of()), annotation(object, EngineTraits.ANNOTATION, EngineTraits.class));
+        JSON.convertValue(object.path("spec"), EngineSpec.class),
+        annotation(object, EngineEdition.ANNOTATION, EngineEdition[].class)
+            .map(Arrays::asList)
+            .orElse(List.of()),
+        annotation(object, EngineTraits.ANNOTATION, EngineTraits.class));
   }
 
   public List<String> editionNames() {
@@ -51,22 +56,25 @@ public record KnownEngine(EngineSpec spec, List<EngineEdition> editions, Optiona
         .findFirst();
   }
 
-
-/** Returns an object's annotations with this engine's. */
-public Map<String, String> annotate(Map<String, String> existing) {
+  /** Returns an object's annotations with this engine's. */
+  public Map<String, String> annotate(Map<String, String> existing) {
     var annotations = new TreeMap<>(existing);
     annotations.remove(EngineEdition.ANNOTATION);
-    if (!editions.isEmpty()) { annotations.put(EngineEdition.ANNOTATION, JSON.valueToTree(editions).toString()); }
-    traits.ifPresent(known -> annotations.put(EngineTraits.ANNOTATION, JSON.valueToTree(known).toString()));
+    if (!editions.isEmpty()) {
+      annotations.put(EngineEdition.ANNOTATION, JSON.valueToTree(editions).toString());
+    }
+    traits.ifPresent(
+        known -> annotations.put(EngineTraits.ANNOTATION, JSON.valueToTree(known).toString()));
     return annotations;
-}
+  }
 
-private static <T> Optional<T> annotation(JsonNode engine, String key, Class<T> type) {
+  private static <T> Optional<T> annotation(JsonNode engine, String key, Class<T> type) {
     try {
-      return Optional.ofNullable(JSON.readValue(engine.at("/metadata/annotations").path(key).asText("null"), type));
+      return Optional.ofNullable(
+          JSON.readValue(engine.at("/metadata/annotations").path(key).asText("null"), type));
     } catch (JsonProcessingException e) {
       // The runtime restores an annotation that someone has edited.
       return Optional.empty();
     }
-}
+  }
 }

@@ -1,20 +1,23 @@
 package io.upm.view.planner;
-import io.upm.view.operation.MoveMark;
-import io.upm.view.ViewException;
-import java.util.ArrayList;
-import io.upm.view.operation.Patches;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Map;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.upm.view.operation.Target;
-import io.upm.view.operation.SetEdit;
 import io.upm.api.Unit;
-import java.util.Optional;
 import io.upm.api.UnitSet;
-
+import io.upm.view.ViewException;
+import io.upm.view.operation.MoveMark;
+import io.upm.view.operation.Patches;
+import io.upm.view.operation.SetEdit;
+import io.upm.view.operation.Target;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
-/** Plans the patches that stop, hibernate or start a UnitSet or one of its units, in the order of sending. */
+/**
+ * Plans the patches that stop, hibernate or start a UnitSet or one of its units, in the order of
+ * sending.
+ */
 public final class StartStopPlanner {
   private StartStopPlanner() {}
 
@@ -46,13 +49,16 @@ public final class StartStopPlanner {
       requireHibernationCanChange(target);
       patches.add(new Patch(UnitSet.class, target.name(), Patches.hibernation(false)));
     }
-    acceptedLosses.forEach((unit, pvc) -> patches.add(new Patch(Unit.class, unit, Patches.dataLossAcceptance(pvc))));
+    acceptedLosses.forEach(
+        (unit, pvc) -> patches.add(new Patch(Unit.class, unit, Patches.dataLossAcceptance(pvc))));
     patches.addAll(startup(target.replicasFirst().reversed(), Patches.startup(true)));
     return patches;
   }
 
   private static List<Patch> startup(List<Unit> units, ObjectNode body) {
-    return units.stream().map(unit -> new Patch(Unit.class, unit.getMetadata().getName(), body)).toList();
+    return units.stream()
+        .map(unit -> new Patch(Unit.class, unit.getMetadata().getName(), body))
+        .toList();
   }
 
   private static void requireHibernationCanChange(Target target) {
@@ -77,5 +83,4 @@ public final class StartStopPlanner {
               .formatted(target.name(), target.namespace()));
     }
   }
-
 }

@@ -97,9 +97,11 @@ class RedactionTest {
     return redaction.object(object).toString();
   }
 
-
-@Test void masksAQuotedPasswordThatSpansLines() {
- for (String quoted : List.of("'first\nsecond'", "\"first\nsecond\"", "'fi\\rst\nsecond'")) {
-  assertThat(new Redaction(List.of()).text("password: " + quoted + "\nport: 1")).isEqualTo("password: <redacted>\nport: 1");
- }}
+  @Test
+  void masksAQuotedPasswordThatSpansLines() {
+    for (String quoted : List.of("'first\nsecond'", "\"first\nsecond\"", "'fi\\rst\nsecond'")) {
+      assertThat(new Redaction(List.of()).text("password: " + quoted + "\nport: 1"))
+          .isEqualTo("password: <redacted>\nport: 1");
+    }
+  }
 }

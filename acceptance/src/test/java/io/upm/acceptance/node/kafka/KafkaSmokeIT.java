@@ -1,10 +1,15 @@
 package io.upm.acceptance.node.kafka;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.SmokeScenario;
 import io.upm.plugin.kafka.clients.KafkaClients;
 import java.io.IOException;
-import java.util.Optional;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 
 /**
@@ -37,7 +42,14 @@ class KafkaSmokeIT extends SmokeScenario {
   }
 
   @Override
-  public Optional<String> activityTitle() {
-    return Optional.of("Consumer lag");
+  protected void checkActivity(Cluster cluster, String primary) throws Exception {
+    try (Admin admin = client(cluster).clients().admin()) {
+      admin
+          .alterConsumerGroupOffsets(
+              "idle", Map.of(new TopicPartition(KafkaLedger.TOPIC, 0), new OffsetAndMetadata(0)))
+          .all()
+          .get();
+    }
+    assertThat(awaitActivity(cluster, primary, "numbered +[1-9]\\d+")).isEqualTo("idle");
   }
 }

@@ -14,7 +14,6 @@ import io.upm.acceptance.node.support.SmokeScenario;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,7 +93,7 @@ class MysqlSmokeIT extends SmokeScenario {
   }
 
   @Override
-  public Optional<String> activityTitle() {
-    return Optional.of("Sessions");
+  protected void checkActivity(Cluster cluster, String primary) throws Exception {
+    awaitActivity(cluster, primary, "^Sessions");
   }
 }

@@ -6,7 +6,6 @@ import io.upm.acceptance.node.support.Replicated;
 import io.upm.acceptance.node.support.ReplicatedSet;
 import io.upm.acceptance.node.support.SmokeScenario;
 import java.io.IOException;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the smoke test on PostgreSQL with synchronous replication. */
@@ -29,7 +28,7 @@ class PostgresSmokeIT extends SmokeScenario {
   }
 
   @Override
-  public Optional<String> activityTitle() {
-    return Optional.of("Sessions");
+  protected void checkActivity(Cluster cluster, String primary) throws Exception {
+    awaitActivity(cluster, primary, "^Sessions");
   }
 }

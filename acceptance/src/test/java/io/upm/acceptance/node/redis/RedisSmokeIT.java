@@ -1,13 +1,18 @@
 package io.upm.acceptance.node.redis;
 
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.Ledger;
+import io.upm.acceptance.node.support.RedisLedger;
 import io.upm.acceptance.node.support.Replicated;
 import io.upm.acceptance.node.support.ReplicatedSet;
 import io.upm.acceptance.node.support.SmokeScenario;
+import io.upm.acceptance.node.support.Tool;
 import java.io.IOException;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
+import redis.clients.jedis.Jedis;
 
 /** Runs the smoke test on Redis. A write counts as acknowledged once {@code WAIT 1} confirms it. */
 @Tag("quick")
@@ -29,7 +34,18 @@ class RedisSmokeIT extends SmokeScenario {
   }
 
   @Override
-  public Optional<String> activityTitle() {
-    return Optional.of("Clients");
+  protected void checkActivity(Cluster cluster, String primary) throws Exception {
+    try (var client = new Jedis(cluster.podAddress(primary), RedisLedger.PORT)) {
+      client.auth("change-me-2");
+      client.clientSetname("report");
+      new Tool(cluster.namespace)
+          .runInProcess(
+              "run",
+              primary,
+              "terminate-session",
+              "session=" + awaitActivity(cluster, primary, " report "))
+          .expect(0);
+      assertThatThrownBy(client::ping).isInstanceOf(JedisConnectionException.class);
+    }
   }
 }

@@ -1,11 +1,10 @@
 package io.upm.acceptance.node.support;
-import java.util.function.Supplier;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -13,12 +12,14 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An idle transaction blocks an application, and a user ends it as {@code upm top} advises. */
 public abstract class BlockingScenario {
-private static final String METRICS = "-- metric: broken\nSELEC 1\n-- metric: items\n-- database: shop\nSELECT name, count(*) AS value FROM item GROUP BY name;";
+  private static final String METRICS =
+      "-- metric: broken\nSELEC 1\n-- metric: items\n-- database: shop\nSELECT name, count(*) AS value FROM item GROUP BY name;";
 
   private final String engine;
   private final String tableLock;
@@ -41,7 +42,7 @@ private static final String METRICS = "-- metric: broken\nSELEC 1\n-- metric: it
       upm("create", engine, "orders", "--database", "shop", "--memory", "1Gi", "--cpu", "100m")
           .expect(0);
       upm("set", "orders", "custom_metrics=" + METRICS).expect(0);
-endsTheHolderOfARowLock();
+      endsTheHolderOfARowLock();
       endsASessionThatBlocksABackup();
 
       String previous = password();
@@ -49,26 +50,51 @@ endsTheHolderOfARowLock();
           "DatabaseUser", user().getMetadata().getName(), "upm.io/rotate-password", "now");
       cluster.await("a new password", () -> !password().equals(previous));
       connect().close();
-exportsACustomMetricOnceItsTableMayBeRead();
-rotatesTheAdministratorsPassword(); } }
+      exportsACustomMetricOnceItsTableMayBeRead();
+      rotatesTheAdministratorsPassword();
+    }
+  }
 
-private void exportsACustomMetricOnceItsTableMayBeRead() {
- cluster.await("a warning", Duration.ofSeconds(2), () -> upm("status", "orders").out().matches("(?s).*custom_items.*denied.*"));
- upm("connect", "orders", "--database", "shop", "--command", "GRANT SELECT ON item TO monitor").expect(0);
- cluster.await("the metric", Duration.ofSeconds(1), () -> String.valueOf(cluster.client.raw("/api/v1/namespaces/%s/pods/orders-0:2215/proxy/metrics".formatted(cluster.namespace))).contains("custom_items{name=\"coffee\"} 1"));
-}
+  private void exportsACustomMetricOnceItsTableMayBeRead() {
+    cluster.await(
+        "a warning",
+        Duration.ofSeconds(2),
+        () -> upm("status", "orders").out().matches("(?s).*custom_items.*denied.*"));
+    upm("connect", "orders", "--database", "shop", "--command", "GRANT SELECT ON item TO monitor")
+        .expect(0);
+    cluster.await(
+        "the metric",
+        Duration.ofSeconds(1),
+        () ->
+            String.valueOf(
+                    cluster.client.raw(
+                        "/api/v1/namespaces/%s/pods/orders-0:2215/proxy/metrics"
+                            .formatted(cluster.namespace)))
+                .contains("custom_items{name=\"coffee\"} 1"));
+  }
 
-private void rotatesTheAdministratorsPassword() {
- Supplier<String> password = () -> GrowthScenario.secret(cluster, "orders-admin-connection", "password");
- String previous = password.get();
- String address = cluster.podAddress("orders-0");
- cluster.annotate("UnitSet", "orders", "upm.io/rotate-password", "now");
- cluster.await("a new password", () -> !password.get().equals(previous));
- // The kubelet refreshes the Secrets of a changed Pod at once.
- cluster.client.pods().inNamespace(cluster.namespace).withName("orders-0").patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"annotations\":{\"refresh\":\"now\"}}}");
- cluster.await("a login with it", Duration.ofSeconds(2), () -> upm("connect", "orders", "--command", "SELECT 6 * 7").out().contains("42"));
- assertThat(cluster.podAddress("orders-0")).isEqualTo(address);
-}
+  private void rotatesTheAdministratorsPassword() {
+    Supplier<String> password =
+        () -> GrowthScenario.secret(cluster, "orders-admin-connection", "password");
+    String previous = password.get();
+    String address = cluster.podAddress("orders-0");
+    cluster.annotate("UnitSet", "orders", "upm.io/rotate-password", "now");
+    cluster.await("a new password", () -> !password.get().equals(previous));
+    // The kubelet refreshes the Secrets of a changed Pod at once.
+    cluster
+        .client
+        .pods()
+        .inNamespace(cluster.namespace)
+        .withName("orders-0")
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"metadata\":{\"annotations\":{\"refresh\":\"now\"}}}");
+    cluster.await(
+        "a login with it",
+        Duration.ofSeconds(2),
+        () -> upm("connect", "orders", "--command", "SELECT 6 * 7").out().contains("42"));
+    assertThat(cluster.podAddress("orders-0")).isEqualTo(address);
+  }
 
   private void endsTheHolderOfARowLock() throws Exception {
     try (Connection waiter = connect();

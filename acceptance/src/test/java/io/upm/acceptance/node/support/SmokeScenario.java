@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -81,11 +83,6 @@ public abstract class SmokeScenario {
         Cluster.at(cluster.find(topologyKind, setName).orElseThrow(), "status", "source");
   }
 
-  /** Returns the title of the first table of {@code upm top}, if the engine has one. */
-  public Optional<String> activityTitle() {
-    return Optional.empty();
-  }
-
   /** Runs an engine's further checks. The killed Pod may still be starting. */
   public void afterRecovery(Cluster cluster, String killedPod, Set<Long> acknowledged)
       throws Exception {}
@@ -115,10 +112,7 @@ public abstract class SmokeScenario {
         assertAgentUsesAotCache(cluster, setName + "-0");
 
         String primary = primary(cluster);
-        activityTitle()
-            .ifPresent(title ->
-                assertThat(new Tool(cluster.namespace).runInProcess("top", primary).expect(0).out())
-                    .startsWith(title));
+        checkActivity(cluster, primary);
         long lastBeforeKill = writer.newest();
         assertThat(cluster.exec(primary, engine, "/bin/sh", "-c", KILL_ENGINE_FOR_GOOD))
             .contains("The engine is killed.");
@@ -185,5 +179,26 @@ public abstract class SmokeScenario {
     cluster.await(
         "Pod %s is recreated".formatted(name),
         () -> cluster.pod(name).filter(now -> !uid.equals(now.getMetadata().getUid())).isPresent());
+  }
+
+  /** Checks {@code upm top} while the client writes. */
+  protected void checkActivity(Cluster cluster, String primary) throws Exception {}
+
+  /** Waits until {@code upm top} shows a row with this pattern, and returns its first column. */
+  protected static String awaitActivity(Cluster cluster, String unit, String pattern) {
+    return Awaitility.await(pattern)
+        .atMost(Cluster.PATIENCE)
+        .until(
+            () ->
+                new Tool(cluster.namespace)
+                    .runInProcess("top", unit, "-o", "wide")
+                    .out()
+                    .lines()
+                    .filter(Pattern.compile(pattern).asPredicate())
+                    .findFirst(),
+            Optional::isPresent)
+        .orElseThrow()
+        .strip()
+        .split(" ", 2)[0];
   }
 }

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * Reads the engine's activity through its plugin. Users who ask at the same time share one query.
  */
 public final class ActivityReader {
-private static final JsonMapper JSON = new JsonMapper();
+  private static final JsonMapper JSON = new JsonMapper();
   private static final Duration PLUGIN_TIMEOUT = Duration.ofSeconds(5);
 
   private final Supplier<Optional<EngineTarget>> running;

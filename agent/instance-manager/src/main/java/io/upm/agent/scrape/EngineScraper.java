@@ -1,5 +1,4 @@
 package io.upm.agent.scrape;
-import java.util.stream.Stream;
 
 import io.upm.agent.supervise.EngineTarget;
 import io.upm.host.plugin.PluginDrainedException;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,8 +76,13 @@ public final class EngineScraper {
 
   private static List<MetricSample> collect(EngineMetrics metrics, EngineTarget target) {
     List<MetricSample> custom = metrics.custom();
-return Stream.of(SampleRules.validateAndSort(metrics.families(), metrics.collect(target.instance(), PLUGIN_TIMEOUT)),
- SampleRules.validateAndSort(custom.stream().map(MetricSample::family).distinct().toList(), custom)).flatMap(List::stream).toList();
+    return Stream.of(
+            SampleRules.validateAndSort(
+                metrics.families(), metrics.collect(target.instance(), PLUGIN_TIMEOUT)),
+            SampleRules.validateAndSort(
+                custom.stream().map(MetricSample::family).distinct().toList(), custom))
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** Logs a problem once, not at every scrape. */

@@ -123,5 +123,8 @@ public final class KafkaPlugin implements EnginePlugin {
     return List.of(new KafkaCluster());
   }
 
-@Override public String databaseTerm() { return "topic"; }
+  @Override
+  public String databaseTerm() {
+    return "topic";
+  }
 }

@@ -1,7 +1,4 @@
 package io.upm.hub.engines.backup;
-import io.upm.hub.engines.set.ListPage;
-import io.upm.hub.engines.set.RequestedSet;
-import io.upm.view.planner.KnownEngine;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
@@ -25,6 +22,8 @@ import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.set.ListPage;
+import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.KubernetesErrors;
@@ -36,6 +35,7 @@ import io.upm.view.backup.StoredBackup;
 import io.upm.view.backup.StoredSet;
 import io.upm.view.operation.Patches;
 import io.upm.view.planner.BackupPlanner;
+import io.upm.view.planner.KnownEngine;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -78,7 +78,8 @@ public record BackupRoutes(RequestedSet.Finder sets) {
       @Nullable Instant restorableFrom,
       @Nullable Instant restorableUntil,
       boolean pointInTime,
-      boolean archivingFails, boolean verifiable,
+      boolean archivingFails,
+      boolean verifiable,
       List<RecoveryWindow.Gap> gaps,
       List<EngineSpec.Action> actions) {}
 
@@ -149,7 +150,14 @@ public record BackupRoutes(RequestedSet.Finder sets) {
                 .orElse(null),
             pointInTime,
             stalled.isPresent(),
-backups.engine().flatMap(engine -> sets.engines().describe(sets.fleet().of(call), engine.type(), engine.plugin().version())).flatMap(KnownEngine::traits).filter(traits -> traits.verifiableBackups().isEmpty()).isEmpty(),
+            backups
+                .engine()
+                .flatMap(engine ->
+                    sets.engines()
+                        .describe(sets.fleet().of(call), engine.type(), engine.plugin().version()))
+                .flatMap(KnownEngine::traits)
+                .filter(traits -> traits.verifiableBackups().isEmpty())
+                .isEmpty(),
             window.map(one -> one.gapsSince(from.orElse(one.from()))).orElse(List.of()),
             backups.engine().map(BackupRoutes::backupActions).orElse(List.of())));
   }
@@ -166,7 +174,8 @@ backups.engine().flatMap(engine -> sets.engines().describe(sets.fleet().of(call)
             null,
             null,
             /* pointInTime= */ false,
-            /* archivingFails= */ false, /* verifiable= */ true,
+            /* archivingFails= */ false,
+            /* verifiable= */ true,
             /* gaps= */ List.of(),
             List.of()));
   }

@@ -1,5 +1,4 @@
 package io.upm.hub.engines.backup;
-import io.upm.hub.engines.database.NewSetRequest;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Condition;

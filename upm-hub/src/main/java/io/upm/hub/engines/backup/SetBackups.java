@@ -144,7 +144,8 @@ public record SetBackups(
                 .filter(store -> LogFlush.obstacle(set, store).isEmpty()));
   }
 
-  public static SetBackups read(UserCluster cluster, EngineCatalog engines, String project, String name) {
+  public static SetBackups read(
+      UserCluster cluster, EngineCatalog engines, String project, String name) {
     Optional<UnitSet> live = cluster.find(UnitSet.class, project, name);
     List<Backup> objects =
         cluster.list(Backup.class, project).stream()

@@ -1,6 +1,4 @@
 package io.upm.hub.engines.database;
-import io.upm.hub.engines.backup.BackupStoreRoutes;
-import io.upm.hub.engines.set.RequestedSet;
 
 import io.upm.api.EngineSpec;
 import io.upm.api.GrpcCall;
@@ -8,6 +6,8 @@ import io.upm.api.SetBackupSpec;
 import io.upm.api.Unit;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.backup.BackupStoreRoutes;
+import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;

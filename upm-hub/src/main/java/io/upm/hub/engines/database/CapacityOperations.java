@@ -1,20 +1,20 @@
 package io.upm.hub.engines.database;
-import io.upm.hub.engines.set.RequestedSet;
-import io.upm.view.planner.KnownEngine;
-import io.upm.api.EngineTraits;
-import io.upm.spi.engine.EngineVersion;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.EngineTraits;
 import io.upm.api.StorageSpec;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.spi.engine.EngineVersion;
 import io.upm.view.Snapshot;
 import io.upm.view.operation.SetChangeProgress;
 import io.upm.view.operation.SetEdit;
+import io.upm.view.planner.KnownEngine;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -107,7 +107,7 @@ record CapacityOperations(RequestedSet set, Snapshot snapshot) {
             .required()
             .withDefault(Optional.of(current))
             .with("x-targets", set.knownEngine().map(this::upgradeTargets).orElse(List.of()))
-.text("image", "An image with that version, for a set that has its own image.")
+            .text("image", "An image with that version, for a set that has its own image.")
             .advanced();
     return operation(
         "upgrade",
@@ -131,11 +131,18 @@ record CapacityOperations(RequestedSet set, Snapshot snapshot) {
         });
   }
 
-private List<EngineTraits.UpgradeTarget> upgradeTargets(KnownEngine engine) {
- return set.seriesOfEdition(engine.spec()).stream()
-  .filter(series -> EngineVersion.tryParse(set.spec().version()).filter(version -> version.atLeast(series.since()) && version.before(series.until())).isPresent()).findFirst()
-  .flatMap(series -> engine.traits().map(traits -> traits.series().get(series.name()))).map(EngineTraits.SeriesTraits::targets).orElse(List.of());
-}
+  private List<EngineTraits.UpgradeTarget> upgradeTargets(KnownEngine engine) {
+    return set.seriesOfEdition(engine.spec()).stream()
+        .filter(series ->
+            EngineVersion.tryParse(set.spec().version())
+                .filter(
+                    version -> version.atLeast(series.since()) && version.before(series.until()))
+                .isPresent())
+        .findFirst()
+        .flatMap(series -> engine.traits().map(traits -> traits.series().get(series.name())))
+        .map(EngineTraits.SeriesTraits::targets)
+        .orElse(List.of());
+  }
 
   private PlannedChange change(String id, Consumer<SetEdit> edit) {
     PlannedChange change = set.change("operation." + id).write(set.edit(edit)).takingTime();

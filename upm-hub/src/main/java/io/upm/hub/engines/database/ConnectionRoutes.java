@@ -1,6 +1,4 @@
 package io.upm.hub.engines.database;
-import io.upm.hub.engines.set.RequestedSet;
-import io.upm.hub.engines.set.SetStatusReader;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.DatabaseUser;
@@ -12,6 +10,8 @@ import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.AuditTrail;
 import io.upm.hub.api.HubPermission;
+import io.upm.hub.engines.set.RequestedSet;
+import io.upm.hub.engines.set.SetStatusReader;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.view.Snapshot;
@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * How to connect to a UnitSet. A connection Secret is the only kind of Secret that the hub reveals.
  */
-public record ConnectionRoutes(RequestedSet.Finder sets, SetStatusReader statuses, AuditTrail audit) {
+public record ConnectionRoutes(
+    RequestedSet.Finder sets, SetStatusReader statuses, AuditTrail audit) {
   private static final String CONNECTION = ClusterRoutes.UNIT_SET + "/connection";
 
   private record LoginItem(

@@ -1,8 +1,4 @@
 package io.upm.hub.engines.database;
-import io.upm.hub.engines.set.ListPage;
-import io.upm.hub.engines.set.SetHealth;
-import io.upm.hub.engines.set.SetStatusReader;
-import io.upm.hub.engines.set.UnitSetRow;
 
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiReply;
@@ -10,6 +6,10 @@ import io.upm.hub.api.Caller;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.ListFilter;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.set.ListPage;
+import io.upm.hub.engines.set.SetHealth;
+import io.upm.hub.engines.set.SetStatusReader;
+import io.upm.hub.engines.set.UnitSetRow;
 import io.upm.hub.fleet.ClusterFleet;
 import io.upm.hub.fleet.ClusterInfoRoutes;
 import io.upm.hub.fleet.ClusterRoutes;

@@ -1,15 +1,12 @@
 package io.upm.hub.engines.database;
-import io.upm.hub.engines.set.MovedSourceGuard;
-import io.upm.hub.engines.set.RequestedSet;
-import io.upm.view.planner.StartStopPlanner;
-import java.util.Map;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.api.Unit;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.set.MovedSourceGuard;
+import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
@@ -17,11 +14,12 @@ import io.upm.view.Snapshot;
 import io.upm.view.operation.MoveMark;
 import io.upm.view.operation.Patches;
 import io.upm.view.operation.Restart;
-import io.upm.view.operation.SetEdit;
 import io.upm.view.operation.StartStopProgress;
 import io.upm.view.operation.Target;
+import io.upm.view.planner.StartStopPlanner;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -127,14 +125,20 @@ record LifecycleOperations(RequestedSet set, Snapshot snapshot, MovedSourceGuard
                   .describe(
                       "Start %s.".formatted(target.name()),
                       command("start", target).flag("--accept-data-loss", acceptDataLoss));
-          MoveMark.of(set.set()).ifPresent(mark -> {
- moves.requireTargetStopped(mark, set.name());
- change.warn(mark.startWarning(set.name())).confirmWith(set.name()); });
-if (set.spec().hibernate() && !target.whole()) { throw ApiProblem.conflict("A hibernated set starts only as a whole."); }
-Map<String, String> lost = acceptDataLoss ? StartStopProgress.unitsWithLostData(target) : Map.of();
-lost.keySet().forEach(unit -> change.warn(unit + " starts empty.").losesData(target.name()));
-StartStopPlanner.start(target, lost).forEach(patch -> change.write(write(patch)));
-return change;
+          MoveMark.of(set.set())
+              .ifPresent(mark -> {
+                moves.requireTargetStopped(mark, set.name());
+                change.warn(mark.startWarning(set.name())).confirmWith(set.name());
+              });
+          if (set.spec().hibernate() && !target.whole()) {
+            throw ApiProblem.conflict("A hibernated set starts only as a whole.");
+          }
+          Map<String, String> lost =
+              acceptDataLoss ? StartStopProgress.unitsWithLostData(target) : Map.of();
+          lost.keySet()
+              .forEach(unit -> change.warn(unit + " starts empty.").losesData(target.name()));
+          StartStopPlanner.start(target, lost).forEach(patch -> change.write(write(patch)));
+          return change;
         });
   }
 
@@ -155,7 +159,6 @@ return change;
                     "Hibernate %s.".formatted(set.name()),
                     ShellCommand.upm("stop", set.name(), "--hibernate").in(set.project())));
   }
-
 
   private SetOperation pause() {
     return operation(

@@ -1,5 +1,4 @@
 package io.upm.hub.engines.database;
-import io.upm.hub.engines.backup.BackupRoutes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,6 +11,7 @@ import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.backup.BackupRoutes;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.EngineCatalog;
 import io.upm.hub.fleet.KubernetesErrors;
@@ -184,7 +184,9 @@ public final class NewSetRequest {
             fields.text("storageClass"),
             /* image= */ Optional.empty(),
             tuning);
-    spec.setAll(CreatePlanner.spec(request, Optional.of(new KnownEngine(engine, editions, Optional.empty()))));
+    spec.setAll(
+        CreatePlanner.spec(
+            request, Optional.of(new KnownEngine(engine, editions, Optional.empty()))));
     command
         .option("--edition", edition())
         .option("--version", version)

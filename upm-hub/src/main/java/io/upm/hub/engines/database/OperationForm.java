@@ -1,5 +1,4 @@
 package io.upm.hub.engines.database;
-import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -7,6 +6,7 @@ import io.upm.hub.api.HubJson;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Builds the JSON Schema of a built-in operation, in the same subset as a plugin's action. */
 final class OperationForm {
@@ -59,13 +59,19 @@ final class OperationForm {
     return this;
   }
 
-/** Makes an object's values the defaults of the fields with the same names. */
-OperationForm withDefaultsFrom(JsonNode current) {
- Stream.of(names()).filter(current::has).forEach(name -> properties.withObjectProperty(name).set("default", current.get(name)));
- return this; }
+  /** Makes an object's values the defaults of the fields with the same names. */
+  OperationForm withDefaultsFrom(JsonNode current) {
+    Stream.of(names())
+        .filter(current::has)
+        .forEach(name -> properties.withObjectProperty(name).set("default", current.get(name)));
+    return this;
+  }
 
-/** Adds a keyword to the last field. */
-OperationForm with(String keyword, Object value) { last.set(keyword, HubJson.MAPPER.valueToTree(value)); return this; }
+  /** Adds a keyword to the last field. */
+  OperationForm with(String keyword, Object value) {
+    last.set(keyword, HubJson.MAPPER.valueToTree(value));
+    return this;
+  }
 
   String[] names() {
     return properties.propertyStream().map(Map.Entry::getKey).toArray(String[]::new);

@@ -1,7 +1,4 @@
 package io.upm.hub.engines.database;
-import io.upm.hub.engines.set.MovedSourceGuard;
-import io.upm.hub.engines.set.RequestedSet;
-import io.upm.hub.engines.set.SetStatusReader;
 
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,6 +13,9 @@ import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.set.MovedSourceGuard;
+import io.upm.hub.engines.set.RequestedSet;
+import io.upm.hub.engines.set.SetStatusReader;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
@@ -76,7 +76,8 @@ public record OperationRoutes(RequestedSet.Finder sets, SetStatusReader statuses
             TopologyOperations.of(set, snapshot),
             new LifecycleOperations(set, snapshot, new MovedSourceGuard(sets.fleet())).all(),
             new CapacityOperations(set, snapshot).all(),
-            new PolicyOperations(set).all(), ActionOperations.of(set, snapshot).all())
+            new PolicyOperations(set).all(),
+            ActionOperations.of(set, snapshot).all())
         .flatMap(List::stream)
         .toList();
   }

@@ -1,6 +1,4 @@
 package io.upm.hub.engines.database;
-import io.upm.hub.engines.telemetry.ActivityRoutes;
-import io.upm.hub.engines.set.RequestedSet;
 
 import static io.upm.view.operation.SetEdit.parameterKey;
 
@@ -17,6 +15,8 @@ import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.set.RequestedSet;
+import io.upm.hub.engines.telemetry.ActivityRoutes;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;

@@ -1,5 +1,4 @@
 package io.upm.hub.engines.database;
-import io.upm.hub.engines.set.RequestedSet;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -26,6 +25,7 @@ import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;

@@ -1,7 +1,4 @@
 package io.upm.hub.engines.database;
-import io.upm.hub.engines.backup.BackupRoutes;
-import io.upm.hub.engines.backup.StoreBucket;
-import io.upm.hub.engines.backup.SetBackups;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -15,6 +12,9 @@ import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.backup.BackupRoutes;
+import io.upm.hub.engines.backup.SetBackups;
+import io.upm.hub.engines.backup.StoreBucket;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.EngineCatalog;
 import io.upm.hub.fleet.KubernetesErrors;

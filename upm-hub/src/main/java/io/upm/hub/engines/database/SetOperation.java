@@ -34,7 +34,9 @@ record SetOperation(
     @JsonProperty("lifecycle")
     LIFECYCLE,
     @JsonProperty("capacity")
-    CAPACITY, @JsonProperty("policy") POLICY,
+    CAPACITY,
+    @JsonProperty("policy")
+    POLICY,
     @JsonProperty("engine")
     ENGINE
   }

@@ -1,5 +1,4 @@
 package io.upm.hub.engines.database;
-import io.upm.hub.engines.set.RequestedSet;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.upm.api.ConditionTypes;
@@ -8,6 +7,7 @@ import io.upm.api.EngineSpec;
 import io.upm.api.GrpcCall;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;

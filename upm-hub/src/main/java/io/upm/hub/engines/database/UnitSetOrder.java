@@ -1,8 +1,8 @@
 package io.upm.hub.engines.database;
-import io.upm.hub.engines.set.UnitSetRow;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.set.UnitSetRow;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

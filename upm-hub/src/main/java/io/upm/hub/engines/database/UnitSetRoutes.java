@@ -1,7 +1,4 @@
 package io.upm.hub.engines.database;
-import io.upm.hub.engines.set.RequestedSet;
-import io.upm.hub.engines.set.SetStatusReader;
-import io.upm.hub.engines.set.UnitSetRow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,6 +13,9 @@ import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.set.RequestedSet;
+import io.upm.hub.engines.set.SetStatusReader;
+import io.upm.hub.engines.set.UnitSetRow;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.ManifestText;

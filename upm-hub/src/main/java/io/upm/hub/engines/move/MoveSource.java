@@ -1,6 +1,4 @@
 package io.upm.hub.engines.move;
-import io.upm.hub.engines.backup.SetBackups;
-import io.upm.hub.engines.set.RequestedSet;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.Backup;
@@ -12,6 +10,8 @@ import io.upm.api.Owners;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.Unit;
 import io.upm.hub.api.ApiProblem;
+import io.upm.hub.engines.backup.SetBackups;
+import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.ManifestText;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.spi.action.BackupProfile;

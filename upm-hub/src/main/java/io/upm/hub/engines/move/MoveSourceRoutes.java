@@ -1,6 +1,4 @@
 package io.upm.hub.engines.move;
-import io.upm.hub.engines.set.RequestedSet;
-import io.upm.hub.engines.set.SetStatusReader;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Backup;
@@ -14,6 +12,8 @@ import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.set.RequestedSet;
+import io.upm.hub.engines.set.SetStatusReader;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;

@@ -1,6 +1,4 @@
 package io.upm.hub.engines.move;
-import io.upm.hub.engines.set.RequestedSet;
-import io.upm.hub.engines.database.UnitSetRoutes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,6 +15,8 @@ import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.database.UnitSetRoutes;
+import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.ChangePreview;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;

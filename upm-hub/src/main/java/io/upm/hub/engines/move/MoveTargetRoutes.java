@@ -1,8 +1,4 @@
 package io.upm.hub.engines.move;
-import io.upm.hub.engines.database.NewSetRequest;
-import io.upm.hub.engines.set.RequestedSet;
-import io.upm.hub.engines.database.UnitSetRoutes;
-import io.upm.hub.engines.set.SetStatusReader;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -16,6 +12,9 @@ import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.database.UnitSetRoutes;
+import io.upm.hub.engines.set.RequestedSet;
+import io.upm.hub.engines.set.SetStatusReader;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
@@ -85,9 +84,7 @@ public record MoveTargetRoutes(RequestedSet.Finder sets, SetStatusReader statuse
     String location = source.backupLocation(fields.requiredText("backup"));
     if (fields.has("testName")) {
       return createTest(
-          target,
-          ResourcePath.newName(fields, "testName", ResourcePath.MAX_NAME_LENGTH),
-          location);
+          target, ResourcePath.newName(fields, "testName", ResourcePath.MAX_NAME_LENGTH), location);
     }
     return target.creation(
         location,

@@ -41,12 +41,7 @@ record MovedObjects(
     Optional<String> storageClass) {
   /** These annotations describe the state of the original object. */
   private static final List<String> LOCAL_ANNOTATIONS =
-      List.of(
-          
-          "upm.io/",
-          "unit-operator/",
-          "kubectl.kubernetes.io/",
-          "meta.helm.sh/");
+      List.of("upm.io/", "unit-operator/", "kubectl.kubernetes.io/", "meta.helm.sh/");
 
   /**
    * A test restore has no clients and no replicas, writes nothing to the bucket, and has its own

@@ -31,7 +31,8 @@ public record UnitSetRow(
     String created,
     boolean stale) {
 
-  public static UnitSetRow of(FleetCluster cluster, String key, FeedItem.SetSummary set, Instant now) {
+  public static UnitSetRow of(
+      FleetCluster cluster, String key, FeedItem.SetSummary set, Instant now) {
     int slash = key.indexOf('/');
     SetHealth health = SetHealth.of(set, now);
     FeedItem.Related related = set.related();

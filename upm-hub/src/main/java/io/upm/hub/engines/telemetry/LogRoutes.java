@@ -1,5 +1,4 @@
 package io.upm.hub.engines.telemetry;
-import io.upm.hub.engines.set.RequestedSet;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.hub.api.ApiCall;
@@ -7,6 +6,7 @@ import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.HubPermission;
+import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.UserCluster;

@@ -1,10 +1,10 @@
 package io.upm.hub.engines.telemetry;
-import io.upm.hub.engines.set.RequestedSet;
 
 import io.upm.api.Unit;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
+import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ResourcePath;
 import java.io.IOException;

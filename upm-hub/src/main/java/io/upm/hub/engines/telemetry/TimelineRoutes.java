@@ -1,7 +1,4 @@
 package io.upm.hub.engines.telemetry;
-import io.upm.hub.engines.backup.SetBackups;
-import io.upm.hub.engines.set.RequestedSet;
-import io.upm.hub.engines.set.SetStatusReader;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.Event;
@@ -15,6 +12,9 @@ import io.upm.api.Names;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.AuditTrail;
+import io.upm.hub.engines.backup.SetBackups;
+import io.upm.hub.engines.set.RequestedSet;
+import io.upm.hub.engines.set.SetStatusReader;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.view.Fields;

@@ -28,7 +28,8 @@ import java.util.stream.IntStream;
  * <p>The route is chosen from the path as the file has it, before any reference is replaced. A
  * value only ever becomes a parameter of that route, so no value can select another route.
  */
-public record StepRoutes(ClusterRoutes routes, ClusterFleet fleet) implements WorkflowParser.Routes {
+public record StepRoutes(ClusterRoutes routes, ClusterFleet fleet)
+    implements WorkflowParser.Routes {
   /** It streams, and its lines are not meant for a ticket. */
   private static final String LOGS = ClusterRoutes.UNIT_SET + "/units/{unit}/logs";
 

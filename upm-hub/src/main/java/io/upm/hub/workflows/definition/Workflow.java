@@ -69,12 +69,14 @@ public record Workflow(
    * @param effect present if the step is not previewed
    * @param conditional whether the plan can't know yet if {@code when} will hold
    */
-  public record Apply(Request request, Optional<Effect> effect, boolean conditional) implements Action {}
+  public record Apply(Request request, Optional<Effect> effect, boolean conditional)
+      implements Action {}
 
   /**
    * @param redo the step at which a retry starts after {@code failIf}; empty for this one
    */
-  public record Await(Reading reading, String progress, Duration timeout, String redo) implements Action {}
+  public record Await(Reading reading, String progress, Duration timeout, String redo)
+      implements Action {}
 
   public record AwaitEffect(String step, Duration timeout) implements Action {}
 

@@ -1,5 +1,4 @@
 package io.upm.hub.workflows.definition;
-import io.upm.hub.workflows.run.RunRequest;
 
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.store.HubDatabase;
@@ -17,8 +16,8 @@ import org.jdbi.v3.core.Handle;
 
 /** The built-in workflows, and those that administrators have saved. */
 public final class WorkflowCatalog {
-/** The workflow that makes one change of the REST API. */
-public static final String CHANGE = "change-database";
+  /** The workflow that makes one change of the REST API. */
+  public static final String CHANGE = "change-database";
 
   public static final List<String> BUILT_IN =
       List.of(

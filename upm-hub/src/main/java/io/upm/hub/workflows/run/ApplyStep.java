@@ -1,5 +1,4 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.StepRoutes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,6 +11,7 @@ import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.FleetServices;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.hub.workflows.definition.StepRoutes;
 import io.upm.hub.workflows.run.WriteJournal.Seen;
 import java.util.ArrayList;
 import java.util.List;

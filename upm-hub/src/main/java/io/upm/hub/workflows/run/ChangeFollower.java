@@ -1,5 +1,4 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.StepRoutes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -12,6 +11,7 @@ import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.FleetServices;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.hub.workflows.definition.StepRoutes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

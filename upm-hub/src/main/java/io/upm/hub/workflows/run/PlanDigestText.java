@@ -1,11 +1,11 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.StepRoutes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.Names;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.fleet.ChangePreview;
 import io.upm.hub.fleet.ClusterWrite;
+import io.upm.hub.workflows.definition.StepRoutes;
 import io.upm.view.plan.FieldChanges;
 import io.upm.view.plan.PlanView;
 import java.util.ArrayList;

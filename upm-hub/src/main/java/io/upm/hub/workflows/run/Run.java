@@ -1,9 +1,9 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.Workflow;
-import io.upm.hub.workflows.definition.Template;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.hub.api.HubJson;
+import io.upm.hub.workflows.definition.Template;
+import io.upm.hub.workflows.definition.Workflow;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,12 +1,12 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.Condition;
-import io.upm.hub.workflows.definition.Template;
-import io.upm.hub.workflows.definition.Workflow;
-import io.upm.hub.workflows.definition.Durations;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.hub.api.ApiProblem;
+import io.upm.hub.workflows.definition.Condition;
+import io.upm.hub.workflows.definition.Durations;
+import io.upm.hub.workflows.definition.Template;
+import io.upm.hub.workflows.definition.Workflow;
 import io.upm.hub.workflows.run.RunProgress.Status;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,4 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.FileReferences;
-import io.upm.hub.workflows.definition.StepRoutes;
-import io.upm.hub.workflows.definition.Condition;
-import io.upm.hub.workflows.definition.Template;
-import io.upm.hub.workflows.definition.Workflow;
-import io.upm.hub.workflows.definition.ParameterSchema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -19,6 +13,12 @@ import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.store.StoreKeys;
+import io.upm.hub.workflows.definition.Condition;
+import io.upm.hub.workflows.definition.FileReferences;
+import io.upm.hub.workflows.definition.ParameterSchema;
+import io.upm.hub.workflows.definition.StepRoutes;
+import io.upm.hub.workflows.definition.Template;
+import io.upm.hub.workflows.definition.Workflow;
 import io.upm.hub.workflows.definition.Workflow.Step;
 import io.upm.view.plan.PlanView;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.upm.hub.workflows.run;
 
-import io.upm.hub.workflows.definition.WorkflowCatalog;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.hub.api.Caller;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.fleet.ChangeRequest;
+import io.upm.hub.workflows.definition.WorkflowCatalog;
 
 /**
  * What a user asks a workflow to do.
@@ -12,7 +12,6 @@ import io.upm.hub.fleet.ChangeRequest;
  * @param parameters they may contain passwords
  */
 public record RunRequest(String workflow, ObjectNode parameters, Caller requester) {
-  
 
   public static RunRequest ofChange(ChangeRequest change, Caller requester) {
     ObjectNode parameters =

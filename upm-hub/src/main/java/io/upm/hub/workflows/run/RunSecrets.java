@@ -1,11 +1,11 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.ParameterSchema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.upm.hub.api.HubJson;
+import io.upm.hub.workflows.definition.ParameterSchema;
 import io.upm.view.plan.Redaction;
 import java.util.ArrayList;
 import java.util.List;

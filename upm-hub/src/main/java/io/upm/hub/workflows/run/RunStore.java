@@ -1,11 +1,11 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.Workflow;
-import io.upm.hub.workflows.definition.WorkflowParser;
 
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.fleet.FleetServices;
 import io.upm.hub.store.HubDatabase;
 import io.upm.hub.store.StoreKeys;
+import io.upm.hub.workflows.definition.Workflow;
+import io.upm.hub.workflows.definition.WorkflowParser;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -29,8 +29,8 @@ public interface RunSupervisor {
    */
   Verdict verdict(long ticket, int stage);
 
-/** An emergency waits for no other run, because that run may have caused it. */
-boolean isEmergency(long ticket);
+  /** An emergency waits for no other run, because that run may have caused it. */
+  boolean isEmergency(long ticket);
 
   /**
    * The plan or the stage differs from the ticket's latest, so the earlier approvals no longer

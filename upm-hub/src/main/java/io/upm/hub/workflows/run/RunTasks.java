@@ -1,7 +1,4 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.StepRoutes;
-import io.upm.hub.workflows.definition.Template;
-import io.upm.hub.workflows.definition.Workflow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -11,6 +8,9 @@ import io.upm.hub.api.Caller;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.fleet.FleetServices;
+import io.upm.hub.workflows.definition.StepRoutes;
+import io.upm.hub.workflows.definition.Template;
+import io.upm.hub.workflows.definition.Workflow;
 import io.upm.hub.workflows.run.RunSupervisor.Verdict;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.StepRoutes;
 
 import io.upm.hub.api.ApiProblem;
+import io.upm.hub.workflows.definition.StepRoutes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,8 +1,4 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.Condition;
-import io.upm.hub.workflows.definition.Template;
-import io.upm.hub.workflows.definition.Workflow;
-import io.upm.hub.workflows.definition.StepRoutes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -10,6 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.Caller;
 import io.upm.hub.api.HubJson;
+import io.upm.hub.workflows.definition.Condition;
+import io.upm.hub.workflows.definition.StepRoutes;
+import io.upm.hub.workflows.definition.Template;
+import io.upm.hub.workflows.definition.Workflow;
 import java.util.Optional;
 
 /** Reads the value of a check or an await, and tests its conditions. */

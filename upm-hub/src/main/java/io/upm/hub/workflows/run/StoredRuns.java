@@ -1,8 +1,4 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.WorkflowCatalog;
-import io.upm.hub.workflows.definition.StepRoutes;
-import io.upm.hub.workflows.definition.Workflow;
-import io.upm.hub.workflows.definition.WorkflowParser;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +7,10 @@ import io.upm.hub.api.Caller;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.fleet.FleetServices;
 import io.upm.hub.store.StoreKeys;
+import io.upm.hub.workflows.definition.StepRoutes;
+import io.upm.hub.workflows.definition.Workflow;
+import io.upm.hub.workflows.definition.WorkflowCatalog;
+import io.upm.hub.workflows.definition.WorkflowParser;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 import org.jdbi.v3.core.Handle;
 
 /** Plans runs, and stores what users ask of them. A {@link RunWorker} does the rest. */
-public record StoredRuns(WorkflowCatalog catalog, StepRoutes routes, RunStore store, RunWorker worker)
-    implements Runs {
+public record StoredRuns(
+    WorkflowCatalog catalog, StepRoutes routes, RunStore store, RunWorker worker) implements Runs {
   @Override
   public RunPlan plan(RunRequest request) {
     Workflow workflow = catalog.require(request.workflow());

@@ -1,7 +1,7 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.Durations;
 
 import io.upm.hub.fleet.ClusterWrite;
+import io.upm.hub.workflows.definition.Durations;
 import io.upm.hub.workflows.run.WriteJournal.Seen;
 import java.time.Instant;
 

@@ -1,6 +1,4 @@
 package io.upm.hub.workflows.definition;
-import io.upm.hub.workflows.run.WrittenObject;
-import io.upm.hub.workflows.run.RunSecrets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +8,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.fleet.ClusterWrite;
+import io.upm.hub.workflows.run.RunSecrets;
+import io.upm.hub.workflows.run.WrittenObject;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,6 +1,4 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.Workflow;
-import io.upm.hub.workflows.definition.WorkflowParser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +6,8 @@ import io.upm.hub.api.AuditTrail;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.ResourcePath;
+import io.upm.hub.workflows.definition.Workflow;
+import io.upm.hub.workflows.definition.WorkflowParser;
 import io.upm.hub.workflows.run.RunSupervisor.Verdict;
 import io.upm.hub.workflows.run.WriteJournal.Seen;
 import java.time.Instant;

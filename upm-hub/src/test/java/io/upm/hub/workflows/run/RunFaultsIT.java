@@ -1,5 +1,4 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.WorkflowCatalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.recorded.RecordedCluster;
+import io.upm.hub.workflows.definition.WorkflowCatalog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -147,7 +147,10 @@ class RunFaultsIT {
 
   private static Scenario change(String parameters, String action, String write) {
     return new Scenario(
-        WorkflowCatalog.CHANGE, "{" + parameters.formatted(SETS) + "}", List.of(action), List.of(write));
+        WorkflowCatalog.CHANGE,
+        "{" + parameters.formatted(SETS) + "}",
+        List.of(action),
+        List.of(write));
   }
 
   static Stream<Arguments> cases() {

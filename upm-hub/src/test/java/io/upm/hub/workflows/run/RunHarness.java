@@ -1,6 +1,4 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.WorkflowCatalog;
-import io.upm.hub.workflows.definition.StepRoutes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -26,6 +24,8 @@ import io.upm.hub.fleet.PluginRoutes;
 import io.upm.hub.recorded.RecordedCluster;
 import io.upm.hub.recorded.RecordedConnection;
 import io.upm.hub.store.HubDatabase;
+import io.upm.hub.workflows.definition.StepRoutes;
+import io.upm.hub.workflows.definition.WorkflowCatalog;
 import io.upm.link.GatewayRequest;
 import io.upm.link.GatewayResponse;
 import java.io.IOException;

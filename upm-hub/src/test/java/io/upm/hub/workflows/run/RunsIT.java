@@ -1,6 +1,4 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.WorkflowCatalog;
-import io.upm.hub.workflows.definition.WorkflowParser;
 
 import static io.upm.hub.workflows.run.RunHarness.ADMIN;
 import static io.upm.hub.workflows.run.RunHarness.request;
@@ -13,6 +11,8 @@ import io.upm.hub.api.AccountDirectory;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.Caller;
 import io.upm.hub.recorded.RecordedCluster;
+import io.upm.hub.workflows.definition.WorkflowCatalog;
+import io.upm.hub.workflows.definition.WorkflowParser;
 import io.upm.hub.workflows.run.RunSupervisor.Verdict.Kind;
 import io.upm.link.GatewayRequest;
 import java.io.IOException;
@@ -137,7 +137,9 @@ class RunsIT {
             request("upgrade-engine", UPGRADE, ADMIN),
             request("restore-database", "{" + ORDERS + ",'newName':'copy'}", ADMIN),
             request(
-                WorkflowCatalog.CHANGE, change("POST", "/operations", "{'operation':'stop'}"), ADMIN),
+                WorkflowCatalog.CHANGE,
+                change("POST", "/operations", "{'operation':'stop'}"),
+                ADMIN),
             request(
                 WorkflowCatalog.CHANGE,
                 change("POST", "/operations", "{'operation':'action:rebuild-indexes'}"),
@@ -548,17 +550,18 @@ class RunsIT {
         .hasMessageContaining("restored from a backup");
   }
 
-@Test void anEmergencyPassesARunThatChangesTheSameDatabase() {
- long restart = hub.startApproved("restart", RESTART);
- hub.work(restart);
- long emergency = hub.startApproved(WorkflowCatalog.CHANGE, change("POST", "/backups", "{}"));
- hub.work(emergency);
- assertThat(hub.writesOf(emergency)).isEmpty();
+  @Test
+  void anEmergencyPassesARunThatChangesTheSameDatabase() {
+    long restart = hub.startApproved("restart", RESTART);
+    hub.work(restart);
+    long emergency = hub.startApproved(WorkflowCatalog.CHANGE, change("POST", "/backups", "{}"));
+    hub.work(emergency);
+    assertThat(hub.writesOf(emergency)).isEmpty();
 
- hub.tickets.emergencies.add(emergency);
- hub.work(emergency);
+    hub.tickets.emergencies.add(emergency);
+    hub.work(emergency);
 
- assertThat(hub.writesOf(emergency)).hasSize(1);
- assertFinishes(restart);
-}
+    assertThat(hub.writesOf(emergency)).hasSize(1);
+    assertFinishes(restart);
+  }
 }

@@ -1,17 +1,17 @@
 package io.upm.hub.workflows.run;
-import java.util.Set;
-import java.util.HashSet;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jdbi.v3.core.Handle;
 
 /** Tickets whose verdicts a test sets. A changed plan takes the approval away. */
 final class ScriptedTickets implements RunSupervisor {
   final Map<Long, Verdict.Kind> verdicts = new HashMap<>();
-final Set<Long> emergencies = new HashSet<>();
+  final Set<Long> emergencies = new HashSet<>();
   final List<String> events = new ArrayList<>();
   final Map<Long, RunState> states = new HashMap<>();
 
@@ -37,5 +37,8 @@ final Set<Long> emergencies = new HashSet<>();
     events.add("notify: " + message);
   }
 
-@Override public boolean isEmergency(long ticket) { return emergencies.contains(ticket); }
+  @Override
+  public boolean isEmergency(long ticket) {
+    return emergencies.contains(ticket);
+  }
 }

@@ -1,5 +1,4 @@
 package io.upm.hub.workflows.run;
-import io.upm.hub.workflows.definition.WorkflowCatalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -9,6 +8,7 @@ import io.upm.hub.HubTestClient;
 import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.recorded.RecordedCluster;
 import io.upm.hub.recorded.RecordedHub;
+import io.upm.hub.workflows.definition.WorkflowCatalog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,23 +1,23 @@
 package io.upm.plugin.kit.metric;
-import io.upm.spi.Problem;
-import java.util.function.Supplier;
-import io.upm.spi.PluginException;
-import java.time.Clock;
-import java.util.ArrayList;
-import java.util.TreeMap;
-import java.util.Map;
-import io.upm.spi.metric.MetricSample;
-import io.upm.plugin.kit.client.SqlSession;
-import io.upm.spi.instance.Health;
-import java.sql.SQLException;
-import java.time.Duration;
-import io.upm.plugin.kit.PeriodicAdvice;
 
+import io.upm.plugin.kit.PeriodicAdvice;
+import io.upm.plugin.kit.client.SqlSession;
+import io.upm.spi.PluginException;
+import io.upm.spi.Problem;
+import io.upm.spi.instance.Health;
+import io.upm.spi.metric.MetricSample;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
- * Runs the user's SQL queries in the background, so that a slow one delays no scrape, and scrapes add no load. A query that
- * fails has no samples, and becomes a warning in the instance's health.
+ * Runs the user's SQL queries in the background, so that a slow one delays no scrape, and scrapes
+ * add no load. A query that fails has no samples, and becomes a warning in the instance's health.
  */
 public final class CustomMetrics implements AutoCloseable {
   /** The parameter with the queries. */
@@ -25,8 +25,6 @@ public final class CustomMetrics implements AutoCloseable {
 
   /** After this time the engine must abort a query. */
   public static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
-
-  
 
   private final PeriodicAdvice runs;
   private volatile List<MetricSample> samples = List.of();
@@ -36,11 +34,16 @@ public final class CustomMetrics implements AutoCloseable {
     /** Logs in with the monitoring account. An empty database stands for the default. */
     SqlSession open(String database, Duration timeout) throws SQLException;
 
-    /** Selects the database if the login hasn't, makes the session read-only, and sets {@link #QUERY_TIMEOUT}. */
+    /**
+     * Selects the database if the login hasn't, makes the session read-only, and sets {@link
+     * #QUERY_TIMEOUT}.
+     */
     void restrict(SqlSession session, String database) throws SQLException;
   }
 
-  public CustomMetrics(Clock clock) { runs = new PeriodicAdvice(clock); }
+  public CustomMetrics(Clock clock) {
+    runs = new PeriodicAdvice(clock);
+  }
 
   /** Checks the layout of the parameter. Only the engine can check the SQL. */
   public static List<Problem> check(Map<String, String> parameters) {
@@ -49,18 +52,27 @@ public final class CustomMetrics implements AutoCloseable {
       var _ = CustomQuery.parseAll(text);
       return List.of();
     } catch (IllegalArgumentException e) {
-      return List.of(new Problem("spec.parameters." + PARAMETER, text.strip().lines().findFirst().orElse(""), String.valueOf(e.getMessage())));
+      return List.of(
+          new Problem(
+              "spec.parameters." + PARAMETER,
+              text.strip().lines().findFirst().orElse(""),
+              String.valueOf(e.getMessage())));
     }
   }
 
   /** Starts a run if one is due, and adds the failures of the last one. */
   public Health onProbe(Health health, Supplier<String> parameter, Sessions sessions) {
-    if (!health.ready()) { samples = List.of(); return health; }
+    if (!health.ready()) {
+      samples = List.of();
+      return health;
+    }
     return runs.addTo(health, () -> run(parameter.get(), sessions));
   }
 
   /** Returns the results of the last run. */
-  public List<MetricSample> samples() { return samples; }
+  public List<MetricSample> samples() {
+    return samples;
+  }
 
   private Map<String, String> run(String parameter, Sessions sessions) {
     var found = new ArrayList<MetricSample>();
@@ -70,7 +82,10 @@ public final class CustomMetrics implements AutoCloseable {
         sessions.restrict(session, query.database());
         found.addAll(query.samples(session.rows(query.limitedSql())));
       } catch (SQLException | PluginException | IllegalArgumentException e) {
-        failures.put(query.name(), "Metric %s is missing: %s. Correct spec.parameters.%s, or grant the monitoring user what the query reads".formatted(query.name(), reason(e), PARAMETER));
+        failures.put(
+            query.name(),
+            "Metric %s is missing: %s. Correct spec.parameters.%s, or grant the monitoring user what the query reads"
+                .formatted(query.name(), reason(e), PARAMETER));
       }
     }
     samples = List.copyOf(found);
@@ -79,9 +94,14 @@ public final class CustomMetrics implements AutoCloseable {
 
   /** The message of a data exception may quote a row. */
   private static String reason(Exception failure) {
-    return failure instanceof SQLException error && String.valueOf(error.getSQLState()).matches("(22|P0|45).*")
-      ? "it fails with SQLSTATE " + error.getSQLState() : String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+    return failure instanceof SQLException error
+            && String.valueOf(error.getSQLState()).matches("(22|P0|45).*")
+        ? "it fails with SQLSTATE " + error.getSQLState()
+        : String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
   }
 
-  @Override public void close() { runs.close(); }
+  @Override
+  public void close() {
+    runs.close();
+  }
 }

@@ -1,16 +1,16 @@
 package io.upm.plugin.kit.metric;
-import java.util.Objects;
-import java.util.Locale;
-import io.upm.spi.metric.MetricFamily;
-import java.util.ArrayList;
-import java.util.TreeMap;
-import java.util.Map;
-import io.upm.spi.metric.MetricSample;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import io.upm.spi.metric.MetricType;
 
+import io.upm.spi.metric.MetricFamily;
+import io.upm.spi.metric.MetricSample;
+import io.upm.spi.metric.MetricType;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * One query of the parameter {@code custom_metrics}. Has no side effects.
@@ -24,22 +24,38 @@ record CustomQuery(String name, String database, String sql) {
   private static final int MAX_LABEL_LENGTH = 256;
   private static final String VALUE = "value";
   private static final Pattern START = Pattern.compile("(?im)^(?=\\h*--\\h*metric\\h*:)");
-  private static final Pattern QUERY = Pattern.compile(
-     "(?i)--\\h*metric\\h*:\\h*(?<name>[a-z0-9]{1,64}(?:[_-][a-z0-9]{1,64}){0,16})\\h*\\R(?:\\s*--\\h*database\\h*:(?<database>.*)\\R?)?+(?<sql>(?s:.+))");
+  private static final Pattern QUERY =
+      Pattern.compile(
+          "(?i)--\\h*metric\\h*:\\h*(?<name>[a-z0-9]{1,64}(?:[_-][a-z0-9]{1,64}){0,16})\\h*\\R(?:\\s*--\\h*database\\h*:(?<database>.*)\\R?)?+(?<sql>(?s:.+))");
 
-  /** @throws IllegalArgumentException with what is allowed instead */
+  /**
+   * @throws IllegalArgumentException with what is allowed instead
+   */
   static List<CustomQuery> parseAll(String text) {
-    List<CustomQuery> queries = START.splitAsStream(text).map(String::strip).filter(part -> !part.isEmpty()).map(CustomQuery::parse).toList();
+    List<CustomQuery> queries =
+        START
+            .splitAsStream(text)
+            .map(String::strip)
+            .filter(part -> !part.isEmpty())
+            .map(CustomQuery::parse)
+            .toList();
     require(queries.size() <= MAX_QUERIES, "at most %d queries".formatted(MAX_QUERIES));
-    require(queries.stream().map(CustomQuery::name).distinct().count() == queries.size(), "a different name for each metric");
+    require(
+        queries.stream().map(CustomQuery::name).distinct().count() == queries.size(),
+        "a different name for each metric");
     return queries;
   }
 
   private static CustomQuery parse(String text) {
     Matcher parts = QUERY.matcher(text);
-    require(parts.matches(), "a line such as \"-- metric: open_orders\" and then a query, instead of \"%s\"".formatted(text.lines().findFirst().orElse("")));
-    return new CustomQuery("custom_" + parts.group("name").toLowerCase(Locale.ROOT).replace('-', '_'),
-      Objects.toString(parts.group("database"), "").strip(), parts.group("sql").strip().replaceFirst(";(?:\\s*+--[^\\n']*+)*+$", ""));
+    require(
+        parts.matches(),
+        "a line such as \"-- metric: open_orders\" and then a query, instead of \"%s\""
+            .formatted(text.lines().findFirst().orElse("")));
+    return new CustomQuery(
+        "custom_" + parts.group("name").toLowerCase(Locale.ROOT).replace('-', '_'),
+        Objects.toString(parts.group("database"), "").strip(),
+        parts.group("sql").strip().replaceFirst(";(?:\\s*+--[^\\n']*+)*+$", ""));
   }
 
   /** The limit protects the agent's memory. */
@@ -48,7 +64,8 @@ record CustomQuery(String name, String database, String sql) {
   }
 
   /**
-   * The column {@code value}, or the only one, is the sample, and the others are its labels. NULL gives no sample.
+   * The column {@code value}, or the only one, is the sample, and the others are its labels. NULL
+   * gives no sample.
    *
    * @throws IllegalArgumentException with a message that quotes no data
    */
@@ -59,18 +76,31 @@ record CustomQuery(String name, String database, String sql) {
       var labels = new TreeMap<>(row);
       require(row.size() == 1 || row.containsKey(VALUE), "it has no column named value");
       String value = labels.remove(row.size() == 1 ? labels.firstKey() : VALUE);
-      require(labels.values().stream().allMatch(label -> label.length() <= MAX_LABEL_LENGTH), "a label has more than %d characters".formatted(MAX_LABEL_LENGTH));
+      require(
+          labels.values().stream().allMatch(label -> label.length() <= MAX_LABEL_LENGTH),
+          "a label has more than %d characters".formatted(MAX_LABEL_LENGTH));
       if (value != null && !value.isEmpty()) {
         require(value.matches("-?\\d+(\\.\\d*)?([eE][+-]?\\d+)?"), "its value is not a number");
-        var family = new MetricFamily(name, name.endsWith("_total") ? MetricType.COUNTER : MetricType.GAUGE, /* unit= */ "", "A query of the parameter custom_metrics.", List.copyOf(labels.keySet()));
-        samples.add(new MetricSample(family, List.copyOf(labels.values()), Double.parseDouble(value)));
+        var family =
+            new MetricFamily(
+                name,
+                name.endsWith("_total") ? MetricType.COUNTER : MetricType.GAUGE,
+                /* unit= */ "",
+                "A query of the parameter custom_metrics.",
+                List.copyOf(labels.keySet()));
+        samples.add(
+            new MetricSample(family, List.copyOf(labels.values()), Double.parseDouble(value)));
       }
     }
-    require(samples.stream().map(MetricSample::labels).distinct().count() == samples.size(), "two rows have the same labels");
+    require(
+        samples.stream().map(MetricSample::labels).distinct().count() == samples.size(),
+        "two rows have the same labels");
     return samples;
   }
 
   private static void require(boolean condition, String problem) {
-    if (!condition) { throw new IllegalArgumentException(problem); }
+    if (!condition) {
+      throw new IllegalArgumentException(problem);
+    }
   }
 }

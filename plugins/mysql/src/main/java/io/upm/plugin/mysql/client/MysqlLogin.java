@@ -23,8 +23,11 @@ public record MysqlLogin(String host, int port, String user, Password password) 
   public static final FirstPassword<SQLException> PASSWORD_FALLBACK =
       new FirstPassword<>(SQLException.class, MysqlFailure::isAccessDenied);
 
-/** Returns an account's login to the local server. */
-public static MysqlLogin local(Instance instance, Account account, Accounts accounts) { String user = instance.user(account); return local(instance, user, password(user, accounts)); }
+  /** Returns an account's login to the local server. */
+  public static MysqlLogin local(Instance instance, Account account, Accounts accounts) {
+    String user = instance.user(account);
+    return local(instance, user, password(user, accounts));
+  }
 
   /** Returns a login to the local server. */
   public static MysqlLogin local(Instance instance, String user, Password password) {

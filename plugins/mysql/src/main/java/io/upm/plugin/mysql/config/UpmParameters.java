@@ -1,8 +1,8 @@
 package io.upm.plugin.mysql.config;
-import io.upm.plugin.kit.FileWork;
-import io.upm.plugin.kit.metric.CustomMetrics;
 
+import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.config.PlainSettings;
+import io.upm.plugin.kit.metric.CustomMetrics;
 import io.upm.spi.Problem;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
@@ -26,11 +26,12 @@ public final class UpmParameters {
   public static final String INIT_SQL_FILE = "init.sql";
 
   private static final String INIT_SQL = "init_sql";
-private static final String METRICS_FILE = "metrics.sql";
+  private static final String METRICS_FILE = "metrics.sql";
   private static final String FILE = "upm.conf";
   private static final String FIELD = "spec.parameters.";
 
-  static final Set<String> NAMES = Set.of(REQUIRE_TLS, SUPERUSER_NETWORKS, INIT_SQL, CustomMetrics.PARAMETER);
+  static final Set<String> NAMES =
+      Set.of(REQUIRE_TLS, SUPERUSER_NETWORKS, INIT_SQL, CustomMetrics.PARAMETER);
 
   private UpmParameters() {}
 
@@ -82,8 +83,11 @@ private static final String METRICS_FILE = "metrics.sql";
       files.add(new ConfigFile(INIT_SQL_FILE, script + "\n", true));
       own.put(INIT_SQL, INIT_SQL_FILE);
     }
-String queries = own.remove(CustomMetrics.PARAMETER);
-if (queries != null) { files.add(new ConfigFile(METRICS_FILE, queries + "\n", false)); own.put(CustomMetrics.PARAMETER, METRICS_FILE); }
+    String queries = own.remove(CustomMetrics.PARAMETER);
+    if (queries != null) {
+      files.add(new ConfigFile(METRICS_FILE, queries + "\n", false));
+      own.put(CustomMetrics.PARAMETER, METRICS_FILE);
+    }
     if (!own.isEmpty()) {
       files.add(new ConfigFile(FILE, PlainSettings.render(own), false));
     }
@@ -97,11 +101,13 @@ if (queries != null) { files.add(new ConfigFile(METRICS_FILE, queries + "\n", fa
     return parseNetworks(own.getOrDefault(SUPERUSER_NETWORKS, "all")).orElseThrow();
   }
 
-/** Returns the queries of the active configuration. */
-public static String customMetrics(Instance instance) {
- Path file = instance.layout().config().resolve(METRICS_FILE);
- return Files.exists(file) ? FileWork.get(METRICS_FILE + " can't be read", () -> Files.readString(file)) : "";
-}
+  /** Returns the queries of the active configuration. */
+  public static String customMetrics(Instance instance) {
+    Path file = instance.layout().config().resolve(METRICS_FILE);
+    return Files.exists(file)
+        ? FileWork.get(METRICS_FILE + " can't be read", () -> Files.readString(file))
+        : "";
+  }
 
   /** Returns empty if the text is invalid. */
   static Optional<List<AllowedNetwork>> parseNetworks(String text) {

@@ -1,16 +1,15 @@
 package io.upm.plugin.mysql.metric;
-import io.upm.plugin.mysql.config.UpmParameters;
-import io.upm.spi.instance.Health;
-import io.upm.plugin.kit.metric.CustomMetrics;
-import java.time.Clock;
 
+import io.upm.plugin.kit.metric.CustomMetrics;
 import io.upm.plugin.kit.metric.MetricTable;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.PersistentSession;
+import io.upm.plugin.mysql.config.UpmParameters;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.metric.EngineMetrics;
 import io.upm.spi.metric.MetricFamily;
@@ -19,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,18 +53,31 @@ public final class MysqlMetrics implements EngineMetrics, AutoCloseable {
       "SELECT member_id, member_state, member_role FROM"
           + " performance_schema.replication_group_members";
 
-  private final PersistentSession session; private final Accounts accounts; private final CustomMetrics custom;
+  private final PersistentSession session;
+  private final Accounts accounts;
+  private final CustomMetrics custom;
 
-  public MysqlMetrics(Accounts accounts, Clock clock) { this.accounts = accounts; this.custom = new CustomMetrics(clock);
+  public MysqlMetrics(Accounts accounts, Clock clock) {
+    this.accounts = accounts;
+    this.custom = new CustomMetrics(clock);
     this.session = new PersistentSession(accounts);
   }
 
   /** Runs the custom metrics when they are due, and adds their failures. */
-public Health onProbe(Instance instance, Health health) { return custom.onProbe(health, () -> UpmParameters.customMetrics(instance), new MysqlMonitorSessions(instance, accounts)); }
+  public Health onProbe(Instance instance, Health health) {
+    return custom.onProbe(
+        health,
+        () -> UpmParameters.customMetrics(instance),
+        new MysqlMonitorSessions(instance, accounts));
+  }
 
-@Override public List<MetricSample> custom() { return custom.samples(); }
+  @Override
+  public List<MetricSample> custom() {
+    return custom.samples();
+  }
 
-@Override public List<MetricFamily> families() {
+  @Override
+  public List<MetricFamily> families() {
     return TABLE.families();
   }
 
@@ -83,7 +96,8 @@ public Health onProbe(Instance instance, Health health) { return custom.onProbe(
 
   @Override
   public void close() {
-    custom.close(); session.close();
+    custom.close();
+    session.close();
   }
 
   private static List<MetricSample> read(MysqlSession session) throws SQLException {

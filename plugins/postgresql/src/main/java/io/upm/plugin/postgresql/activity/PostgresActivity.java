@@ -35,7 +35,8 @@ public record PostgresActivity(Accounts accounts) implements EngineActivity {
           .formatted(
               PostgresSession.APPLICATION,
               PostgresSessionSignals.START,
-              PostgresSessionSignals.INTERRUPTIBLE, PostgresSessionSignals.CANCELLABLE,
+              PostgresSessionSignals.INTERRUPTIBLE,
+              PostgresSessionSignals.CANCELLABLE,
               CANCEL,
               TERMINATE,
               ActivityTable.MAX_ROWS + 1);

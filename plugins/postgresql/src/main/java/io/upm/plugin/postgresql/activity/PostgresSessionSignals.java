@@ -15,10 +15,14 @@ public final class PostgresSessionSignals {
   static final String INTERRUPTIBLE =
       "backend_type IN ('client backend', 'autovacuum worker') AND wait_event IS DISTINCT FROM 'SyncRep'";
 
-  /** A writer may reach its commit before it handles the signal. Terminating it acknowledges nothing. */
-static final String CANCELLABLE = "(backend_xid IS NULL OR wait_event_type = 'Lock' OR current_setting('synchronous_standby_names') = '')";
+  /**
+   * A writer may reach its commit before it handles the signal. Terminating it acknowledges
+   * nothing.
+   */
+  static final String CANCELLABLE =
+      "(backend_xid IS NULL OR wait_event_type = 'Lock' OR current_setting('synchronous_standby_names') = '')";
 
-private PostgresSessionSignals() {}
+  private PostgresSessionSignals() {}
 
   public static boolean cancel(SessionAction.Parameters target, ActionContext context) {
     return send("pg_cancel_backend", INTERRUPTIBLE + " AND " + CANCELLABLE, target, context);

@@ -1,8 +1,8 @@
 package io.upm.plugin.postgresql.config;
-import io.upm.plugin.kit.metric.CustomMetrics;
 
 import io.upm.plugin.kit.config.ConfigCheck;
 import io.upm.plugin.kit.config.OpenParameters;
+import io.upm.plugin.kit.metric.CustomMetrics;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
@@ -48,7 +48,7 @@ public final class PostgresConfig implements ConfigRenderer {
             .parameters(catalog, values -> PostgresValues.check(instance, values))
             .then(() -> new SettingRules(instance, catalog, configurableSettings(input)).problems())
             .then(() -> CustomMetrics.check(input.parameters()))
-.then(ArchiveSettings.of(instance)::problems)
+            .then(ArchiveSettings.of(instance)::problems)
             .socket(PostgresLayout.of(instance).sockets().resolve(".s.PGSQL.65535"));
     for (Account account : PostgresEngine.DESCRIPTOR.accounts()) {
       String user = instance.user(account);

@@ -1,8 +1,8 @@
 package io.upm.plugin.postgresql.config;
-import io.upm.plugin.kit.metric.CustomMetrics;
 
 import io.upm.plugin.kit.ParameterTable;
 import io.upm.plugin.kit.config.OpenParameters;
+import io.upm.plugin.kit.metric.CustomMetrics;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.EngineVersion;
@@ -29,7 +29,8 @@ public final class PostgresParameters {
           REQUIRE_TLS,
           SUPERUSER_NETWORKS,
           HOST_RULES,
-          INIT_SQL, CustomMetrics.PARAMETER,
+          INIT_SQL,
+          CustomMetrics.PARAMETER,
           "encoding",
           "locale",
           "locale_provider",

@@ -1,8 +1,8 @@
 package io.upm.plugin.postgresql.config;
-import io.upm.plugin.kit.metric.CustomMetrics;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.metric.CustomMetrics;
 import io.upm.plugin.postgresql.client.Quoted;
 import java.nio.file.Files;
 import java.nio.file.Path;

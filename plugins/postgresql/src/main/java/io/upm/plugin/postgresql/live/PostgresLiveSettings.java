@@ -1,10 +1,10 @@
 package io.upm.plugin.postgresql.live;
-import io.upm.plugin.kit.metric.CustomMetrics;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.config.OpenParameters;
 import io.upm.plugin.kit.config.SettingChanges;
+import io.upm.plugin.kit.metric.CustomMetrics;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
@@ -277,8 +277,8 @@ public final class PostgresLiveSettings implements LiveParameters {
     var settings = new TreeMap<>(SettingsFile.read(configuration.resolve(PostgresLayout.MAIN)));
     // It has no effect on existing data.
     settings.remove(PostgresParameters.INIT_SQL);
-// The agent reads it for each run.
-settings.remove(CustomMetrics.PARAMETER);
+    // The agent reads it for each run.
+    settings.remove(CustomMetrics.PARAMETER);
     return settings;
   }
 }

@@ -1,13 +1,13 @@
 package io.upm.plugin.postgresql.metric;
-import io.upm.plugin.postgresql.config.SettingsFile;
-import io.upm.plugin.kit.metric.CustomMetrics;
-import io.upm.plugin.postgresql.PostgresLayout;
 
+import io.upm.plugin.kit.metric.CustomMetrics;
 import io.upm.plugin.kit.metric.MetricTable;
+import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.CachedSession;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
@@ -36,7 +36,7 @@ public final class PostgresMetrics implements EngineMetrics, AutoCloseable {
   private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
 
   private final AgentContext context;
-private final CustomMetrics custom;
+  private final CustomMetrics custom;
   private final CachedSession cachedSession;
   private final Function<Instance, Map<String, String>> archiver;
   private final Map<String, Map<String, String>> bloat = new ConcurrentHashMap<>();
@@ -52,13 +52,18 @@ private final CustomMetrics custom;
    */
   public PostgresMetrics(AgentContext context, Function<Instance, Map<String, String>> archiver) {
     this.archiver = archiver;
-    this.context = context; this.custom = new CustomMetrics(context.clock());
+    this.context = context;
+    this.custom = new CustomMetrics(context.clock());
     this.cachedSession = new CachedSession(context.accounts());
   }
 
-  @Override public List<MetricSample> custom() { return custom.samples(); }
+  @Override
+  public List<MetricSample> custom() {
+    return custom.samples();
+  }
 
-@Override public List<MetricFamily> families() {
+  @Override
+  public List<MetricFamily> families() {
     return TABLE.families();
   }
 
@@ -93,7 +98,16 @@ private final CustomMetrics custom;
       nextCheck = context.clock().instant().plus(CHECK_INTERVAL);
       checkThread = Thread.ofVirtual().name("postgresql-health").start(() -> check(instance));
     }
-    var facts = new HashMap<>(custom.onProbe(health, () -> SettingsFile.read(PostgresLayout.of(instance).configuration()).getOrDefault(CustomMetrics.PARAMETER, ""), new PostgresMonitorSessions(instance, context.accounts())).facts());
+    var facts =
+        new HashMap<>(
+            custom
+                .onProbe(
+                    health,
+                    () ->
+                        SettingsFile.read(PostgresLayout.of(instance).configuration())
+                            .getOrDefault(CustomMetrics.PARAMETER, ""),
+                    new PostgresMonitorSessions(instance, context.accounts()))
+                .facts());
     advice.forEach((topic, message) -> facts.put(Health.ADVICE + topic, message));
     return new Health(
         health.alive(), health.ready(), health.role(), health.reason(), facts, health.gauges());
@@ -138,6 +152,7 @@ private final CustomMetrics custom;
     if (checkThread != null) {
       checkThread.interrupt();
     }
-    custom.close(); cachedSession.close();
+    custom.close();
+    cachedSession.close();
   }
 }
