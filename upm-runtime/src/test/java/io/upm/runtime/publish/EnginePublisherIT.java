@@ -151,7 +151,7 @@ class EnginePublisherIT {
 
   @Test
   void keepsTheRoleAtTheServedKindsAndNeverCreatesIt() throws IOException {
-    new TopologyRole(client).sync(plugins.loadedVersions().stream().map(EngineSpecs::of).toList());
+    new TopologyRole(client).sync(plugins.loadedVersions().stream().map(EngineSpecs::of).map(KnownEngine::spec).toList());
     assertThat(writes).isEmpty();
 
     createRole();

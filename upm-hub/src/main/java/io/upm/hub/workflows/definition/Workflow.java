@@ -50,7 +50,7 @@ public record Workflow(
   }
 
   /** What a step does. */
-  sealed interface Action {}
+  public sealed interface Action {}
 
   public record Check(Reading reading) implements Action {}
 
