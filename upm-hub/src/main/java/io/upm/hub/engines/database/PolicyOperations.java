@@ -1,4 +1,5 @@
 package io.upm.hub.engines.database;
+import io.fabric8.kubernetes.api.model.Quantity;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
@@ -53,7 +54,7 @@ record PolicyOperations(RequestedSet set) {
         "Sets whether volumes grow by themselves.",
         form,
         (fields, policy) -> {
-          NewSetRequest.size(fields, "growUpTo").ifPresent(size -> policy.put("growUpTo", size));
+          NewSetRequest.size(fields, "growUpTo").ifPresent(size -> policy.put("growUpTo", requireGrowth(size, fields)));
           fields
               .integer("minFreePercent", 5, 75)
               .ifPresent(percent -> policy.put("minFreePercent", percent));
@@ -65,6 +66,13 @@ record PolicyOperations(RequestedSet set) {
               .ifPresent(allowed -> policy.put("allowReplacement", allowed));
         });
   }
+
+private String requireGrowth(String limit, RequestFields fields) {
+ if (set.spec().storages().stream().allMatch(volume -> new Quantity(volume.size()).compareTo(new Quantity(limit)) >= 0)) {
+  throw ApiProblem.notAllowed(fields.path("growUpTo"), limit, "more than the current size of a volume");
+ }
+ return limit;
+}
 
   private SetOperation maintenanceWindow() {
     OperationForm form =
@@ -148,7 +156,7 @@ record PolicyOperations(RequestedSet set) {
                   "Rotate the administrator's password",
                   Patches.passwordRotation(Instant.now()))
               .varies("metadata.annotations")
-              .warn("The Secret has the new password at once, and the engine within two minutes.");
+              .warn("The Secret has the new password at once, and the engine within two minutes. An engine that supports two passwords also accepts the old one during its overlap period. Open sessions stay connected.");
         });
   }
 

@@ -1,4 +1,5 @@
 package io.upm.plugin.kit.metric;
+import java.util.HashMap;
 
 import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.plugin.kit.client.SqlSession;
@@ -74,23 +75,34 @@ public final class CustomMetrics implements AutoCloseable {
     return samples;
   }
 
-  private Map<String, String> run(String parameter, Sessions sessions) {
+  /** Returns the warnings by metric. */
+Map<String, String> run(String parameter, Sessions sessions) {
     var found = new ArrayList<MetricSample>();
     var failures = new TreeMap<String, String>();
-    for (CustomQuery query : CustomQuery.parseAll(parameter)) {
-      try (SqlSession session = sessions.open(query.database(), QUERY_TIMEOUT.multipliedBy(2))) {
+    // A login costs the agent more than most queries.
+var byDatabase = new HashMap<String, SqlSession>();
+for (CustomQuery query : CustomQuery.parseAll(parameter)) { try {
+SqlSession session = byDatabase.get(query.database());
+if (session == null) { session = sessions.open(query.database(), QUERY_TIMEOUT); byDatabase.put(query.database(), session); }
+session.within(QUERY_TIMEOUT.multipliedBy(2));
         sessions.restrict(session, query.database());
         found.addAll(query.samples(session.rows(query.limitedSql())));
       } catch (SQLException | PluginException | IllegalArgumentException e) {
         failures.put(
             query.name(),
-            "Metric %s is missing: %s. Correct spec.parameters.%s, or grant the monitoring user what the query reads"
-                .formatted(query.name(), reason(e), PARAMETER));
+            "Metric %s is missing: %s. %s".formatted(query.name(), reason(e), advice(reason(e))));
       }
     }
-    samples = List.copyOf(found);
+    byDatabase.values().forEach(SqlSession::close);
+samples = List.copyOf(found);
     return failures;
   }
+
+/** Engines share no SQLSTATE for these two failures. */
+private static String advice(String reason) {
+ if (reason.contains(" denied ")) { return "For each table that it reads, run: GRANT SELECT ON <table> TO monitor"; }
+ return reason.matches(".*(statement timeout|execution time).*") ? "Its query must end within %d s".formatted(QUERY_TIMEOUT.toSeconds()) : "Correct spec.parameters." + PARAMETER;
+}
 
   /** The message of a data exception may quote a row. */
   private static String reason(Exception failure) {

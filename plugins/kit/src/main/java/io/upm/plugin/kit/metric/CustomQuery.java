@@ -50,7 +50,7 @@ record CustomQuery(String name, String database, String sql) {
     Matcher parts = QUERY.matcher(text);
     require(
         parts.matches(),
-        "a line such as \"-- metric: open_orders\" and then a query, instead of \"%s\""
+        "write a line such as \"-- metric: open_orders\" and then a query, instead of \"%s\""
             .formatted(text.lines().findFirst().orElse("")));
     return new CustomQuery(
         "custom_" + parts.group("name").toLowerCase(Locale.ROOT).replace('-', '_'),
@@ -79,8 +79,8 @@ record CustomQuery(String name, String database, String sql) {
       require(
           labels.values().stream().allMatch(label -> label.length() <= MAX_LABEL_LENGTH),
           "a label has more than %d characters".formatted(MAX_LABEL_LENGTH));
-      if (value != null && !value.isEmpty()) {
-        require(value.matches("-?\\d+(\\.\\d*)?([eE][+-]?\\d+)?"), "its value is not a number");
+      if (value != null && !value.isEmpty()) { value = Map.of("t", "1", "f", "0").getOrDefault(value, value);
+        require(value.matches("-?\\d+(\\.\\d*)?([eE][+-]?\\d+)?"), "its value is not a number, so cast it to one");
         var family =
             new MetricFamily(
                 name,
