@@ -196,7 +196,7 @@ record NodeCalls(HasMetadata owner, long epoch) {
     return Optional.ofNullable(status.completionTime()).map(Instant::parse);
   }
 
-  private static boolean isRunning(GrpcCall call) {
+  static boolean isRunning(GrpcCall call) {
     return call.getStatus() != null && call.getStatus().phase() == GrpcCallStatus.Phase.RUNNING;
   }
 

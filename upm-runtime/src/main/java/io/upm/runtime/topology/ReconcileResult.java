@@ -40,12 +40,14 @@ record ReconcileResult(
     return new ReconcileResult(spec, nodes, report, other, services, switchingOver, conditions);
   }
 
+ReconcileResult insteadOfSwitchover(Decision other) { return new ReconcileResult(spec, nodes, report, other, services, /* switchingOver= */ false, conditions); }
+
   FollowedTopology forFollowers(String kind, Memory memory) {
     return new FollowedTopology(
         kind, endpoints(), report, memory.epoch(), phase(memory), unreachableNodeNames());
   }
 
-  private FollowedTopology.Phase phase(Memory memory) {
+  FollowedTopology.Phase phase(Memory memory) {
     if (switchingOver) {
       return FollowedTopology.Phase.SWITCHOVER;
     }

@@ -55,6 +55,17 @@ final class TopologyObserver {
   private boolean retrySoon;
   private boolean followsChangingPrimary;
   private Optional<CredentialReader> lastCredentials = Optional.empty();
+private Optional<Reusable> reusable = Optional.empty();
+
+private record Observation(Record spec, ObservedNodes nodes, Object value) {}
+
+/** An observation that the next decision may use, if only this memory was persisted since. */
+private record Reusable(Observation observation, Map<String, Object> spec, Memory memory, long observedNanos) {
+ boolean isValidFor(TopologyResource object, Memory persisted) {
+  return spec.equals(object.spec()) && memory.epoch() == persisted.epoch() && memory.facts().equals(persisted.facts()) && memory.source().equals(persisted.source())
+   && System.nanoTime() - observedNanos < RequeuePolicy.OPERATION_INTERVAL.toNanos();
+ }
+}
 
   /**
    * Creates an observer for one topology object.
@@ -88,6 +99,17 @@ final class TopologyObserver {
       closeSessions();
       sessionsPlugin = topology.loaded();
     }
+Optional<Observation> reused = reusable.filter(last -> last.isValidFor(object, memory)).map(Reusable::observation);
+reusable = Optional.empty();
+Observation observation = reused.isPresent() ? reused.get() : observeNodes(topology, object, memory, agentUpdate);
+ReconcileResult result = new SwitchoverGate(dependencies.client(), object.namespace(), memory).apply(evaluate(topology, object, observation, memory), other -> decide(topology, observation, other));
+if (result.decision() instanceof Decision.Remember remember && callPlugin(topology, "reuses-observation", PURE_CALL_TIMEOUT, () -> topology.reusesObservationAfter(remember))) {
+ reusable = Optional.of(new Reusable(observation, object.spec(), remember.memory(), lastObservedNanos));
+}
+return result;
+}
+
+private Observation observeNodes(ManagedTopology topology, TopologyResource object, Memory memory, BooleanSupplier agentUpdate) throws InterruptedException {
     Record spec = parseAndValidate(topology, object.spec());
     ObservedNodes first = buildNodes(topology, object.key(), spec, memory).abortWhen(agentUpdate);
     Object firstObservation = observe(topology, spec, first);
@@ -98,9 +120,17 @@ final class TopologyObserver {
     Object observed = first.wasAborted() ? observe(topology, spec, nodes) : firstObservation;
     unresponsive.update(nodes.unreachable());
     lastObservedNanos = System.nanoTime();
+return new Observation(spec, nodes, observed);
+}
+
+private Decision decide(ManagedTopology topology, Observation observation, Memory memory) throws InterruptedException {
+ return callPlugin(topology, "decide", PURE_CALL_TIMEOUT, () -> topology.decide(observation.spec(), observation.value(), memory));
+}
+
+private ReconcileResult evaluate(ManagedTopology topology, TopologyResource object, Observation observation, Memory memory) throws InterruptedException {
+Record spec = observation.spec(); ObservedNodes nodes = observation.nodes(); Object observed = observation.value();
     Decision decision =
-        callPlugin(
-            topology, "decide", PURE_CALL_TIMEOUT, () -> topology.decide(spec, observed, memory));
+        decide(topology, observation, memory);
     TopologyReport report =
         callPlugin(
             topology, "report", PURE_CALL_TIMEOUT, () -> topology.report(spec, observed, memory));
@@ -157,7 +187,7 @@ final class TopologyObserver {
   void closeSessions() {
     sessions.close();
     sessions = new SessionCache();
-    sessionsPlugin = null;
+    sessionsPlugin = null; reusable = Optional.empty();
     lastCredentials = Optional.empty();
   }
 

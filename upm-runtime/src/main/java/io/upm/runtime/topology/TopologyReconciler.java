@@ -1,4 +1,8 @@
 package io.upm.runtime.topology;
+import io.upm.runtime.kube.Events;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -70,6 +74,9 @@ final class TopologyReconciler implements AutoCloseable {
    */
   private static final Duration REROUTING_HEAD_START = Duration.ofMillis(500);
 
+/** Most changes of the primary have ended by then. An Event keeps its own time. */
+private static final Executor AFTER_URGENT_STEPS = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread);
+
   private final ObjectKey key;
   private final TopologyDependencies dependencies;
   private final Controller controller;
@@ -88,6 +95,9 @@ final class TopologyReconciler implements AutoCloseable {
   private volatile boolean closed;
   private @Nullable TopologyFailure lastFailure;
   private long epoch;
+
+/** Whether clients wait for this topology's steps, so that nothing else should use the CPU. */
+private boolean urgent;
 
   /** Whether the last reconciliation ended in a conflict and is retried immediately. */
   private boolean retrying;
@@ -219,10 +229,15 @@ final class TopologyReconciler implements AutoCloseable {
     try {
       ReconcileResult result = observe(context);
       nodeNames = result.nodeNames();
+if (result.switchingOver() && !urgent && !statusWriter.hasJustWritten(context.object())) {
+ // The first step needs a recent write, for which the clients shouldn't be held.
+ context = writeStatus(context, TopologyConditions.observed(context, result, List.of(), Optional.ofNullable(lastFailure)), List.of());
+}
+urgent = result.nodes().isFollower() || (context.memory().source().isPresent() && result.phase(context.memory()) != FollowedTopology.Phase.STEADY);
       subscription.publish(result.forFollowers(context.topology().kind().name(), context.memory()));
       subscription.awaitReroutedFollowers(REROUTING_HEAD_START);
       failoverRecorder.onObserved(observation(context, result), result.decision());
-      Duration delay = actUnlessPaused(context, result, updateRouting(context, result));
+      Duration delay = routeAndAct(context, result);
       recordObservedEngines(result.nodes().engines());
       return delay;
     } catch (InvalidSpecException | PluginException | PluginFault e) {
@@ -262,6 +277,19 @@ final class TopologyReconciler implements AutoCloseable {
           .recordObservation(context.topology().kind().name(), outcome, since(startNanos));
     }
   }
+
+private Duration routeAndAct(ReconcileContext context, ReconcileResult result) throws InterruptedException, StatusConflictException {
+ if (result.endpoints().isEmpty() || !result.services().enabled()) { return actUnlessPaused(context, result, List.of()); }
+ ServiceRouter.Request request = new RoutingRequestFactory(context, result).request(controller.objectNames(context.object().namespace()), lastFailure != null, now());
+ if (!urgent || !request.isAwaitingPrimary() || !(result.decision() instanceof Decision.Perform)) {
+  return actUnlessPaused(context, result, dependencies.router().updateRouting(request));
+ }
+ // No step can rely on the Service, which kube-proxy applies later anyway. The next reconciliation repeats and reports a failed update.
+ try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
+  var _ = executor.submit(() -> dependencies.router().updateRouting(request));
+  return actUnlessPaused(context, result, List.of());
+ }
+}
 
   private Duration actUnlessPaused(
       ReconcileContext context, ReconcileResult result, List<String> routingProblems)
@@ -338,7 +366,7 @@ final class TopologyReconciler implements AutoCloseable {
     // written after the step. But status must not still say ready, because others rely on that.
     ReconcileContext written =
         before.isEmpty()
-                && !context.object().ready()
+                && (!context.object().ready() || result.nodes().isFollower())
                 && statusWriter.hasJustWritten(context.object())
             ? context
             : writeStatus(
@@ -397,20 +425,6 @@ final class TopologyReconciler implements AutoCloseable {
     LOG.debug("topology {}", key, failure);
   }
 
-  private List<String> updateRouting(ReconcileContext context, ReconcileResult result)
-      throws InterruptedException {
-    if (result.endpoints().isEmpty() || !result.services().enabled()) {
-      return List.of();
-    }
-    return dependencies
-        .router()
-        .updateRouting(
-            new RoutingRequestFactory(context, result)
-                .request(
-                    controller.objectNames(context.object().namespace()),
-                    lastFailure != null,
-                    now()));
-  }
 
   /** Writes status if needed, publishes Events, and returns the context with the updated object. */
   private ReconcileContext writeStatus(
@@ -432,7 +446,10 @@ final class TopologyReconciler implements AutoCloseable {
   }
 
   private void publishEvents(TopologyResource object, List<Note> notes) {
-    dependencies.events().publish(object.raw(), notes, now());
+    Instant now = now();
+Events events = dependencies.events();
+Executor executor = urgent ? AFTER_URGENT_STEPS : Runnable::run;
+executor.execute(() -> events.publish(object.raw(), notes, now));
   }
 
   private Memory readMemory(TopologyResource object) {

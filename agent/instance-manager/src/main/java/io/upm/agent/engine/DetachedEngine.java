@@ -1,5 +1,8 @@
 package io.upm.agent.engine;
 
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
 import io.upm.agent.process.ChildEnvironment;
 import io.upm.agent.state.DurableFile;
 import io.upm.spi.instance.ProcessSpec;
@@ -225,4 +228,16 @@ public final class DetachedEngine {
       return EngineRun.Start.NONE;
     }
   }
+
+/**
+ * Calls the listener whenever the launcher has recorded an exit, until the thread is interrupted.
+ *
+ * @throws IOException if the directory can't be watched, such as at the node's limit of inotify instances
+ */
+public void watchExits(Runnable listener) throws IOException, InterruptedException {
+ try (WatchService watcher = exits.getFileSystem().newWatchService()) {
+  WatchKey key = Files.createDirectories(exits).register(watcher, StandardWatchEventKinds.ENTRY_CREATE);
+  do { watcher.take().pollEvents(); listener.run(); } while (key.reset());
+ }
+}
 }

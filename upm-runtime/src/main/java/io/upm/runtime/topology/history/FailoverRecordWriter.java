@@ -1,4 +1,6 @@
 package io.upm.runtime.topology.history;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -97,13 +99,17 @@ public final class FailoverRecordWriter implements AutoCloseable {
     }
   }
 
-  /** Queues a record for writing. */
+  /** Queues a record for writing. Its progress is written later, because clients wait for the steps. */
   void enqueue(HasMetadata owner, FailoverRecordSpec spec) {
     FailoverRecord record = record(owner, spec);
     lock.lock();
     try {
       pending.put(key(record), record);
-      if (!writing && !closed) {
+} finally { lock.unlock(); }
+if (spec.finished() || informer.getStore().getByKey(key(record)) == null) { startWriting(); } else { CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(this::startWriting); }
+}
+
+private void startWriting() { lock.lock(); try { if (!writing && !closed) {
         writing = true;
         Thread.ofVirtual().name("records").start(this::writePending);
       }

@@ -1,4 +1,5 @@
 package io.upm.plugin.postgresql.engine;
+import io.upm.plugin.postgresql.client.CachedSession;
 
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
@@ -22,7 +23,7 @@ import java.util.List;
  * SQL, so the walsenders are looked up before, and signalled after a grace period. Their slots keep
  * what the clients have not confirmed.
  */
-record LogicalSenders(Instance instance, AgentContext context) {
+record LogicalSenders(Instance instance, AgentContext context, CachedSession cachedSession) {
   private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(2);
 
   /** The time in which clients that keep up can receive the last changes. */
@@ -58,10 +59,8 @@ record LogicalSenders(Instance instance, AgentContext context) {
   }
 
   private List<String> findWalSenders() {
-    try (var session = PostgresSession.openLocal(instance, context.accounts(), LOOKUP_TIMEOUT)) {
-      return session
-          .rows(
-              "SELECT pid FROM pg_stat_activity WHERE backend_type = 'walsender' AND datid IS NOT NULL")
+    try { return cachedSession.use(instance, LOOKUP_TIMEOUT, LOOKUP_TIMEOUT, session -> session.rows(
+              "SELECT pid FROM pg_stat_activity WHERE backend_type = 'walsender' AND datid IS NOT NULL"))
           .stream()
           .map(row -> row.getOrDefault("pid", ""))
           .toList();

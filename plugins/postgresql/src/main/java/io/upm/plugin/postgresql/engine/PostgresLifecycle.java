@@ -44,6 +44,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   private final ServerMaintenance upkeep;
   private final RolePasswords passwords;
   private final UpmAddresses addresses;
+private volatile boolean hasAnswered;
 
   public PostgresLifecycle(AgentContext context) {
     this.context = context;
@@ -102,6 +103,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
       // The server exits at once, and logs the reason.
       return server;
     }
+if (hasAnswered) { SuccessorHeadStart.await(instance); }
     new DataCompatibility(instance, context, () -> createDataDirectory(instance, Optional.empty()))
         .run();
     return new StandbyStart(instance, context.processes()).prepareStart(server);
@@ -121,7 +123,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   @Override
   public StopRequest stop(Instance instance, Duration timeout) {
     probe.repairRolesBeforeStop(instance);
-    new LogicalSenders(instance, context).terminateDuringShutdown();
+    new LogicalSenders(instance, context, probe.session()).terminateDuringShutdown();
     return new StopRequest(StopRequest.Signal.INT, timeout);
   }
 
@@ -131,6 +133,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
     archiver.update(instance);
     Health health =
         upkeep.report(instance, new UpgradePreparation(instance).report(probe.run(instance)));
+if (health.alive()) { hasAnswered = true; }
     health = PeerVerification.addFacts(instance, health, context.clock().instant());
     if (instance.peers().size() > 1 && PostgresEngine.isReplicated(instance.mode())) {
       health = diskSpace.addTo(health, PostgresLayout.of(instance).exchange()::recloneAdvice);

@@ -96,4 +96,6 @@ final class PostgresProbe implements AutoCloseable {
     roles.close();
     cachedSession.close();
   }
+
+CachedSession session() { return cachedSession; }
 }

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  *
  * <ol>
  *   <li>An intent is recorded, which raises the epoch.
+ *   <li>A primary that is still writable gets an {@link ArmedShutdown}.
  *   <li>The standbys are detached: they stop receiving WAL, and refuse steps of earlier epochs.
  *   <li>The detached standbys are proven to have all acknowledged commits if they include the old
  *       primary, or enough members of the {@link CommitQuorum}.
@@ -178,6 +179,7 @@ record PostgresFailover(PostgresSituation situation) {
     if (!stillNeeded || isPastDeadline(intent)) {
       return abort(intent, primary.name() + " is still writable");
     }
+if (situation.observation().armed().contains(primary.name())) { return situation.steps().shutDown(primary, inSyncStandbys()); }
     return situation.isManaged(primary)
         ? situation
             .steps()

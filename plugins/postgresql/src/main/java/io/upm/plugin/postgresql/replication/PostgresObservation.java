@@ -15,6 +15,7 @@ import java.util.Set;
  * @param refusals the errors of the servers that responded with one
  * @param trust which servers can verify each other
  * @param archivedTimeline the highest timeline in the WAL archive; empty while it is being read
+ * @param armed the primaries that have prepared their shutdown
  */
 record PostgresObservation(
     Instant at,
@@ -23,7 +24,7 @@ record PostgresObservation(
     Set<String> interruptedRewinds,
     Map<String, LoginRefusal> refusals,
     ReplicationTrust trust,
-    OptionalInt archivedTimeline) {
+    OptionalInt archivedTimeline, Set<String> armed) {
 
   /** Creates an observation of servers that don't verify each other. */
   PostgresObservation(
@@ -39,6 +40,6 @@ record PostgresObservation(
         interruptedRewinds,
         refusals,
         ReplicationTrust.NONE,
-        OptionalInt.of(0));
+        OptionalInt.of(0), /* armed= */ Set.of());
   }
 }

@@ -138,6 +138,7 @@ final class PostgresReader {
         nodes.all().stream()
             .anyMatch(node -> node.fact(StandbyStart.PRIMARY_UNREACHABLE).isPresent());
     var refusals = new ConcurrentHashMap<String, LoginRefusal>();
+Set<String> armed = ConcurrentHashMap.newKeySet();
     var readings =
         nodes.readAll(
             READ_TIMEOUT,
@@ -149,7 +150,11 @@ final class PostgresReader {
                 if (!node.managed()) {
                   checkMajorVersion(session);
                 }
-                return read(session, true);
+                // Proxies wait for the first observation of a primary, which its agent still takes for a standby.
+boolean wasStandby = node.health().filter(health -> health.role().equals("standby")).isPresent();
+PostgresState state = read(session, /* awaitCatchUp= */ !wasStandby);
+if (state.is(ReceiverState.PRIMARY) && ArmedShutdown.isArmed(session)) { armed.add(node.name()); }
+return state;
               } catch (SQLException e) {
                 LoginRefusal.of(e).ifPresent(refusal -> refusals.put(node.name(), refusal));
                 throw PluginException.retryable(PostgresFailure.message(e), null);
@@ -162,7 +167,7 @@ final class PostgresReader {
         names(nodes, node -> node.fact(StandbyStart.REWIND_INTERRUPTED).isPresent()),
         Map.copyOf(refusals),
         new ReplicationTrust(nodes.all()),
-        ArchivedTimeline.reportedBy(nodes.all()));
+        ArchivedTimeline.reportedBy(nodes.all()), Set.copyOf(armed));
   }
 
   private static void checkMajorVersion(PostgresSession session) throws SQLException {

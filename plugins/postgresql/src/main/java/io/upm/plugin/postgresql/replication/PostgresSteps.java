@@ -30,6 +30,7 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
           "process", state -> state.runId() + "/" + state.process(), "the server was restarted");
 
   static final String STOP_RECEIVING = "stop-receiving";
+static final String SHUT_DOWN = "shut-down";
   static final String PROMOTE = "promote";
   static final String FOLLOW = "follow";
   static final String SET_SYNCHRONOUS_STANDBYS = "await-standbys";
@@ -91,6 +92,11 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
     return step(
         STOP_RECEIVING, servers.getFirst(), Map.of(NAMES, Respondent.names(servers, ",")), reason);
   }
+
+/** Triggers a prepared shutdown, and detaches each of these standbys once it has the last WAL. */
+Decision shutDown(ReachableServer primary, List<ReachableServer> standbys) {
+ return step(SHUT_DOWN, primary, Map.of(NAMES, Respondent.names(standbys, ",")), "the primary is prepared, and sends its last WAL to the standbys");
+}
 
   Decision promote(
       ReachableServer server,
@@ -173,7 +179,7 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
   }
 
   /**
-   * Restarts a server as a standby.
+   * Restarts a server as a standby. A primary only prepares that, and waits for {@link #shutDown}.
    *
    * @param lowerSettings whether it also applies the lowered settings of its configuration
    */
@@ -181,7 +187,7 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
     return new Call(
         server.name(),
         RestartAsStandby.NAME,
-        Map.of("lower", Boolean.toString(lowerSettings)),
+        Map.of("lower", Boolean.toString(lowerSettings), "armed", Boolean.toString(server.isPrimary())),
         "restart-" + server.state().runId(),
         reason);
   }

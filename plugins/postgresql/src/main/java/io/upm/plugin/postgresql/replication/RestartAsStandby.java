@@ -1,4 +1,5 @@
 package io.upm.plugin.postgresql.replication;
+import io.upm.plugin.postgresql.engine.SuccessorHeadStart;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.backup.Place;
@@ -27,6 +28,8 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Para
   static final String NAME = "restart-as-standby";
 
   private static final Duration CHECKPOINT_TIMEOUT = Duration.ofSeconds(30);
+private static final Duration SHORT_CHECKPOINT = Duration.ofMillis(200);
+private static final int MAX_CHECKPOINTS = 3;
 
   /** Parameters of the action. */
   public record Parameters(
@@ -34,7 +37,8 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Para
               "If true, a primary applies the lowered values of max_connections and"
                   + " similar settings from its configuration.")
           @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
-          @Nullable String lower) {}
+          @Nullable String lower,
+@JsonPropertyDescription("If true, a primary prepares its shutdown, and waits until its PostgresReplication triggers it.") @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS) @Nullable String armed) {}
 
   @Override
   public boolean internal() {
@@ -65,9 +69,18 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Para
           "%s is not part of a PostgresReplication, so nothing would promote it again"
               .formatted(context.instance().identity().unit()));
     }
+checkpoint(context);
+if ("true".equals(parameters.armed())) { ArmedShutdown.awaitTrigger(context); }
+}
+
+/** Clients dirty further buffers during a long checkpoint, so another one follows it. */
+private static void checkpoint(ActionContext context) {
     try (var session =
         PostgresSession.openLocal(context.instance(), context.accounts(), CHECKPOINT_TIMEOUT)) {
-      session.run("CHECKPOINT");
+      for (int round = 0; round < MAX_CHECKPOINTS; round++) {
+ long began = System.nanoTime();
+ session.run("CHECKPOINT");
+ if (System.nanoTime() - began < SHORT_CHECKPOINT.toNanos()) { return; } }
     } catch (SQLException e) {
       context.log("the checkpoint before the shutdown failed: " + PostgresFailure.message(e));
     }
@@ -77,8 +90,7 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Para
   public ActionResult run(Parameters parameters, ActionContext context) {
     var start = new StandbyStart(context.instance(), context.processes());
     if ("true".equals(parameters.lower())) {
-      start.applyLoweredSettings();
-    }
+      start.applyLoweredSettings(); } else { SuccessorHeadStart.await(context.instance()); }
     StandbyStart.createStandbySignal(PostgresLayout.of(context.instance()).data());
     return new ActionResult("the server is starting as a standby", Map.of());
   }

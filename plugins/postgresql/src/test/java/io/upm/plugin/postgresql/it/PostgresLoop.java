@@ -1,4 +1,6 @@
 package io.upm.plugin.postgresql.it;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CompletableFuture;
 
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresLogin;
@@ -28,7 +30,8 @@ import java.util.Optional;
 public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
     implements AutoCloseable {
   private final List<PostgresUnit> units;
-  private final List<ActionResult> results = new ArrayList<>();
+  private final List<ActionResult> results = new CopyOnWriteArrayList<>();
+private CompletableFuture<?> armedRestart = CompletableFuture.completedFuture(null);
 
   /** Creates the loop without starting the units. */
   public PostgresLoop(List<PostgresUnit> units) {
@@ -66,6 +69,7 @@ public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
 
   @Override
   protected Nodes nodes(List<Endpoint> endpoints) {
+if (!journal().isEmpty() && journal().getLast().startsWith("shut-down ")) { armedRestart.join(); }
     var login =
         PostgresLogin.administrator(
             units.getFirst().instance(), units.getFirst().agent().accounts());
@@ -103,6 +107,14 @@ public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
 
   @Override
   protected void call(Decision.Call call) {
+ if (!"true".equals(call.parameters().get("armed"))) { run(call); } else if (armedRestart.isDone()) {
+  // This call waits for a step of the loop.
+  armedRestart.join();
+  armedRestart = CompletableFuture.runAsync(() -> run(call), Thread::startVirtualThread);
+ }
+}
+
+private void run(Decision.Call call) {
     PostgresUnit unit = unit(call.node());
     Map<String, String> given = call.parameters();
     Record wanted =
@@ -114,7 +126,7 @@ public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
                 given.get("port"),
                 given.get("former"),
                 given.get("epoch"))
-            : new RestartAsStandby.Parameters(given.get("lower"));
+            : new RestartAsStandby.Parameters(given.get("lower"), given.get("armed"));
     try {
       results.add(unit.run(call.action(), wanted));
     } catch (PluginException e) {

@@ -38,6 +38,7 @@ final class ModelPostgres {
   int life;
   String startTime = "";
   int replayed;
+  boolean armed;
   boolean primary;
   boolean received;
   boolean stalled;
@@ -68,7 +69,7 @@ final class ModelPostgres {
   }
 
   void restart() {
-    life++;
+    life++; armed = false;
     replayed = 0;
     primary = false;
     received = false;

@@ -1,4 +1,7 @@
 package io.upm.plugin.postgresql.replication;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import io.upm.plugin.kit.topology.ReplicationTrust;
 
 import static java.util.Objects.requireNonNull;
 
@@ -150,7 +153,7 @@ final class ModelPostgresSet
   @Override
   public PostgresObservation observation(Map<String, Reading<PostgresState>> readings) {
     return new PostgresObservation(
-        world.clock(World.RUNTIME), readings, servers.keySet(), Set.of(), Map.of());
+        world.clock(World.RUNTIME), readings, servers.keySet(), Set.of(), Map.of(), ReplicationTrust.NONE, OptionalInt.of(0), servers.values().stream().filter(server -> server.armed).map(server -> server.name).collect(Collectors.toSet()));
   }
 
   @Override
@@ -174,6 +177,11 @@ final class ModelPostgresSet
     }
     switch (step.kind()) {
       case PostgresSteps.PROMOTE -> promote(server, step);
+case PostgresSteps.SHUT_DOWN -> {
+ if (!server.armed) { throw GuardedStep.changed(step, "it is not armed"); }
+ restartCleanly(server);
+ others(step).stream().filter(_ -> world.chance().below(4) > 0).forEach(standby -> standby.upstream = "");
+}
       case PostgresSteps.FOLLOW -> follow(server, step.argument(PostgresSteps.UPSTREAM));
       case PostgresSteps.SET_SYNCHRONOUS_STANDBYS -> {
         server.awaited = step.argument(PostgresSteps.SYNCHRONOUS_STANDBYS);
@@ -185,6 +193,17 @@ final class ModelPostgresSet
       default -> server.slots.addAll(NamesFact.split(step.argument(PostgresSteps.NAMES)));
     }
   }
+
+private void restartCleanly(ModelPostgres server) {
+      servers.values().stream()
+          .filter(one ->
+              server.flushed.containsKey(PostgresSteps.slotName(one.name))
+                  && !one.upstream.isEmpty()
+                  && world.network().connects(one.name, server.name)
+                  && one.canReceiveFrom(server))
+          .forEach(one -> one.receive(server, server.log.size(), Instant.EPOCH));
+      server.restart();
+}
 
   private List<ModelPostgres> others(Step step) {
     return NamesFact.split(step.argument(PostgresSteps.NAMES)).stream()
@@ -237,14 +256,8 @@ final class ModelPostgresSet
       throw PluginException.retryable("its agent is away", null);
     }
     if (call.action().equals(RestartAsStandby.NAME)) {
-      servers.values().stream()
-          .filter(one ->
-              server.flushed.containsKey(PostgresSteps.slotName(one.name))
-                  && !one.upstream.isEmpty()
-                  && world.network().connects(one.name, server.name)
-                  && one.canReceiveFrom(server))
-          .forEach(one -> one.receive(server, server.log.size(), Instant.EPOCH));
-      server.restart();
+server.armed = server.primary && "true".equals(call.parameters().get("armed"));
+if (!server.armed) { restartCleanly(server); }
       return;
     }
     ModelPostgres donor =

@@ -1,4 +1,7 @@
 package io.upm.plugin.postgresql.replication;
+import org.jspecify.annotations.Nullable;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,6 +26,8 @@ class PostgresSimulationTest {
   private static final long HISTORIES = Long.getLong("upm.simulation.histories", 600);
   private static final long MOST_FOR_A_MUTANT = Long.getLong("upm.simulation.mutant", 20_000);
 
+private record Reusable(Memory memory, PostgresObservation observation) {}
+
   static Outcome run(
       String mode,
       int units,
@@ -31,14 +36,20 @@ class PostgresSimulationTest {
       long count) {
     // Each history runs on a single thread.
     var model = new ThreadLocal<ModelPostgresSet>();
+var reusable = new ThreadLocal<@Nullable Reusable>();
     return new Simulation<PostgresReplicationSpec, PostgresState, PostgresObservation>(
             world -> {
-              model.set(new ModelPostgresSet(world, mode, units));
+              reusable.remove(); model.set(new ModelPostgresSet(world, mode, units));
               return model.get();
             },
             (spec, seen, memory) -> {
               model.get().sees(memory);
-              return decider.decide(spec, seen, memory);
+              Reusable last = reusable.get();
+// Unlike the runtime, this reuses an observation of any age.
+PostgresObservation used = last != null && last.memory().equals(memory) ? last.observation() : seen;
+Decision decision = decider.decide(spec, used, memory);
+reusable.set(decision instanceof Decision.Remember next && new PostgresReplication().reusesObservationAfter(next) ? new Reusable(next.memory(), used) : null);
+return decision;
             },
             Duration.ofSeconds(90))
         .run(first, count);
@@ -52,7 +63,7 @@ class PostgresSimulationTest {
     assertThat(outcome.failure()).isEmpty();
     assertThat(outcome.tally())
         .containsKeys(
-            PostgresSteps.STOP_RECEIVING,
+            PostgresSteps.SHUT_DOWN, PostgresSteps.STOP_RECEIVING,
             PostgresSteps.FENCE_STALE_PRIMARY,
             RestartAsStandby.NAME,
             "rewind",
