@@ -44,3 +44,10 @@ acceptance_test() {
     -Dupm.acceptance=true -Dupm.long=true "-Dit.test=**/acceptance/node/*/$class" "$@" \
     -Dtest=NONE -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false >&2
 }
+
+# fetch_driver ENGINE FOLDER: copies its JDBC driver there.
+fetch_driver() {
+  local -A drivers=([postgresql]=org.postgresql:postgresql:42.7.13 [mysql]=com.mysql:mysql-connector-j:9.5.0)
+  MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow" mvn --batch-mode --quiet --non-recursive org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy \
+    "-Dartifact=${drivers[$1]}" "-DoutputDirectory=$2" >&2
+}

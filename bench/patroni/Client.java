@@ -21,13 +21,53 @@ final class Client implements AutoCloseable {
   private int rowsOnNewConnections;
   private long faultNanos = System.nanoTime();
 
+  private final List<SQLException> errors = new CopyOnWriteArrayList<>();
+  private final Login login;
+  private final int timeoutSeconds;
+
+  /** Each URL has places for the host and the timeout in seconds. */
+  enum Engine {
+    POSTGRESQL("postgresql://%s/postgres?sslmode=disable&loginTimeout=%d&socketTimeout=%<d"),
+    PGBOUNCER("postgresql://%s:6432/postgres?sslmode=disable&socketTimeout=%d"),
+    PGBOUNCER_CONSOLE("postgresql://%s:6432/pgbouncer?preferQueryMode=simple&socketTimeout=%d"),
+    MYSQL("mysql://%s/sys?sslMode=DISABLED&allowPublicKeyRetrieval=true&socketTimeout=%d000");
+
+    private final String url;
+
+    Engine(String url) {
+      this.url = "jdbc:" + url;
+    }
+
+    String readOnlyQuery() {
+      return this == MYSQL ? "SELECT IF(@@read_only, 'on', 'off')" : "SHOW transaction_read_only";
+    }
+  }
+
+  record Login(Engine engine, String user, String password) {
+    static Login ofPostgres() {
+      return new Login(Engine.POSTGRESQL, "postgres", System.getenv("PGPASSWORD"));
+    }
+
+    /** Sets no query timeout: that cancels, and a cancelled commit succeeds without a standby. */
+    Connection connect(String host, int timeoutSeconds) throws SQLException {
+      String url = engine.url.formatted(host, timeoutSeconds);
+      return DriverManager.getConnection(url, user, password);
+    }
+  }
+
   Client(List<String> hosts) {
+    this(Login.ofPostgres(), hosts, TIMEOUT_SECONDS);
+  }
+
+  Client(Login login, List<String> hosts, int timeoutSeconds) {
+    this.login = login;
+    this.timeoutSeconds = timeoutSeconds;
     hosts.forEach(host -> threads.execute(() -> writeUntilClosed(host)));
   }
 
   /** Runs a statement on its own connection, and returns the first column of its result. */
   static List<String> query(String host, String sql) throws SQLException {
-    try (var connection = connect(host, QUERY_TIMEOUT_SECONDS)) {
+    try (var connection = Login.ofPostgres().connect(host, QUERY_TIMEOUT_SECONDS)) {
       return query(connection, sql);
     }
   }
@@ -51,6 +91,12 @@ final class Client implements AutoCloseable {
     return new HashSet<>(acknowledged);
   }
 
+  void requireNoError() throws SQLException {
+    if (!errors.isEmpty()) {
+      throw errors.getFirst();
+    }
+  }
+
   @Override
   public void close() {
     threads.close();
@@ -58,8 +104,8 @@ final class Client implements AutoCloseable {
 
   private void writeUntilClosed(String host) {
     while (awaitNextTick()) {
-      try (var connection = connect(host, TIMEOUT_SECONDS)) {
-        while (query(connection, "SHOW transaction_read_only").contains("on")) {
+      try (var connection = login.connect(host, timeoutSeconds)) {
+        while (query(connection, login.engine().readOnlyQuery()).contains("on")) {
           if (!awaitNextTick()) {
             return;
           }
@@ -72,6 +118,7 @@ final class Client implements AutoCloseable {
         } while (awaitNextTick());
       } catch (SQLException e) {
         // This is expected during a fault. The next tick reconnects.
+        errors.add(e);
       }
     }
   }
@@ -91,14 +138,7 @@ final class Client implements AutoCloseable {
     return !threads.isShutdown();
   }
 
-  /** Sets no query timeout: that cancels, and a cancelled commit succeeds without a standby. */
-  private static Connection connect(String host, int timeoutSeconds) throws SQLException {
-    String url = "jdbc:postgresql://%s/postgres?sslmode=disable&loginTimeout=%d&socketTimeout=%<d";
-    return DriverManager.getConnection(
-        url.formatted(host, timeoutSeconds), "postgres", System.getenv("PGPASSWORD"));
-  }
-
-  private static List<String> query(Connection connection, String sql) throws SQLException {
+  static List<String> query(Connection connection, String sql) throws SQLException {
     try (var statement = connection.createStatement()) {
       var values = new ArrayList<String>();
       if (statement.execute(sql)) {

@@ -34,33 +34,40 @@ interface Cluster {
       String topology = "postgresreplication/orders";
       // After a failover, the spec may still list the primary as a standby.
       int index = get(topology, ".spec.standby[0].name").equals(podMetadata(from, "name")) ? 1 : 0;
+      swapPrimary(topology, "primary", "standby", index);
+    }
+
+    void swapPrimary(String topology, String primary, String replicas, int index) throws Exception {
       String patch =
           """
-          [{"op": "move", "from": "/spec/primary", "path": "/spec/standby/-"},
-           {"op": "move", "from": "/spec/standby/%d", "path": "/spec/primary"},
-           {"op": "remove", "path": "/spec/primary/isolated"}]\
-          """;
-      kubectl("patch", topology, "--type=json", "--patch=" + patch.formatted(index));
+          [{"op": "move", "from": "/spec/%1$s", "path": "/spec/%2$s/-"},
+           {"op": "move", "from": "/spec/%2$s/%3$d", "path": "/spec/%1$s"},
+           {"op": "remove", "path": "/spec/%1$s/isolated"}]\
+          """
+              .formatted(primary, replicas, index);
+      kubectl("patch", topology, "--type=json", "--patch=" + patch);
     }
 
     @Override
     public ProcessHandle postmaster(String host) throws Exception {
-      String uid = podMetadata(host, "uid");
-      return ProcessHandle.allProcesses()
-          .filter(process -> isPostmaster(process, uid))
+      return processesOf(host)
+          .filter(process -> read(process, "comm").strip().equals("postgres"))
+          .filter(process -> !read(process, "cmdline").startsWith("postgres: "))
+          .filter(process -> process.children().findAny().isPresent())
           .findAny()
           .orElseThrow();
     }
 
-    private static boolean isPostmaster(ProcessHandle process, String podUid) {
-      Path proc = Path.of("/proc/" + process.pid());
+    Stream<ProcessHandle> processesOf(String host) throws Exception {
+      String uid = podMetadata(host, "uid");
+      return ProcessHandle.allProcesses().filter(process -> read(process, "cgroup").contains(uid));
+    }
+
+    static String read(ProcessHandle process, String file) {
       try {
-        return Files.readString(proc.resolve("cgroup")).contains(podUid)
-            && Files.readString(proc.resolve("comm")).strip().equals("postgres")
-            && process.children().findAny().isPresent()
-            && !Files.readString(proc.resolve("cmdline")).startsWith("postgres: ");
+        return Files.readString(Path.of("/proc/" + process.pid(), file));
       } catch (IOException e) {
-        return false; // The process has ended.
+        return ""; // The process has ended.
       }
     }
 
@@ -68,11 +75,11 @@ interface Cluster {
       return get("pods", ".items[?(@.status.podIP=='%s')].metadata.%s".formatted(host, field));
     }
 
-    private String get(String resource, String path) throws Exception {
+    String get(String resource, String path) throws Exception {
       return kubectl("get", resource, "--output=jsonpath={" + path + "}");
     }
 
-    private String kubectl(String... arguments) throws Exception {
+    String kubectl(String... arguments) throws Exception {
       var command = new ArrayList<>(List.of("kubectl", "--namespace", namespace));
       command.addAll(List.of(arguments));
       Process process =

@@ -2,13 +2,13 @@ import module java.base;
 
 /** Runs the rounds of bench/patroni/run, and writes the table of results after each one. */
 final class Comparison {
-  private static final double GOAL = 0.5;
-
   private final Map<Trial.Fault, SequencedMap<Cluster, List<Double>>> results = new TreeMap<>();
   private int verifiedRows;
+  private boolean onlyFastest;
 
   /** The arguments are the rounds, UPM's namespace, Patroni's network and the results file. */
   void main(String[] arguments) {
+    onlyFastest = List.of(arguments).contains("--fastest");
     Locale.setDefault(Locale.ROOT);
     Runtime.getRuntime().addShutdownHook(new Thread(Trial::thawAll));
     try {
@@ -24,19 +24,22 @@ final class Comparison {
     Cluster defaults = new Cluster.Patroni("Patroni, defaults", 10, network + ".1");
     Cluster fastest = new Cluster.Patroni("Patroni, fastest", 1, network + ".2");
     Cluster noRestart = new Cluster.Patroni("Patroni, fastest, no restart", 1, network + ".3");
-    for (Cluster cluster : List.of(upm, defaults, fastest, noRestart)) {
+    var all = onlyFastest ? List.of(upm, noRestart) : List.of(upm, defaults, fastest, noRestart);
+    for (Cluster cluster : all) {
       printSettings(cluster);
     }
     for (int round = 1; round <= rounds; round++) {
       System.err.printf("Round %d of %d, at %tT%n", round, rounds, LocalTime.now());
-      for (Cluster cluster : List.of(upm, defaults, fastest)) {
+      for (Cluster cluster : all) {
         measure(Trial.Fault.SWITCHOVER, cluster);
       }
-      for (Cluster cluster : List.of(upm, defaults, fastest, noRestart)) {
+      for (Cluster cluster : all) {
         measure(Trial.Fault.KILLED, cluster);
       }
-      // These overlap, because they mostly wait for timeouts.
-      measure(Trial.Fault.FROZEN, upm, defaults, fastest);
+      if (!onlyFastest) {
+        // These overlap, because they mostly wait for timeouts.
+        measure(Trial.Fault.FROZEN, upm, defaults, fastest);
+      }
       Files.writeString(file, table(round));
     }
   }
@@ -102,12 +105,11 @@ final class Comparison {
 
   private static String ratio(double upm, double patroni) {
     if (Double.isInfinite(upm)) {
-      return "unknown; missed";
+      return "unknown";
     }
     boolean recovered = Double.isFinite(patroni);
     double ratio = upm / (recovered ? patroni : Trial.BOUND_SECONDS);
-    return "%s%.2f; %s"
-        .formatted(recovered ? "" : "less than ", ratio, ratio <= GOAL ? "met" : "missed");
+    return "%s%.2f".formatted(recovered ? "" : "less than ", ratio);
   }
 
   /** Of an even number of values, this is the lower middle one, as in bench/lib.sh. */
