@@ -1,4 +1,5 @@
 package io.upm.runtime;
+import io.upm.runtime.kube.QuietPeriods;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -58,7 +59,7 @@ final class Controllers implements AutoCloseable {
 
   private final Operator operator;
   private final Reconcilers reconcilers;
-  private final Events events;
+  private final Events events; private final QuietPeriods quiet;
   private final CompletableFuture<String> informerFailure = new CompletableFuture<>();
   private volatile boolean closing;
 
@@ -66,7 +67,7 @@ final class Controllers implements AutoCloseable {
    * Registers the controllers. They watch after {@link #startInformers}, and reconcile after {@link
    * #startReconciling}.
    */
-  Controllers(KubernetesClient client, Scope scope, Reconcilers reconcilers) {
+  Controllers(KubernetesClient client, Scope scope, QuietPeriods quiet, Reconcilers reconcilers) { this.quiet = quiet;
     this.reconcilers = reconcilers;
     events = new Events(client, "runtime", scope.instance());
     operator =
@@ -105,7 +106,7 @@ final class Controllers implements AutoCloseable {
         ControllerConfigurationOverrider.override(
             operator.getConfigurationService().getConfigurationFor(reconciler));
     settings.accept(config);
-    operator.register(new UnreadableGuard<>(reconciler, events), config.build());
+    operator.register(quiet.around(new UnreadableGuard<>(reconciler, events)), config.build());
   }
 
   private void registerCallDependents(KubernetesClient client, Scope scope) {

@@ -131,9 +131,7 @@ public final class Main {
                 config.namespace(), config.instance(), config.watchedNamespaces());
         try (var deadLeaderDetector = new DeadLeaderDetector(client, scope);
             var controllers =
-                new Controllers(
-                    client,
-                    scope,
+                new Controllers(client, scope, topologies.quietPeriods(),
                     new Controllers.Reconcilers(
                         sets,
                         units,

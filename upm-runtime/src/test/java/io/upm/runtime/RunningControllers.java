@@ -1,4 +1,6 @@
 package io.upm.runtime;
+import io.upm.runtime.kube.QuietPeriods;
+import java.time.Duration;
 
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -89,9 +91,7 @@ final class RunningControllers implements AutoCloseable {
         new Controllers.Scope(
             cluster.namespace(), UUID.randomUUID().toString(), Set.of(cluster.namespace()));
     controllers =
-        new Controllers(
-            client,
-            scope,
+        new Controllers(client, scope, new QuietPeriods(Duration.ZERO),
             new Controllers.Reconcilers(
                 new UnitSetReconciler(
                     environment(client, "unitset", metrics),

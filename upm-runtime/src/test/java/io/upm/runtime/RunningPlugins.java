@@ -1,4 +1,6 @@
 package io.upm.runtime;
+import io.upm.runtime.kube.QuietPeriods;
+import java.time.Duration;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -75,9 +77,7 @@ final class RunningPlugins implements AutoCloseable {
     var scope =
         new Controllers.Scope(settings.namespace(), UUID.randomUUID().toString(), namespaces);
     controllers =
-        new Controllers(
-            client,
-            scope,
+        new Controllers(client, scope, new QuietPeriods(Duration.ZERO),
             new Controllers.Reconcilers(
                 sets,
                 units,

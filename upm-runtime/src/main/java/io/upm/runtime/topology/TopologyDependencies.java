@@ -1,4 +1,5 @@
 package io.upm.runtime.topology;
+import io.upm.runtime.kube.QuietPeriods;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.runtime.agent.Agents;
@@ -16,7 +17,7 @@ record TopologyDependencies(
     ServiceRouter router,
     Events events,
     TopologyMetrics meters,
-    ReportRegistry reports,
+    ReportRegistry reports, QuietPeriods quiet,
     InstantSource clock,
     LeaderTerm term,
     Set<String> namespaces) {

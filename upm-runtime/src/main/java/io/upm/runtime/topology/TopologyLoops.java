@@ -1,4 +1,6 @@
 package io.upm.runtime.topology;
+import io.upm.runtime.kube.QuietPeriods;
+import java.time.Duration;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -36,6 +38,7 @@ public final class TopologyLoops implements AutoCloseable {
   private final HostAddresses addresses;
   private final TopologyMetrics metrics = new TopologyMetrics();
   private final ReportRegistry reports;
+private final QuietPeriods quiet = new QuietPeriods(Duration.ofSeconds(1));
   private final TopologyCatalog catalog;
   private final AppliedTopologyObjects objects;
   private final Evictions evictions;
@@ -177,11 +180,12 @@ public final class TopologyLoops implements AutoCloseable {
         new ServiceRouter(client, caches, addresses),
         new Events(client, "topology", instance),
         metrics,
-        reports,
-        clock,
+reports, quiet, clock,
         term,
         namespaces);
   }
+
+public QuietPeriods quietPeriods() { return quiet; }
 
   private void requestReconcile(UnitKey unit) {
     TopologyControllers current = controllers;

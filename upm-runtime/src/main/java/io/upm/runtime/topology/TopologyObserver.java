@@ -112,12 +112,14 @@ return result;
 private Observation observeNodes(ManagedTopology topology, TopologyResource object, Memory memory, BooleanSupplier agentUpdate) throws InterruptedException {
     Record spec = parseAndValidate(topology, object.spec());
     ObservedNodes first = buildNodes(topology, object.key(), spec, memory).abortWhen(agentUpdate);
-    Object firstObservation = observe(topology, spec, first);
+// A server that a step has just stopped may still accept connections, without answering them.
+Optional<String> stopping = memory.source().filter(unit -> followsImmediately && memory.intent().isPresent() && agentReport(object.namespace(), unit).filter(report -> report.process() == AgentView.Process.STOPPING).isPresent());
+    Object firstObservation = observe(topology, spec, first, stopping);
     // Steps use these nodes too, and an agent's report must not cut their reads short.
     first.abortWhen(() -> false);
     ObservedNodes nodes =
         first.wasAborted() ? buildNodes(topology, object.key(), spec, memory) : first;
-    Object observed = first.wasAborted() ? observe(topology, spec, nodes) : firstObservation;
+    Object observed = first.wasAborted() ? observe(topology, spec, nodes, stopping) : firstObservation;
     unresponsive.update(nodes.unreachable());
     lastObservedNanos = System.nanoTime();
 return new Observation(spec, nodes, observed);
@@ -191,10 +193,10 @@ Record spec = observation.spec(); ObservedNodes nodes = observation.nodes(); Obj
     lastCredentials = Optional.empty();
   }
 
-  private Object observe(ManagedTopology topology, Record spec, ObservedNodes nodes)
-      throws InterruptedException {
+  private Object observe(ManagedTopology topology, Record spec, ObservedNodes nodes, Optional<String> stopping) throws InterruptedException {
     var recentlyUnresponsive = new HashSet<>(unresponsive.recent());
     recentlyUnresponsive.removeAll(slowProxies(nodes));
+stopping.ifPresent(recentlyUnresponsive::add);
     nodes.withUnresponsive(recentlyUnresponsive, followsImmediately);
     return callPlugin(topology, "observe", OBSERVE_TIMEOUT, () -> topology.observe(spec, nodes));
   }
@@ -317,4 +319,6 @@ Record spec = observation.spec(); ObservedNodes nodes = observation.nodes(); Obj
         .filter(AgentView::connected)
         .flatMap(AgentView::report);
   }
+
+boolean isEngineDown(String namespace, String unit) { return agentReport(namespace, unit).filter(report -> report.process() != AgentView.Process.RUNNING).isPresent(); }
 }

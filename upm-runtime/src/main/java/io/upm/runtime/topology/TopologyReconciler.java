@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  *   <li>Memory is persisted in status before any step that depends on it, because a step is only
  *       decided by a reconciliation that read the memory from status.
  *   <li>A runtime that can't write status performs no step. A write that has just succeeded shows
- *       that it still can, so consecutive steps share one write.
+ *       that it still can, so consecutive steps share one write. A proxy shares its database's.
  *   <li>Every failure of the plugin is caught here, and results in a condition and a backoff.
  * </ol>
  */
@@ -227,13 +227,10 @@ private boolean urgent;
   private Duration reconcileOnce(ReconcileContext context)
       throws InterruptedException, StatusConflictException {
     try {
+if (context.object().ready() && context.memory().source().filter(unit -> observer.isEngineDown(key.namespace(), unit)).isPresent()) { dependencies.quiet().begin(key.namespace()); }
       ReconcileResult result = observe(context);
       nodeNames = result.nodeNames();
-if (result.switchingOver() && !urgent && !statusWriter.hasJustWritten(context.object())) {
- // The first step needs a recent write, for which the clients shouldn't be held.
- context = writeStatus(context, TopologyConditions.observed(context, result, List.of(), Optional.ofNullable(lastFailure)), List.of());
-}
-urgent = result.nodes().isFollower() || (context.memory().source().isPresent() && result.phase(context.memory()) != FollowedTopology.Phase.STEADY);
+context = prioritize(context, result);
       subscription.publish(result.forFollowers(context.topology().kind().name(), context.memory()));
       subscription.awaitReroutedFollowers(REROUTING_HEAD_START);
       failoverRecorder.onObserved(observation(context, result), result.decision());
@@ -252,6 +249,19 @@ urgent = result.nodes().isFollower() || (context.memory().source().isPresent() &
       return delayAfterFailure(topologyFailure);
     }
   }
+
+/** Clears the way if clients are about to wait, and returns the context with the updated object. */
+private ReconcileContext prioritize(ReconcileContext context, ReconcileResult result) throws InterruptedException, StatusConflictException {
+ boolean wasUrgent = urgent;
+ urgent = isRerouting(result) || (context.memory().source().isPresent() && result.phase(context.memory()) != FollowedTopology.Phase.STEADY);
+ if (wasUrgent || !result.switchingOver()) { return context; }
+ dependencies.quiet().beginWhenIdle(key.namespace());
+ // The first step needs a recent write, for which the clients shouldn't be held.
+ return writeStatus(context, TopologyConditions.observed(context, result, List.of(), Optional.ofNullable(lastFailure)), List.of());
+}
+
+/** Such a proxy only copies the roles that this runtime is persisting, so its own status can wait. */
+private boolean isRerouting(ReconcileResult result) { return result.nodes().isFollower() && dependencies.quiet().isQuiet(key.namespace()); }
 
   private void recordObservedEngines(ObservedEngines engines) {
     ObservedEngines before = observedEngines;
@@ -325,6 +335,7 @@ private Duration routeAndAct(ReconcileContext context, ReconcileResult result) t
             ? delayDuringOperation(awaited.deadline())
             : delayWhenIdle(result, awaited.deadline());
       }
+case Decision.Nothing _ when isRerouting(result) -> RequeuePolicy.min(delayWhenIdle(result, Optional.empty()), RequeuePolicy.FOLLOWER_INTERVAL);
       case Decision.Nothing _, Decision.Call _ -> {
         writeStatus(
             context,
@@ -365,9 +376,7 @@ private Duration routeAndAct(ReconcileContext context, ReconcileResult result) t
     // The memory is already persisted, and clients are waiting, so the rest of the status can be
     // written after the step. But status must not still say ready, because others rely on that.
     ReconcileContext written =
-        before.isEmpty()
-                && (!context.object().ready() || result.nodes().isFollower())
-                && statusWriter.hasJustWritten(context.object())
+        before.isEmpty() && (isRerouting(result) || (!context.object().ready() && statusWriter.hasJustWritten(context.object())))
             ? context
             : writeStatus(
                 context,

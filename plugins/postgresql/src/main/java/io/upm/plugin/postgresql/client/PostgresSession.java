@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.client;
 
+import org.postgresql.PGConnection;
 import io.upm.plugin.kit.client.LoginSockets;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.spi.instance.Accounts;
@@ -41,9 +42,15 @@ public final class PostgresSession extends SqlSession {
 
   private static final Driver DRIVER = createUnregisteredDriver();
 
-  private PostgresSession(Connection connection, Duration timeout) {
-    super(connection, timeout);
-  }
+  private final PGConnection connection;
+
+private PostgresSession(Connection connection, Duration timeout) throws SQLException { super(connection, timeout); this.connection = connection.unwrap(PGConnection.class); }
+
+/**
+ * Lets the server keep the plans of this session's statements. Planning a query of the system views takes several times as long as
+ * running it. This is not the default, because the source of an import may be behind a pooler.
+ */
+public PostgresSession cachingPlans() { connection.setPrepareThreshold(1); return this; }
 
   /**
    * Loading the driver has registered it with DriverManager, which would keep the plugin from being
@@ -104,6 +111,8 @@ public final class PostgresSession extends SqlSession {
     properties.setProperty("assumeMinServerVersion", "15");
     properties.setProperty("gssEncMode", "disable");
     properties.setProperty("prepareThreshold", "0");
+properties.setProperty("preferQueryMode", "extendedCacheEverything");
+properties.setProperty("binaryTransfer", "false");
     // Details may quote values of a statement.
     properties.setProperty("logServerErrorDetail", "false");
     properties.setProperty("socketFactory", LoginSockets.class.getName());

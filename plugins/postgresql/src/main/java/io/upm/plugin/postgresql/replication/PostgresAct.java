@@ -98,7 +98,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
   @Override
   protected PostgresState read(PostgresSession session) throws SQLException {
     session.run(LOCK);
-    PostgresState state = PostgresReader.read(session, false);
+    PostgresState state = PostgresReader.read(session, PostgresReader.Detail.FOR_STEP);
     if (state.epoch() > epoch) {
       throw changed("the server is already at epoch " + state.epoch());
     }
@@ -162,10 +162,8 @@ case PostgresSteps.SHUT_DOWN -> shutDown();
   private static void awaitReplay(PostgresSession session, int maxPolls, String condition)
       throws SQLException {
     for (int poll = 0; poll < maxPolls; poll += POLLS_PER_CONFLICT_CHECK) {
-      session.run(TERMINATE_CONFLICTING);
-      if (pollUntil(session, POLLS_PER_CONFLICT_CHECK, condition)) {
-        return;
-      }
+      if (pollUntil(session, POLLS_PER_CONFLICT_CHECK, condition)) { return; }
+session.run(TERMINATE_CONFLICTING);
     }
   }
 

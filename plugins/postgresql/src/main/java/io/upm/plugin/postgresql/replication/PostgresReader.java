@@ -152,7 +152,7 @@ Set<String> armed = ConcurrentHashMap.newKeySet();
                 }
                 // Proxies wait for the first observation of a primary, which its agent still takes for a standby.
 boolean wasStandby = node.health().filter(health -> health.role().equals("standby")).isPresent();
-PostgresState state = read(session, /* awaitCatchUp= */ !wasStandby);
+PostgresState state = read(session, wasStandby ? Detail.ALL : Detail.ALL_AFTER_CATCH_UP);
 if (state.is(ReceiverState.PRIMARY) && ArmedShutdown.isArmed(session)) { armed.add(node.name()); }
 return state;
               } catch (SQLException e) {
@@ -212,16 +212,17 @@ return state;
                         new PostgresLogin(
                                 endpoint.host(), endpoint.port(), credential.user(), password)
                             .verifiedWith(ReportedCas.of(node)),
-                        left)));
+                        left).cachingPlans()));
   }
 
-  /**
-   * Reads the state of one server.
-   *
-   * @param awaitCatchUp whether to wait briefly for the standbys to receive what a primary has just
-   *     written
-   */
-  static PostgresState read(PostgresSession session, boolean awaitCatchUp) throws SQLException {
+  /** How much of a server's state is read. */
+enum Detail {
+/** Without its standbys, its durability and its limits, which no step checks. */
+FOR_STEP, ALL,
+/** Also waits briefly for the standbys to receive what a primary has just written. */
+ALL_AFTER_CATCH_UP }
+
+static PostgresState read(PostgresSession session, Detail detail) throws SQLException {
     Map<String, String> row = new HashMap<>(session.row(ROLE).orElseThrow());
     row.putAll(
         session.row(isTrue(row, "standby") ? STANDBY_POSITIONS : PRIMARY_POSITIONS).orElseThrow());
@@ -246,10 +247,10 @@ return state;
         text(row, "standing"),
         wal,
         recoveryState(row),
-        commits(session, row, awaitCatchUp && !isTrue(row, "standby") ? wal.end() : 0),
+        detail == Detail.FOR_STEP ? new PostgresState.Commits(text(row, "awaited"), /* unsafeSetting= */ "", Map.of(), Set.of(), Map.of()) : commits(session, row, isTrue(row, "standby") ? 0 : wal.end(), detail == Detail.ALL ? 1 : CATCH_UP_POLLS),
         slots(session),
         Integer.parseInt(text(row, "free")),
-        capacity(session));
+detail == Detail.FOR_STEP ? new PostgresState.HotStandbyLimits(Map.of(), Set.of()) : capacity(session));
   }
 
   private static PostgresState.Recovery recoveryState(Map<String, String> row) {
@@ -298,13 +299,13 @@ return state;
   }
 
   private static PostgresState.Commits commits(
-      PostgresSession session, Map<String, String> row, long written) throws SQLException {
+      PostgresSession session, Map<String, String> row, long written, int maxPolls) throws SQLException {
     var lags = new HashMap<String, Long>();
     var caughtUp = new HashSet<String>();
     var backlogs = new HashMap<String, PostgresState.Backlog>();
     for (int poll = 0;
         poll == 0
-            || (poll < CATCH_UP_POLLS && (caughtUp.size() < lags.size() || !backlogs.isEmpty()));
+            || (poll < maxPolls && (caughtUp.size() < lags.size() || !backlogs.isEmpty()));
         poll++) {
       session.pause(poll == 0 ? Duration.ZERO : CATCH_UP_PAUSE);
       backlogs.clear();

@@ -89,7 +89,7 @@ record Rewind(
         throw PluginException.user("the donor is not a primary");
       }
       session.run("CHECKPOINT");
-      return PostgresReader.read(session, false).wal();
+      return PostgresReader.read(session, PostgresReader.Detail.ALL).wal();
     } catch (SQLException e) {
       throw PostgresFailure.queryFailed(e);
     }
