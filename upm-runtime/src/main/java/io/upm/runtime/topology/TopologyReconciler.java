@@ -74,6 +74,9 @@ final class TopologyReconciler implements AutoCloseable {
    */
   private static final Duration REROUTING_HEAD_START = Duration.ofMillis(500);
 
+/** The Service already selects an intent's successor. Its clients and replicas log in before the bookkeeping begins. */
+private static final Duration LOGIN_HEAD_START = Duration.ofMillis(150);
+
 /** Most changes of the primary have ended by then. An Event keeps its own time. */
 private static final Executor AFTER_URGENT_STEPS = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread);
 
@@ -230,9 +233,11 @@ private boolean urgent;
 if (context.object().ready() && context.memory().source().filter(unit -> observer.isEngineDown(key.namespace(), unit)).isPresent()) { dependencies.quiet().begin(key.namespace()); }
       ReconcileResult result = observe(context);
       nodeNames = result.nodeNames();
+boolean wasUrgent = urgent;
 context = prioritize(context, result);
       subscription.publish(result.forFollowers(context.topology().kind().name(), context.memory()));
       subscription.awaitReroutedFollowers(REROUTING_HEAD_START);
+if (wasUrgent && !urgent && result.decision() instanceof Decision.Remember && context.memory().intent().isPresent()) { Thread.sleep(LOGIN_HEAD_START); }
       failoverRecorder.onObserved(observation(context, result), result.decision());
       Duration delay = routeAndAct(context, result);
       recordObservedEngines(result.nodes().engines());

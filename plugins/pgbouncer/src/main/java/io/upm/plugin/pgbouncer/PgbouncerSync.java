@@ -1,4 +1,5 @@
 package io.upm.plugin.pgbouncer;
+import io.upm.plugin.kit.proxy.WriteRouting;
 
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.proxy.ProxyReports;
@@ -146,7 +147,9 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
         step,
         nodes,
         node -> {
-          PoolerRouting current = PoolerRouting.from(nodes.control(node, Map.of()));
+          // The route to a primary doesn't depend on the previous one, and held clients wait for each request.
+boolean routes = RoutingChange.decide(database, WriteRouting.HELD) == RoutingChange.ROUTE;
+PoolerRouting current = PoolerRouting.from(routes ? Map.of() : nodes.control(node, Map.of()));
           var request =
               new HashMap<>(current.following(spec.postgresReplication(), database).toMap());
           if (RoutingChange.decide(database, current.writes()) == RoutingChange.DRAIN) {
