@@ -91,7 +91,7 @@ final class CallQueue {
     return annotations != null && annotations.containsKey(Names.ANNOTATION_CURRENT_DATA);
   }
 
-  private static boolean isFromTopology(GrpcCall call) {
+  static boolean isFromTopology(GrpcCall call) {
     Map<String, String> labels = call.getMetadata().getLabels();
     return labels != null && labels.containsKey(Names.LABEL_TOPOLOGY_KIND);
   }

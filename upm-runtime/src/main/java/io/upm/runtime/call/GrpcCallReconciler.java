@@ -188,7 +188,9 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
                 .filter(due -> due.compareTo(DisruptionGuard.LONG_CALL) < 0)
                 .or(() -> Optional.of(DisruptionGuard.LONG_CALL))
             : decision.recheck();
-    return decision.attempt() == view.attempt()
+    // A topology cancels the calls of earlier epochs that don't seem to have started.
+boolean startsForTopology = CallQueue.isFromTopology(call) && !CallQueue.isRunning(call) && status.phase() == GrpcCallStatus.Phase.RUNNING;
+return decision.attempt() == view.attempt() && !startsForTopology
         ? statuses.write(saved, status, recheck)
         : statuses.writeImmediately(saved, status, recheck);
   }

@@ -38,7 +38,7 @@ public final class TopologyLoops implements AutoCloseable {
   private final HostAddresses addresses;
   private final TopologyMetrics metrics = new TopologyMetrics();
   private final ReportRegistry reports;
-private final QuietPeriods quiet = new QuietPeriods(Duration.ofSeconds(1));
+private final QuietPeriods quiet = new QuietPeriods(Duration.ofMillis(1500));
   private final TopologyCatalog catalog;
   private final AppliedTopologyObjects objects;
   private final Evictions evictions;

@@ -1,4 +1,5 @@
 package io.upm.acceptance.node.support;
+import java.util.regex.Pattern;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,7 +40,7 @@ public abstract class BlockingScenario {
     try (var store = HostStore.start(cluster.client.getMasterUrl().getHost(), bucket);
         var _ = cluster) {
       store.declareIn(cluster);
-      upm("create", engine, "orders", "--database", "shop", "--memory", "1Gi", "--cpu", "100m")
+      upm("create", engine, "orders", "--units", "2", "--database", "shop", "--memory", "1Gi", "--cpu", "100m")
           .expect(0);
       upm("set", "orders", "custom_metrics=" + METRICS).expect(0);
       endsTheHolderOfARowLock();
@@ -51,7 +52,8 @@ public abstract class BlockingScenario {
       cluster.await("a new password", () -> !password().equals(previous));
       connect().close();
       exportsACustomMetricOnceItsTableMayBeRead();
-      rotatesTheAdministratorsPassword();
+      cancelsADumpThatDelaysASwitchover();
+rotatesTheAdministratorsPassword();
     }
   }
 
@@ -85,7 +87,7 @@ public abstract class BlockingScenario {
         .client
         .pods()
         .inNamespace(cluster.namespace)
-        .withName("orders-0")
+        .withName("orders-1")
         .patch(
             PatchContext.of(PatchType.JSON_MERGE),
             "{\"metadata\":{\"annotations\":{\"refresh\":\"now\"}}}");
@@ -132,12 +134,34 @@ public abstract class BlockingScenario {
   private void endsASessionThatBlocksABackup() throws SQLException {
     try (Connection holder = connect()) {
       run(holder, "BEGIN", tableLock);
-      upm("backup", "orders", "--name", "dump", "--action", "logical-backup", "--wait=false")
-          .expect(0);
+      dumpThePrimary("dump");
       upm("run", "orders", "terminate-session", awaitBlocker()).expect(0);
       cluster.await("the backup", () -> cluster.is("Backup", "dump", "Complete"));
     }
   }
+
+private void cancelsADumpThatDelaysASwitchover() throws SQLException {
+ Pattern advice = Pattern.compile("patch\\s+grpccall\\s+(\\S+)");
+ try (Connection holder = connect()) {
+  run(holder, "BEGIN", tableLock);
+  dumpThePrimary("second");
+  awaitBlocker();
+  upm("switchover", "orders", "--wait=false").expect(0);
+  cluster.await("the advice", Duration.ofSeconds(1), () -> advice.matcher(upm("status", "orders").out()).find());
+  run(holder, "SELECT * FROM item");
+  cluster.edit("GrpcCall", advice.matcher(upm("status", "orders").out()).results().findFirst().orElseThrow().group(1), spec -> spec.put("cancel", true));
+ }
+ cluster.await("the switchover", () -> "orders-1".equals(Cluster.at(cluster.find("UnitSet", "orders").orElseThrow(), "status", "primary")));
+}
+
+private void dumpThePrimary(String name) {
+ cluster.apply("""
+   apiVersion: upm.syntropycloud.io/v1alpha1
+   kind: Backup
+   metadata: {name: %s}
+   spec: {unit: orders-0, type: %s, action: logical-backup, store: %s, parameters: {database: shop}}
+   """.formatted(name, engine, cluster.list("BackupStore").getFirst().getMetadata().getName()));
+}
 
   /** Returns the parameter of the advised command. */
   private String awaitBlocker() {

@@ -1,4 +1,6 @@
 package io.upm.plugin.postgresql.replication;
+import java.util.OptionalInt;
+import io.upm.plugin.kit.topology.ReplicationTrust;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -93,7 +95,7 @@ class PostgresOutageTest {
       readings.put(
           one.name, unknown ? Reading.unknown(now, "lost") : Reading.of(one.state(now), now));
     }
-    var seen = new PostgresObservation(now, readings, readings.keySet(), Set.of(), refusals);
+    var seen = new PostgresObservation(now, readings, readings.keySet(), Set.of(), refusals, ReplicationTrust.NONE, OptionalInt.of(0), a.armed ? Set.of("a") : Set.of());
     Decision next = new PostgresReplication().decide(spec(), seen, memory);
     if (next instanceof Remember remember) {
       memory = remember.memory();
@@ -296,4 +298,23 @@ class PostgresOutageTest {
 
     assertThat(decide()).isInstanceOf(Nothing.class);
   }
+
+@Test void holdsClientsOnlyOnceThePrimaryHasPreparedItsShutdown() {
+ preferred = "b";
+ assertThat(new PostgresReplication().isSwitchingOver(decide(), memory)).isFalse();
+ a.armed = true;
+ assertThat(new PostgresReplication().isSwitchingOver(decide(), memory)).isTrue();
+ preferred = "a";
+ assertThat(decide()).as("A withdrawn switchover triggers nothing.").isInstanceOf(Nothing.class);
+}
+
+@Test void maintainsStandbysAndFailsOverWhileASwitchoverWaitsForAnAction() {
+ preferred = "b";
+ memory = memory.with(Memory.SOURCE_BUSY, "backup");
+ assertThat(advice()).contains("cancel it");
+ b.slots.remove("upm_c");
+ assertThat(step().kind()).isEqualTo(PostgresSteps.RECONCILE_SLOTS);
+ unreachable.add("a");
+ assertThat(step().kind()).isEqualTo(PostgresSteps.STOP_RECEIVING);
+}
 }
