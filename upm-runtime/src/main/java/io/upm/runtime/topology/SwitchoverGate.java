@@ -1,4 +1,7 @@
 package io.upm.runtime.topology;
+import java.time.Duration;
+import java.time.Instant;
+import io.upm.api.GrpcCallStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 import io.upm.api.GrpcCall;
@@ -13,7 +16,10 @@ import java.util.List;
  * Delays a switchover while an action runs on the primary, such as a backup. The switchover would either abort it, or keep
  * clients waiting until it has ended. A failover never waits.
  */
-record SwitchoverGate(KubernetesClient client, String namespace, Memory memory) {
+record SwitchoverGate(KubernetesClient client, String namespace, Memory memory, Instant now) {
+/** The status of a new call lags behind its action. */
+private static final Duration STATUS_LAG = Duration.ofSeconds(30);
+
   /** Asks the plugin again. */
   @FunctionalInterface
   interface Decider { Decision decide(Memory memory) throws InterruptedException; }
@@ -39,8 +45,13 @@ record SwitchoverGate(KubernetesClient client, String namespace, Memory memory) 
   private Optional<GrpcCall> callOnPrimary(TopologyReport report) {
     List<String> writable = report.nodes().stream().filter(node -> node.route().equals(Optional.of(NodeReport.Route.READWRITE))).map(NodeReport::name).toList();
     return writable.size() != 1 ? Optional.empty() : client.resources(GrpcCall.class).inNamespace(namespace).list().getItems().stream()
-      .filter(call -> NodeCalls.isRunning(call) && writable.contains(call.getSpec().targetUnit())).findFirst();
+      .filter(call -> (NodeCalls.isRunning(call) || isStarting(call)) && writable.contains(call.getSpec().targetUnit())).findFirst();
   }
+
+private boolean isStarting(GrpcCall call) {
+ GrpcCallStatus status = call.getStatus();
+ return (status == null || (!status.ended() && status.waitingFor() == null)) && Instant.parse(call.getMetadata().getCreationTimestamp()).plus(STATUS_LAG).isAfter(now);
+}
 
   private Decision waitFor(GrpcCall call) {
     return Decision.WaitFor.forUser(

@@ -102,7 +102,7 @@ private record Reusable(Observation observation, Map<String, Object> spec, Memor
 Optional<Observation> reused = reusable.filter(last -> last.isValidFor(object, memory)).map(Reusable::observation);
 reusable = Optional.empty();
 Observation observation = reused.isPresent() ? reused.get() : observeNodes(topology, object, memory, agentUpdate);
-ReconcileResult result = new SwitchoverGate(dependencies.client(), object.namespace(), memory).apply(evaluate(topology, object, observation, memory), other -> decide(topology, observation, other));
+ReconcileResult result = new SwitchoverGate(dependencies.client(), object.namespace(), memory, dependencies.clock().instant()).apply(evaluate(topology, object, observation, memory), other -> decide(topology, observation, other));
 if (result.decision() instanceof Decision.Remember remember && callPlugin(topology, "reuses-observation", PURE_CALL_TIMEOUT, () -> topology.reusesObservationAfter(remember))) {
  reusable = Optional.of(new Reusable(observation, object.spec(), remember.memory(), lastObservedNanos));
 }
