@@ -48,6 +48,10 @@ export function useSafeguardFacts(): [string, ReactNode][] {
       'maintenance-window',
       times && `${times.schedule} (${times.timeZone ?? 'UTC'}), ${times.duration}`,
     ),
-    fact(t('summary.growth'), 'storage-policy', spec.storagePolicy?.growUpTo && t('summary.upTo', { size: spec.storagePolicy.growUpTo })),
+    fact(
+      t('summary.growth'),
+      'storage-policy',
+      spec.storagePolicy?.growUpTo && t('summary.upTo', { size: spec.storagePolicy.growUpTo }),
+    ),
   ];
 }

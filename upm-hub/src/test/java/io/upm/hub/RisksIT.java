@@ -163,8 +163,9 @@ class RisksIT extends WithTickets {
         .isEqualTo("parameters.schedule");
     operate("maintenance-window", "'schedule':'0 2 * * SUN','duration':'4h'").ok();
     operate("maintenance-window", "'duration':'90m'").ok();
-    assertThat(operate("storage-policy", "'growUpTo':'500Mi'").invalidField()).isEqualTo("parameters.growUpTo");
-operate("storage-policy", "'growUpTo':'500 GiB'").ok();
+    assertThat(operate("storage-policy", "'growUpTo':'500Mi'").invalidField())
+        .isEqualTo("parameters.growUpTo");
+    operate("storage-policy", "'growUpTo':'500 GiB'").ok();
     operate("deletion-protection", "'deletionProtection':true").ok();
     assertHas(
         stored("shop/unitsets/orders").path("spec"),

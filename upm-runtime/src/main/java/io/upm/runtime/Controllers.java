@@ -1,5 +1,4 @@
 package io.upm.runtime;
-import io.upm.runtime.kube.QuietPeriods;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -18,6 +17,7 @@ import io.upm.runtime.call.GrpcCallReconciler;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.LeanCloner;
 import io.upm.runtime.kube.LeanStore;
+import io.upm.runtime.kube.QuietPeriods;
 import io.upm.runtime.kube.ServedKinds;
 import io.upm.runtime.kube.UnreadableGuard;
 import io.upm.runtime.kube.UpdateFilters;
@@ -59,7 +59,8 @@ final class Controllers implements AutoCloseable {
 
   private final Operator operator;
   private final Reconcilers reconcilers;
-  private final Events events; private final QuietPeriods quiet;
+  private final Events events;
+  private final QuietPeriods quiet;
   private final CompletableFuture<String> informerFailure = new CompletableFuture<>();
   private volatile boolean closing;
 
@@ -67,7 +68,8 @@ final class Controllers implements AutoCloseable {
    * Registers the controllers. They watch after {@link #startInformers}, and reconcile after {@link
    * #startReconciling}.
    */
-  Controllers(KubernetesClient client, Scope scope, QuietPeriods quiet, Reconcilers reconcilers) { this.quiet = quiet;
+  Controllers(KubernetesClient client, Scope scope, QuietPeriods quiet, Reconcilers reconcilers) {
+    this.quiet = quiet;
     this.reconcilers = reconcilers;
     events = new Events(client, "runtime", scope.instance());
     operator =

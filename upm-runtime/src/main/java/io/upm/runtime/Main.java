@@ -131,7 +131,10 @@ public final class Main {
                 config.namespace(), config.instance(), config.watchedNamespaces());
         try (var deadLeaderDetector = new DeadLeaderDetector(client, scope);
             var controllers =
-                new Controllers(client, scope, topologies.quietPeriods(),
+                new Controllers(
+                    client,
+                    scope,
+                    topologies.quietPeriods(),
                     new Controllers.Reconcilers(
                         sets,
                         units,

@@ -1,6 +1,4 @@
 package io.upm.runtime;
-import io.upm.runtime.kube.QuietPeriods;
-import java.time.Duration;
 
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -12,6 +10,7 @@ import io.upm.runtime.backup.ScheduleReconciler;
 import io.upm.runtime.call.GrpcCallReconciler;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.LeanClient;
+import io.upm.runtime.kube.QuietPeriods;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.lease.LeaderTerm;
 import io.upm.runtime.lease.LeaseElection;
@@ -32,6 +31,7 @@ import io.upm.runtime.unitset.UnitSetReconciler;
 import io.upm.spi.Problem;
 import io.upm.spi.topology.SetView;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,7 +91,10 @@ final class RunningControllers implements AutoCloseable {
         new Controllers.Scope(
             cluster.namespace(), UUID.randomUUID().toString(), Set.of(cluster.namespace()));
     controllers =
-        new Controllers(client, scope, new QuietPeriods(Duration.ZERO),
+        new Controllers(
+            client,
+            scope,
+            new QuietPeriods(Duration.ZERO),
             new Controllers.Reconcilers(
                 new UnitSetReconciler(
                     environment(client, "unitset", metrics),

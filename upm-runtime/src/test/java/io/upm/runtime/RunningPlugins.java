@@ -1,6 +1,4 @@
 package io.upm.runtime;
-import io.upm.runtime.kube.QuietPeriods;
-import java.time.Duration;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -11,6 +9,7 @@ import io.upm.runtime.call.GrpcCallReconciler;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.kube.Events;
+import io.upm.runtime.kube.QuietPeriods;
 import io.upm.runtime.lease.LeaseElection;
 import io.upm.runtime.metrics.RuntimeMetrics;
 import io.upm.runtime.plugin.InstalledPlugins;
@@ -25,6 +24,7 @@ import io.upm.runtime.unit.UnitReconciler;
 import io.upm.runtime.unitset.UnitSetReconciler;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -77,7 +77,10 @@ final class RunningPlugins implements AutoCloseable {
     var scope =
         new Controllers.Scope(settings.namespace(), UUID.randomUUID().toString(), namespaces);
     controllers =
-        new Controllers(client, scope, new QuietPeriods(Duration.ZERO),
+        new Controllers(
+            client,
+            scope,
+            new QuietPeriods(Duration.ZERO),
             new Controllers.Reconcilers(
                 sets,
                 units,

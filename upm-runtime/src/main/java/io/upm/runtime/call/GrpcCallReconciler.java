@@ -189,8 +189,11 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
                 .or(() -> Optional.of(DisruptionGuard.LONG_CALL))
             : decision.recheck();
     // A topology cancels the calls of earlier epochs that don't seem to have started.
-boolean startsForTopology = CallQueue.isFromTopology(call) && !CallQueue.isRunning(call) && status.phase() == GrpcCallStatus.Phase.RUNNING;
-return decision.attempt() == view.attempt() && !startsForTopology
+    boolean startsForTopology =
+        CallQueue.isFromTopology(call)
+            && !CallQueue.isRunning(call)
+            && status.phase() == GrpcCallStatus.Phase.RUNNING;
+    return decision.attempt() == view.attempt() && !startsForTopology
         ? statuses.write(saved, status, recheck)
         : statuses.writeImmediately(saved, status, recheck);
   }

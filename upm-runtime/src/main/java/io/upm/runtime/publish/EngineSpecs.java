@@ -137,7 +137,8 @@ public final class EngineSpecs {
                 to.name(),
                 plugin
                     .versionObstacle(from.since(), EngineManual.lastRelease(to))
-                    .flatMap(_ -> plugin.versionObstacle(from.since(), to.since())).map(instead -> instead.replace("\"" + to.since() + "\"", to.name() + ".x"))
+                    .flatMap(_ -> plugin.versionObstacle(from.since(), to.since()))
+                    .map(instead -> instead.replace("\"" + to.since() + "\"", to.name() + ".x"))
                     .orElse("")))
         .toList();
   }

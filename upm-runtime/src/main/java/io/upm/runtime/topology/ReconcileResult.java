@@ -40,7 +40,10 @@ record ReconcileResult(
     return new ReconcileResult(spec, nodes, report, other, services, switchingOver, conditions);
   }
 
-ReconcileResult insteadOfSwitchover(Decision other) { return new ReconcileResult(spec, nodes, report, other, services, /* switchingOver= */ false, conditions); }
+  ReconcileResult insteadOfSwitchover(Decision other) {
+    return new ReconcileResult(
+        spec, nodes, report, other, services, /* switchingOver= */ false, conditions);
+  }
 
   FollowedTopology forFollowers(String kind, Memory memory) {
     return new FollowedTopology(

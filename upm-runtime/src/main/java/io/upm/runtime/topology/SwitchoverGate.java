@@ -1,61 +1,93 @@
 package io.upm.runtime.topology;
-import java.time.Duration;
-import java.time.Instant;
-import io.upm.api.GrpcCallStatus;
+
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.Optional;
 import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.TopologyReport;
-
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Delays a switchover while an action runs on the primary, such as a backup. The switchover would either abort it, or keep
- * clients waiting until it has ended. A failover never waits.
+ * Delays a switchover while an action runs on the primary, such as a backup. The switchover would
+ * either abort it, or keep clients waiting until it has ended. A failover never waits.
  */
 record SwitchoverGate(KubernetesClient client, String namespace, Memory memory, Instant now) {
-/** The status of a new call lags behind its action. */
-private static final Duration STATUS_LAG = Duration.ofSeconds(30);
+  /** The status of a new call lags behind its action. */
+  private static final Duration STATUS_LAG = Duration.ofSeconds(30);
 
   /** Asks the plugin again. */
   @FunctionalInterface
-  interface Decider { Decision decide(Memory memory) throws InterruptedException; }
+  interface Decider {
+    Decision decide(Memory memory) throws InterruptedException;
+  }
 
-  /** Returns the result unchanged, or with another decision in place of the start of a switchover. */
+  /**
+   * Returns the result unchanged, or with another decision in place of the start of a switchover.
+   */
   ReconcileResult apply(ReconcileResult result, Decider decider) throws InterruptedException {
-    if (memory.intent().isPresent() || !(result.switchingOver() || startsSwitchover(result.decision()))) { return result; }
+    if (memory.intent().isPresent()
+        || !(result.switchingOver() || startsSwitchover(result.decision()))) {
+      return result;
+    }
     Optional<GrpcCall> running = callOnPrimary(result.report());
-    if (running.isEmpty()) { return result; }
+    if (running.isEmpty()) {
+      return result;
+    }
     // A backup may take hours, in which the replicas must still be maintained.
-    Decision other = decider.decide(memory.with(Memory.SOURCE_BUSY, running.get().getSpec().action()));
-    if (other instanceof Decision.WaitFor || other.equals(result.decision()) || startsSwitchover(other)) {
+    Decision other =
+        decider.decide(memory.with(Memory.SOURCE_BUSY, running.get().getSpec().action()));
+    if (other instanceof Decision.WaitFor
+        || other.equals(result.decision())
+        || startsSwitchover(other)) {
       return result.insteadOfSwitchover(waitFor(running.get()));
     }
-    return result.insteadOfSwitchover(other instanceof Decision.Remember(Memory next, String reason) ? new Decision.Remember(next.without(Memory.SOURCE_BUSY), reason) : other);
+    return result.insteadOfSwitchover(
+        other instanceof Decision.Remember(Memory next, String reason)
+            ? new Decision.Remember(next.without(Memory.SOURCE_BUSY), reason)
+            : other);
   }
 
   private static boolean startsSwitchover(Decision decision) {
-    return decision instanceof Decision.Remember remember && remember.memory().intent().filter(intent -> intent.kind().equals("switchover")).isPresent();
+    return decision instanceof Decision.Remember remember
+        && remember
+            .memory()
+            .intent()
+            .filter(intent -> intent.kind().equals("switchover"))
+            .isPresent();
   }
 
   /** The topologies' cache has only their own calls. */
   private Optional<GrpcCall> callOnPrimary(TopologyReport report) {
-    List<String> writable = report.nodes().stream().filter(node -> node.route().equals(Optional.of(NodeReport.Route.READWRITE))).map(NodeReport::name).toList();
-    return writable.size() != 1 ? Optional.empty() : client.resources(GrpcCall.class).inNamespace(namespace).list().getItems().stream()
-      .filter(call -> (NodeCalls.isRunning(call) || isStarting(call)) && writable.contains(call.getSpec().targetUnit())).findFirst();
+    List<String> writable =
+        report.nodes().stream()
+            .filter(node -> node.route().equals(Optional.of(NodeReport.Route.READWRITE)))
+            .map(NodeReport::name)
+            .toList();
+    return writable.size() != 1
+        ? Optional.empty()
+        : client.resources(GrpcCall.class).inNamespace(namespace).list().getItems().stream()
+            .filter(call ->
+                (NodeCalls.isRunning(call) || isStarting(call))
+                    && writable.contains(call.getSpec().targetUnit()))
+            .findFirst();
   }
 
-private boolean isStarting(GrpcCall call) {
- GrpcCallStatus status = call.getStatus();
- return (status == null || (!status.ended() && status.waitingFor() == null)) && Instant.parse(call.getMetadata().getCreationTimestamp()).plus(STATUS_LAG).isAfter(now);
-}
+  private boolean isStarting(GrpcCall call) {
+    GrpcCallStatus status = call.getStatus();
+    return (status == null || (!status.ended() && status.waitingFor() == null))
+        && Instant.parse(call.getMetadata().getCreationTimestamp()).plus(STATUS_LAG).isAfter(now);
+  }
 
   private Decision waitFor(GrpcCall call) {
     return Decision.WaitFor.forUser(
-      "the %s on %s has ended. The switchover starts then, and clients are served meanwhile".formatted(call.getSpec().action(), call.getSpec().targetUnit()),
-      "wait, or cancel it: kubectl -n %s patch grpccall %s --type merge --patch '{\"spec\":{\"cancel\":true}}'".formatted(namespace, call.getMetadata().getName()));
+        "the %s on %s has ended. The switchover starts then, and clients are served meanwhile"
+            .formatted(call.getSpec().action(), call.getSpec().targetUnit()),
+        "wait, or cancel it: kubectl -n %s patch grpccall %s --type merge --patch '{\"spec\":{\"cancel\":true}}'"
+            .formatted(namespace, call.getMetadata().getName()));
   }
 }

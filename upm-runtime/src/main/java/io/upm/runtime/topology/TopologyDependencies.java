@@ -1,9 +1,9 @@
 package io.upm.runtime.topology;
-import io.upm.runtime.kube.QuietPeriods;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.runtime.agent.Agents;
 import io.upm.runtime.kube.Events;
+import io.upm.runtime.kube.QuietPeriods;
 import io.upm.runtime.lease.LeaderTerm;
 import java.time.InstantSource;
 import java.util.Set;
@@ -17,7 +17,8 @@ record TopologyDependencies(
     ServiceRouter router,
     Events events,
     TopologyMetrics meters,
-    ReportRegistry reports, QuietPeriods quiet,
+    ReportRegistry reports,
+    QuietPeriods quiet,
     InstantSource clock,
     LeaderTerm term,
     Set<String> namespaces) {

@@ -1,6 +1,4 @@
 package io.upm.runtime.topology;
-import io.upm.runtime.kube.QuietPeriods;
-import java.time.Duration;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -8,12 +6,14 @@ import io.upm.runtime.agent.Agents;
 import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.kube.Events;
+import io.upm.runtime.kube.QuietPeriods;
 import io.upm.runtime.lease.LeaderTerm;
 import io.upm.runtime.topology.catalog.ObjectKey;
 import io.upm.runtime.topology.catalog.TopologyCatalog;
 import io.upm.runtime.topology.routing.HostAddresses;
 import io.upm.spi.Problem;
 import io.upm.spi.topology.FollowedTopology;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ public final class TopologyLoops implements AutoCloseable {
   private final HostAddresses addresses;
   private final TopologyMetrics metrics = new TopologyMetrics();
   private final ReportRegistry reports;
-private final QuietPeriods quiet = new QuietPeriods(Duration.ofMillis(1500));
+  private final QuietPeriods quiet = new QuietPeriods(Duration.ofMillis(1500));
   private final TopologyCatalog catalog;
   private final AppliedTopologyObjects objects;
   private final Evictions evictions;
@@ -180,12 +180,16 @@ private final QuietPeriods quiet = new QuietPeriods(Duration.ofMillis(1500));
         new ServiceRouter(client, caches, addresses),
         new Events(client, "topology", instance),
         metrics,
-reports, quiet, clock,
+        reports,
+        quiet,
+        clock,
         term,
         namespaces);
   }
 
-public QuietPeriods quietPeriods() { return quiet; }
+  public QuietPeriods quietPeriods() {
+    return quiet;
+  }
 
   private void requestReconcile(UnitKey unit) {
     TopologyControllers current = controllers;

@@ -55,17 +55,21 @@ final class TopologyObserver {
   private boolean retrySoon;
   private boolean followsChangingPrimary;
   private Optional<CredentialReader> lastCredentials = Optional.empty();
-private Optional<Reusable> reusable = Optional.empty();
+  private Optional<Reusable> reusable = Optional.empty();
 
-private record Observation(Record spec, ObservedNodes nodes, Object value) {}
+  private record Observation(Record spec, ObservedNodes nodes, Object value) {}
 
-/** An observation that the next decision may use, if only this memory was persisted since. */
-private record Reusable(Observation observation, Map<String, Object> spec, Memory memory, long observedNanos) {
- boolean isValidFor(TopologyResource object, Memory persisted) {
-  return spec.equals(object.spec()) && memory.epoch() == persisted.epoch() && memory.facts().equals(persisted.facts()) && memory.source().equals(persisted.source())
-   && System.nanoTime() - observedNanos < RequeuePolicy.OPERATION_INTERVAL.toNanos();
- }
-}
+  /** An observation that the next decision may use, if only this memory was persisted since. */
+  private record Reusable(
+      Observation observation, Map<String, Object> spec, Memory memory, long observedNanos) {
+    boolean isValidFor(TopologyResource object, Memory persisted) {
+      return spec.equals(object.spec())
+          && memory.epoch() == persisted.epoch()
+          && memory.facts().equals(persisted.facts())
+          && memory.source().equals(persisted.source())
+          && System.nanoTime() - observedNanos < RequeuePolicy.OPERATION_INTERVAL.toNanos();
+    }
+  }
 
   /**
    * Creates an observer for one topology object.
@@ -99,40 +103,73 @@ private record Reusable(Observation observation, Map<String, Object> spec, Memor
       closeSessions();
       sessionsPlugin = topology.loaded();
     }
-Optional<Observation> reused = reusable.filter(last -> last.isValidFor(object, memory)).map(Reusable::observation);
-reusable = Optional.empty();
-Observation observation = reused.isPresent() ? reused.get() : observeNodes(topology, object, memory, agentUpdate);
-ReconcileResult result = new SwitchoverGate(dependencies.client(), object.namespace(), memory, dependencies.clock().instant()).apply(evaluate(topology, object, observation, memory), other -> decide(topology, observation, other));
-if (result.decision() instanceof Decision.Remember remember && callPlugin(topology, "reuses-observation", PURE_CALL_TIMEOUT, () -> topology.reusesObservationAfter(remember))) {
- reusable = Optional.of(new Reusable(observation, object.spec(), remember.memory(), lastObservedNanos));
-}
-return result;
-}
+    Optional<Observation> reused =
+        reusable.filter(last -> last.isValidFor(object, memory)).map(Reusable::observation);
+    reusable = Optional.empty();
+    Observation observation =
+        reused.isPresent() ? reused.get() : observeNodes(topology, object, memory, agentUpdate);
+    ReconcileResult result =
+        new SwitchoverGate(
+                dependencies.client(), object.namespace(), memory, dependencies.clock().instant())
+            .apply(
+                evaluate(topology, object, observation, memory),
+                other -> decide(topology, observation, other));
+    if (result.decision() instanceof Decision.Remember remember
+        && callPlugin(
+            topology,
+            "reuses-observation",
+            PURE_CALL_TIMEOUT,
+            () -> topology.reusesObservationAfter(remember))) {
+      reusable =
+          Optional.of(
+              new Reusable(observation, object.spec(), remember.memory(), lastObservedNanos));
+    }
+    return result;
+  }
 
-private Observation observeNodes(ManagedTopology topology, TopologyResource object, Memory memory, BooleanSupplier agentUpdate) throws InterruptedException {
+  private Observation observeNodes(
+      ManagedTopology topology, TopologyResource object, Memory memory, BooleanSupplier agentUpdate)
+      throws InterruptedException {
     Record spec = parseAndValidate(topology, object.spec());
     ObservedNodes first = buildNodes(topology, object.key(), spec, memory).abortWhen(agentUpdate);
-// A server that a step has just stopped may still accept connections, without answering them.
-Optional<String> stopping = memory.source().filter(unit -> followsImmediately && memory.intent().isPresent() && agentReport(object.namespace(), unit).filter(report -> report.process() == AgentView.Process.STOPPING).isPresent());
+    // A server that a step has just stopped may still accept connections, without answering them.
+    Optional<String> stopping =
+        memory
+            .source()
+            .filter(unit ->
+                followsImmediately
+                    && memory.intent().isPresent()
+                    && agentReport(object.namespace(), unit)
+                        .filter(report -> report.process() == AgentView.Process.STOPPING)
+                        .isPresent());
     Object firstObservation = observe(topology, spec, first, stopping);
     // Steps use these nodes too, and an agent's report must not cut their reads short.
     first.abortWhen(() -> false);
     ObservedNodes nodes =
         first.wasAborted() ? buildNodes(topology, object.key(), spec, memory) : first;
-    Object observed = first.wasAborted() ? observe(topology, spec, nodes, stopping) : firstObservation;
+    Object observed =
+        first.wasAborted() ? observe(topology, spec, nodes, stopping) : firstObservation;
     unresponsive.update(nodes.unreachable());
     lastObservedNanos = System.nanoTime();
-return new Observation(spec, nodes, observed);
-}
+    return new Observation(spec, nodes, observed);
+  }
 
-private Decision decide(ManagedTopology topology, Observation observation, Memory memory) throws InterruptedException {
- return callPlugin(topology, "decide", PURE_CALL_TIMEOUT, () -> topology.decide(observation.spec(), observation.value(), memory));
-}
+  private Decision decide(ManagedTopology topology, Observation observation, Memory memory)
+      throws InterruptedException {
+    return callPlugin(
+        topology,
+        "decide",
+        PURE_CALL_TIMEOUT,
+        () -> topology.decide(observation.spec(), observation.value(), memory));
+  }
 
-private ReconcileResult evaluate(ManagedTopology topology, TopologyResource object, Observation observation, Memory memory) throws InterruptedException {
-Record spec = observation.spec(); ObservedNodes nodes = observation.nodes(); Object observed = observation.value();
-    Decision decision =
-        decide(topology, observation, memory);
+  private ReconcileResult evaluate(
+      ManagedTopology topology, TopologyResource object, Observation observation, Memory memory)
+      throws InterruptedException {
+    Record spec = observation.spec();
+    ObservedNodes nodes = observation.nodes();
+    Object observed = observation.value();
+    Decision decision = decide(topology, observation, memory);
     TopologyReport report =
         callPlugin(
             topology, "report", PURE_CALL_TIMEOUT, () -> topology.report(spec, observed, memory));
@@ -189,14 +226,17 @@ Record spec = observation.spec(); ObservedNodes nodes = observation.nodes(); Obj
   void closeSessions() {
     sessions.close();
     sessions = new SessionCache();
-    sessionsPlugin = null; reusable = Optional.empty();
+    sessionsPlugin = null;
+    reusable = Optional.empty();
     lastCredentials = Optional.empty();
   }
 
-  private Object observe(ManagedTopology topology, Record spec, ObservedNodes nodes, Optional<String> stopping) throws InterruptedException {
+  private Object observe(
+      ManagedTopology topology, Record spec, ObservedNodes nodes, Optional<String> stopping)
+      throws InterruptedException {
     var recentlyUnresponsive = new HashSet<>(unresponsive.recent());
     recentlyUnresponsive.removeAll(slowProxies(nodes));
-stopping.ifPresent(recentlyUnresponsive::add);
+    stopping.ifPresent(recentlyUnresponsive::add);
     nodes.withUnresponsive(recentlyUnresponsive, followsImmediately);
     return callPlugin(topology, "observe", OBSERVE_TIMEOUT, () -> topology.observe(spec, nodes));
   }
@@ -320,5 +360,9 @@ stopping.ifPresent(recentlyUnresponsive::add);
         .flatMap(AgentView::report);
   }
 
-boolean isEngineDown(String namespace, String unit) { return agentReport(namespace, unit).filter(report -> report.process() != AgentView.Process.RUNNING).isPresent(); }
+  boolean isEngineDown(String namespace, String unit) {
+    return agentReport(namespace, unit)
+        .filter(report -> report.process() != AgentView.Process.RUNNING)
+        .isPresent();
+  }
 }

@@ -1,13 +1,10 @@
 package io.upm.runtime.topology;
-import io.upm.runtime.kube.Events;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Executor;
-import java.util.concurrent.CompletableFuture;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;
+import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.Events.Note;
 import io.upm.runtime.kube.LegacyOperator;
 import io.upm.runtime.topology.TopologyStatusWriter.StatusConflictException;
@@ -27,6 +24,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -74,11 +74,15 @@ final class TopologyReconciler implements AutoCloseable {
    */
   private static final Duration REROUTING_HEAD_START = Duration.ofMillis(500);
 
-/** The Service already selects an intent's successor. Its clients and replicas log in before the bookkeeping begins. */
-private static final Duration LOGIN_HEAD_START = Duration.ofMillis(150);
+  /**
+   * The Service already selects an intent's successor. Its clients and replicas log in before the
+   * bookkeeping begins.
+   */
+  private static final Duration LOGIN_HEAD_START = Duration.ofMillis(150);
 
-/** Most changes of the primary have ended by then. An Event keeps its own time. */
-private static final Executor AFTER_URGENT_STEPS = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread);
+  /** Most changes of the primary have ended by then. An Event keeps its own time. */
+  private static final Executor AFTER_URGENT_STEPS =
+      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread);
 
   private final ObjectKey key;
   private final TopologyDependencies dependencies;
@@ -99,8 +103,8 @@ private static final Executor AFTER_URGENT_STEPS = CompletableFuture.delayedExec
   private @Nullable TopologyFailure lastFailure;
   private long epoch;
 
-/** Whether clients wait for this topology's steps, so that nothing else should use the CPU. */
-private boolean urgent;
+  /** Whether clients wait for this topology's steps, so that nothing else should use the CPU. */
+  private boolean urgent;
 
   /** Whether the last reconciliation ended in a conflict and is retried immediately. */
   private boolean retrying;
@@ -230,14 +234,26 @@ private boolean urgent;
   private Duration reconcileOnce(ReconcileContext context)
       throws InterruptedException, StatusConflictException {
     try {
-if (context.object().ready() && context.memory().source().filter(unit -> observer.isEngineDown(key.namespace(), unit)).isPresent()) { dependencies.quiet().begin(key.namespace()); }
+      if (context.object().ready()
+          && context
+              .memory()
+              .source()
+              .filter(unit -> observer.isEngineDown(key.namespace(), unit))
+              .isPresent()) {
+        dependencies.quiet().begin(key.namespace());
+      }
       ReconcileResult result = observe(context);
       nodeNames = result.nodeNames();
-boolean wasUrgent = urgent;
-context = prioritize(context, result);
+      boolean wasUrgent = urgent;
+      context = prioritize(context, result);
       subscription.publish(result.forFollowers(context.topology().kind().name(), context.memory()));
       subscription.awaitReroutedFollowers(REROUTING_HEAD_START);
-if (wasUrgent && !urgent && result.decision() instanceof Decision.Remember && context.memory().intent().isPresent()) { Thread.sleep(LOGIN_HEAD_START); }
+      if (wasUrgent
+          && !urgent
+          && result.decision() instanceof Decision.Remember
+          && context.memory().intent().isPresent()) {
+        Thread.sleep(LOGIN_HEAD_START);
+      }
       failoverRecorder.onObserved(observation(context, result), result.decision());
       Duration delay = routeAndAct(context, result);
       recordObservedEngines(result.nodes().engines());
@@ -255,18 +271,33 @@ if (wasUrgent && !urgent && result.decision() instanceof Decision.Remember && co
     }
   }
 
-/** Clears the way if clients are about to wait, and returns the context with the updated object. */
-private ReconcileContext prioritize(ReconcileContext context, ReconcileResult result) throws InterruptedException, StatusConflictException {
- boolean wasUrgent = urgent;
- urgent = isRerouting(result) || (context.memory().source().isPresent() && result.phase(context.memory()) != FollowedTopology.Phase.STEADY);
- if (wasUrgent || !result.switchingOver()) { return context; }
- dependencies.quiet().beginWhenIdle(key.namespace());
- // The first step needs a recent write, for which the clients shouldn't be held.
- return writeStatus(context, TopologyConditions.observed(context, result, List.of(), Optional.ofNullable(lastFailure)), List.of());
-}
+  /**
+   * Clears the way if clients are about to wait, and returns the context with the updated object.
+   */
+  private ReconcileContext prioritize(ReconcileContext context, ReconcileResult result)
+      throws InterruptedException, StatusConflictException {
+    boolean wasUrgent = urgent;
+    urgent =
+        isRerouting(result)
+            || (context.memory().source().isPresent()
+                && result.phase(context.memory()) != FollowedTopology.Phase.STEADY);
+    if (wasUrgent || !result.switchingOver()) {
+      return context;
+    }
+    dependencies.quiet().beginWhenIdle(key.namespace());
+    // The first step needs a recent write, for which the clients shouldn't be held.
+    return writeStatus(
+        context,
+        TopologyConditions.observed(context, result, List.of(), Optional.ofNullable(lastFailure)),
+        List.of());
+  }
 
-/** Such a proxy only copies the roles that this runtime is persisting, so its own status can wait. */
-private boolean isRerouting(ReconcileResult result) { return result.nodes().isFollower() && dependencies.quiet().isQuiet(key.namespace()); }
+  /**
+   * Such a proxy only copies the roles that this runtime is persisting, so its own status can wait.
+   */
+  private boolean isRerouting(ReconcileResult result) {
+    return result.nodes().isFollower() && dependencies.quiet().isQuiet(key.namespace());
+  }
 
   private void recordObservedEngines(ObservedEngines engines) {
     ObservedEngines before = observedEngines;
@@ -293,18 +324,27 @@ private boolean isRerouting(ReconcileResult result) { return result.nodes().isFo
     }
   }
 
-private Duration routeAndAct(ReconcileContext context, ReconcileResult result) throws InterruptedException, StatusConflictException {
- if (result.endpoints().isEmpty() || !result.services().enabled()) { return actUnlessPaused(context, result, List.of()); }
- ServiceRouter.Request request = new RoutingRequestFactory(context, result).request(controller.objectNames(context.object().namespace()), lastFailure != null, now());
- if (!urgent || !request.isAwaitingPrimary() || !(result.decision() instanceof Decision.Perform)) {
-  return actUnlessPaused(context, result, dependencies.router().updateRouting(request));
- }
- // No step can rely on the Service, which kube-proxy applies later anyway. The next reconciliation repeats and reports a failed update.
- try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
-  var _ = executor.submit(() -> dependencies.router().updateRouting(request));
-  return actUnlessPaused(context, result, List.of());
- }
-}
+  private Duration routeAndAct(ReconcileContext context, ReconcileResult result)
+      throws InterruptedException, StatusConflictException {
+    if (result.endpoints().isEmpty() || !result.services().enabled()) {
+      return actUnlessPaused(context, result, List.of());
+    }
+    ServiceRouter.Request request =
+        new RoutingRequestFactory(context, result)
+            .request(
+                controller.objectNames(context.object().namespace()), lastFailure != null, now());
+    if (!urgent
+        || !request.isAwaitingPrimary()
+        || !(result.decision() instanceof Decision.Perform)) {
+      return actUnlessPaused(context, result, dependencies.router().updateRouting(request));
+    }
+    // No step can rely on the Service, which kube-proxy applies later anyway. The next
+    // reconciliation repeats and reports a failed update.
+    try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
+      var _ = executor.submit(() -> dependencies.router().updateRouting(request));
+      return actUnlessPaused(context, result, List.of());
+    }
+  }
 
   private Duration actUnlessPaused(
       ReconcileContext context, ReconcileResult result, List<String> routingProblems)
@@ -340,7 +380,9 @@ private Duration routeAndAct(ReconcileContext context, ReconcileResult result) t
             ? delayDuringOperation(awaited.deadline())
             : delayWhenIdle(result, awaited.deadline());
       }
-case Decision.Nothing _ when isRerouting(result) -> RequeuePolicy.min(delayWhenIdle(result, Optional.empty()), RequeuePolicy.FOLLOWER_INTERVAL);
+      case Decision.Nothing _ when isRerouting(result) ->
+          RequeuePolicy.min(
+              delayWhenIdle(result, Optional.empty()), RequeuePolicy.FOLLOWER_INTERVAL);
       case Decision.Nothing _, Decision.Call _ -> {
         writeStatus(
             context,
@@ -381,7 +423,9 @@ case Decision.Nothing _ when isRerouting(result) -> RequeuePolicy.min(delayWhenI
     // The memory is already persisted, and clients are waiting, so the rest of the status can be
     // written after the step. But status must not still say ready, because others rely on that.
     ReconcileContext written =
-        before.isEmpty() && (isRerouting(result) || (!context.object().ready() && statusWriter.hasJustWritten(context.object())))
+        before.isEmpty()
+                && (isRerouting(result)
+                    || (!context.object().ready() && statusWriter.hasJustWritten(context.object())))
             ? context
             : writeStatus(
                 context,
@@ -439,7 +483,6 @@ case Decision.Nothing _ when isRerouting(result) -> RequeuePolicy.min(delayWhenI
     LOG.debug("topology {}", key, failure);
   }
 
-
   /** Writes status if needed, publishes Events, and returns the context with the updated object. */
   private ReconcileContext writeStatus(
       ReconcileContext context, TopologyStatus desiredStatus, List<Note> notes)
@@ -461,9 +504,9 @@ case Decision.Nothing _ when isRerouting(result) -> RequeuePolicy.min(delayWhenI
 
   private void publishEvents(TopologyResource object, List<Note> notes) {
     Instant now = now();
-Events events = dependencies.events();
-Executor executor = urgent ? AFTER_URGENT_STEPS : Runnable::run;
-executor.execute(() -> events.publish(object.raw(), notes, now));
+    Events events = dependencies.events();
+    Executor executor = urgent ? AFTER_URGENT_STEPS : Runnable::run;
+    executor.execute(() -> events.publish(object.raw(), notes, now));
   }
 
   private Memory readMemory(TopologyResource object) {

@@ -138,8 +138,7 @@ class EnginePublisherIT {
     publisher.close();
     writes.clear();
 
-    var engines =
-        plugins.loadedVersions().stream().map(EngineSpecs::of).toList();
+    var engines = plugins.loadedVersions().stream().map(EngineSpecs::of).toList();
     try (var objects = new EngineObjects(client, () -> {})) {
       objects.sync(engines);
       objects.sync(engines);
@@ -151,7 +150,9 @@ class EnginePublisherIT {
 
   @Test
   void keepsTheRoleAtTheServedKindsAndNeverCreatesIt() throws IOException {
-    new TopologyRole(client).sync(plugins.loadedVersions().stream().map(EngineSpecs::of).map(KnownEngine::spec).toList());
+    new TopologyRole(client)
+        .sync(
+            plugins.loadedVersions().stream().map(EngineSpecs::of).map(KnownEngine::spec).toList());
     assertThat(writes).isEmpty();
 
     createRole();

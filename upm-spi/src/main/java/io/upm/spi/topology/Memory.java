@@ -18,11 +18,11 @@ public record Memory(
     long epoch, Optional<String> source, Optional<Intent> intent, Map<String, String> facts) {
   public static final Memory EMPTY = new Memory(0, Optional.empty(), Optional.empty(), Map.of());
 
-/**
- * The key of a fact that names the action which runs on the source. The runtime adds it, without persisting it, when it has refused a
- * switchover for that reason and asks for another decision.
- */
-public static final String SOURCE_BUSY = "upm.sourceBusy";
+  /**
+   * The key of a fact that names the action which runs on the source. The runtime adds it, without
+   * persisting it, when it has refused a switchover for that reason and asks for another decision.
+   */
+  public static final String SOURCE_BUSY = "upm.sourceBusy";
 
   public Memory {
     Objects.requireNonNull(source, "source");

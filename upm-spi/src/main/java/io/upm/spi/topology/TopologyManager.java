@@ -165,9 +165,12 @@ public interface TopologyManager<S extends Record, O> {
             .formatted(getClass().getName(), method, spec.getClass().getName()));
   }
 
-/**
- * Whether the decision after this one may use the same observation, which saves time while clients wait. That is safe only if it
- * needs no reading from after the memory was persisted, and its step rechecks the node. Pure.
- */
-default boolean reusesObservationAfter(Decision.Remember remembered) { return false; }
+  /**
+   * Whether the decision after this one may use the same observation, which saves time while
+   * clients wait. That is safe only if it needs no reading from after the memory was persisted, and
+   * its step rechecks the node. Pure.
+   */
+  default boolean reusesObservationAfter(Decision.Remember remembered) {
+    return false;
+  }
 }

@@ -1,6 +1,5 @@
 package io.upm.acceptance.node.redis;
 
-import redis.clients.jedis.exceptions.JedisConnectionException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.acceptance.node.support.Cluster;
@@ -13,6 +12,7 @@ import io.upm.acceptance.node.support.Tool;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Runs the smoke test on Redis. A write counts as acknowledged once {@code WAIT 1} confirms it. */
 @Tag("quick")

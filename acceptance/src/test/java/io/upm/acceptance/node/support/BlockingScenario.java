@@ -1,5 +1,4 @@
 package io.upm.acceptance.node.support;
-import java.util.regex.Pattern;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,7 +40,18 @@ public abstract class BlockingScenario {
     try (var store = HostStore.start(cluster.client.getMasterUrl().getHost(), bucket);
         var _ = cluster) {
       store.declareIn(cluster);
-      upm("create", engine, "orders", "--units", "2", "--database", "shop", "--memory", "1Gi", "--cpu", "100m")
+      upm(
+              "create",
+              engine,
+              "orders",
+              "--units",
+              "2",
+              "--database",
+              "shop",
+              "--memory",
+              "1Gi",
+              "--cpu",
+              "100m")
           .expect(0);
       upm("set", "orders", "custom_metrics=" + METRICS).expect(0);
       endsTheHolderOfARowLock();
@@ -53,7 +64,7 @@ public abstract class BlockingScenario {
       connect().close();
       exportsACustomMetricOnceItsTableMayBeRead();
       cancelsADumpThatDelaysASwitchover();
-rotatesTheAdministratorsPassword();
+      rotatesTheAdministratorsPassword();
     }
   }
 
@@ -140,28 +151,48 @@ rotatesTheAdministratorsPassword();
     }
   }
 
-private void cancelsADumpThatDelaysASwitchover() throws SQLException {
- Pattern advice = Pattern.compile("patch\\s+grpccall\\s+(\\S+)");
- try (Connection holder = connect()) {
-  run(holder, "BEGIN", tableLock);
-  dumpThePrimary("second");
-  awaitBlocker();
-  upm("switchover", "orders", "--wait=false").expect(0);
-  cluster.await("the advice", Duration.ofSeconds(1), () -> advice.matcher(upm("status", "orders").out()).find());
-  run(holder, "SELECT * FROM item");
-  cluster.edit("GrpcCall", advice.matcher(upm("status", "orders").out()).results().findFirst().orElseThrow().group(1), spec -> spec.put("cancel", true));
- }
- cluster.await("the switchover", () -> "orders-1".equals(Cluster.at(cluster.find("UnitSet", "orders").orElseThrow(), "status", "primary")));
-}
+  private void cancelsADumpThatDelaysASwitchover() throws SQLException {
+    Pattern advice = Pattern.compile("patch\\s+grpccall\\s+(\\S+)");
+    try (Connection holder = connect()) {
+      run(holder, "BEGIN", tableLock);
+      dumpThePrimary("second");
+      awaitBlocker();
+      upm("switchover", "orders", "--wait=false").expect(0);
+      cluster.await(
+          "the advice",
+          Duration.ofSeconds(1),
+          () -> advice.matcher(upm("status", "orders").out()).find());
+      run(holder, "SELECT * FROM item");
+      cluster.edit(
+          "GrpcCall",
+          advice
+              .matcher(upm("status", "orders").out())
+              .results()
+              .findFirst()
+              .orElseThrow()
+              .group(1),
+          spec -> spec.put("cancel", true));
+    }
+    cluster.await(
+        "the switchover",
+        () ->
+            "orders-1"
+                .equals(
+                    Cluster.at(
+                        cluster.find("UnitSet", "orders").orElseThrow(), "status", "primary")));
+  }
 
-private void dumpThePrimary(String name) {
- cluster.apply("""
-   apiVersion: upm.syntropycloud.io/v1alpha1
-   kind: Backup
-   metadata: {name: %s}
-   spec: {unit: orders-0, type: %s, action: logical-backup, store: %s, parameters: {database: shop}}
-   """.formatted(name, engine, cluster.list("BackupStore").getFirst().getMetadata().getName()));
-}
+  private void dumpThePrimary(String name) {
+    cluster.apply(
+        """
+        apiVersion: upm.syntropycloud.io/v1alpha1
+        kind: Backup
+        metadata: {name: %s}
+        spec: {unit: orders-0, type: %s, action: logical-backup, store: %s, parameters: {database: shop}}
+        """
+            .formatted(
+                name, engine, cluster.list("BackupStore").getFirst().getMetadata().getName()));
+  }
 
   /** Returns the parameter of the advised command. */
   private String awaitBlocker() {

@@ -1,8 +1,5 @@
 package io.upm.agent.engine;
 
-import java.nio.file.StandardWatchEventKinds;
-import java.nio.file.WatchKey;
-import java.nio.file.WatchService;
 import io.upm.agent.process.ChildEnvironment;
 import io.upm.agent.state.DurableFile;
 import io.upm.spi.instance.ProcessSpec;
@@ -12,6 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -229,15 +229,20 @@ public final class DetachedEngine {
     }
   }
 
-/**
- * Calls the listener whenever the launcher has recorded an exit, until the thread is interrupted.
- *
- * @throws IOException if the directory can't be watched, such as at the node's limit of inotify instances
- */
-public void watchExits(Runnable listener) throws IOException, InterruptedException {
- try (WatchService watcher = exits.getFileSystem().newWatchService()) {
-  WatchKey key = Files.createDirectories(exits).register(watcher, StandardWatchEventKinds.ENTRY_CREATE);
-  do { watcher.take().pollEvents(); listener.run(); } while (key.reset());
- }
-}
+  /**
+   * Calls the listener whenever the launcher has recorded an exit, until the thread is interrupted.
+   *
+   * @throws IOException if the directory can't be watched, such as at the node's limit of inotify
+   *     instances
+   */
+  public void watchExits(Runnable listener) throws IOException, InterruptedException {
+    try (WatchService watcher = exits.getFileSystem().newWatchService()) {
+      WatchKey key =
+          Files.createDirectories(exits).register(watcher, StandardWatchEventKinds.ENTRY_CREATE);
+      do {
+        watcher.take().pollEvents();
+        listener.run();
+      } while (key.reset());
+    }
+  }
 }

@@ -45,15 +45,15 @@ public final class Supervisor implements EngineGate {
   /** A full pass runs after this many ticks even if nothing seems to have changed. */
   private static final int TICKS_PER_PASS = 10;
 
-/** The launcher records an exit just before it reaps the process, so a few quick polls follow. */
-private static final int SHORT_TICKS = 10;
+  /** The launcher records an exit just before it reaps the process, so a few quick polls follow. */
+  private static final int SHORT_TICKS = 10;
 
   private final SupervisorDependencies dependencies;
   private final EngineReconciler reconciler;
   private final LinkedBlockingQueue<Runnable> mailbox = new LinkedBlockingQueue<>();
   private final CountDownLatch finished = new CountDownLatch(1);
   private final ShutdownInterrupter interrupts = new ShutdownInterrupter();
-private int shortTicks;
+  private int shortTicks;
 
   /**
    * @param run directory for sockets and pid files
@@ -70,7 +70,7 @@ private int shortTicks;
     dependencies.documents().onChange(() -> mailbox.add(reconciler::retryNow));
     dependencies.plugins().onChange(() -> mailbox.add(reconciler::retryNow));
     Thread.ofVirtual().name("supervisor").start(this::runLoop);
-Thread.ofVirtual().name("exits").start(this::watchExits);
+    Thread.ofVirtual().name("exits").start(this::watchExits);
     new Prober(this::watched, dependencies.board(), this::onProbeAnswered).start();
   }
 
@@ -194,13 +194,18 @@ Thread.ofVirtual().name("exits").start(this::watchExits);
     mailbox.add(() -> reconciler.onProbeAnswered(engine.run()));
   }
 
-private void watchExits() {
- try {
-  dependencies.engine().watchExits(() -> mailbox.add(() -> shortTicks = SHORT_TICKS));
- } catch (IOException e) {
-  LOG.info("cannot watch for the engine's exit, which is noticed within {} ms instead: {}", TICK.toMillis(), e.getMessage());
- } catch (InterruptedException e) { Thread.currentThread().interrupt(); }
-}
+  private void watchExits() {
+    try {
+      dependencies.engine().watchExits(() -> mailbox.add(() -> shortTicks = SHORT_TICKS));
+    } catch (IOException e) {
+      LOG.info(
+          "cannot watch for the engine's exit, which is noticed within {} ms instead: {}",
+          TICK.toMillis(),
+          e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
 
   private void runLoop() {
     for (EngineStep step = EngineStep.PAUSE; step != EngineStep.FINISH; ) {
@@ -223,7 +228,12 @@ private void watchExits() {
 
   /** Waits until a task arrives or another pass is due. */
   private void awaitWork() {
-while (shortTicks > 0) { shortTicks--; if (runQueuedTasks(KILL_POLL_INTERVAL) || reconciler.isDue()) { return; } }
+    while (shortTicks > 0) {
+      shortTicks--;
+      if (runQueuedTasks(KILL_POLL_INTERVAL) || reconciler.isDue()) {
+        return;
+      }
+    }
     for (int tick = 0; tick < TICKS_PER_PASS; tick++) {
       if (runQueuedTasks(TICK) || reconciler.isDue()) {
         return;

@@ -1,10 +1,10 @@
 package io.upm.plugin.pgbouncer;
-import io.upm.plugin.kit.proxy.WriteRouting;
 
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.proxy.ProxyReports;
 import io.upm.plugin.kit.proxy.ProxySteps;
 import io.upm.plugin.kit.proxy.RoutingChange;
+import io.upm.plugin.kit.proxy.WriteRouting;
 import io.upm.plugin.kit.topology.AesKeyRef;
 import io.upm.plugin.kit.topology.ListedServer;
 import io.upm.plugin.kit.topology.SpecProblems;
@@ -147,9 +147,11 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
         step,
         nodes,
         node -> {
-          // The route to a primary doesn't depend on the previous one, and held clients wait for each request.
-boolean routes = RoutingChange.decide(database, WriteRouting.HELD) == RoutingChange.ROUTE;
-PoolerRouting current = PoolerRouting.from(routes ? Map.of() : nodes.control(node, Map.of()));
+          // The route to a primary doesn't depend on the previous one, and held clients wait for
+          // each request.
+          boolean routes = RoutingChange.decide(database, WriteRouting.HELD) == RoutingChange.ROUTE;
+          PoolerRouting current =
+              PoolerRouting.from(routes ? Map.of() : nodes.control(node, Map.of()));
           var request =
               new HashMap<>(current.following(spec.postgresReplication(), database).toMap());
           if (RoutingChange.decide(database, current.writes()) == RoutingChange.DRAIN) {

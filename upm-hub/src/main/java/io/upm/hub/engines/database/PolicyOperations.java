@@ -1,10 +1,10 @@
 package io.upm.hub.engines.database;
-import io.fabric8.kubernetes.api.model.Quantity;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
@@ -54,7 +54,8 @@ record PolicyOperations(RequestedSet set) {
         "Sets whether volumes grow by themselves.",
         form,
         (fields, policy) -> {
-          NewSetRequest.size(fields, "growUpTo").ifPresent(size -> policy.put("growUpTo", requireGrowth(size, fields)));
+          NewSetRequest.size(fields, "growUpTo")
+              .ifPresent(size -> policy.put("growUpTo", requireGrowth(size, fields)));
           fields
               .integer("minFreePercent", 5, 75)
               .ifPresent(percent -> policy.put("minFreePercent", percent));
@@ -67,12 +68,14 @@ record PolicyOperations(RequestedSet set) {
         });
   }
 
-private String requireGrowth(String limit, RequestFields fields) {
- if (set.spec().storages().stream().allMatch(volume -> new Quantity(volume.size()).compareTo(new Quantity(limit)) >= 0)) {
-  throw ApiProblem.notAllowed(fields.path("growUpTo"), limit, "more than the current size of a volume");
- }
- return limit;
-}
+  private String requireGrowth(String limit, RequestFields fields) {
+    if (set.spec().storages().stream()
+        .allMatch(volume -> new Quantity(volume.size()).compareTo(new Quantity(limit)) >= 0)) {
+      throw ApiProblem.notAllowed(
+          fields.path("growUpTo"), limit, "more than the current size of a volume");
+    }
+    return limit;
+  }
 
   private SetOperation maintenanceWindow() {
     OperationForm form =
@@ -156,7 +159,8 @@ private String requireGrowth(String limit, RequestFields fields) {
                   "Rotate the administrator's password",
                   Patches.passwordRotation(Instant.now()))
               .varies("metadata.annotations")
-              .warn("The Secret has the new password at once, and the engine within two minutes. An engine that supports two passwords also accepts the old one during its overlap period. Open sessions stay connected.");
+              .warn(
+                  "The Secret has the new password at once, and the engine within two minutes. An engine that supports two passwords also accepts the old one during its overlap period. Open sessions stay connected.");
         });
   }
 

@@ -147,7 +147,9 @@ public final class ManagedTopology {
     return call("isSwitchingOver", manager -> manager.isSwitchingOver(next, memory));
   }
 
-public boolean reusesObservationAfter(Decision.Remember remembered) { return call("reusesObservationAfter", manager -> manager.reusesObservationAfter(remembered)); }
+  public boolean reusesObservationAfter(Decision.Remember remembered) {
+    return call("reusesObservationAfter", manager -> manager.reusesObservationAfter(remembered));
+  }
 
   public List<TopologyCondition> conditions(Record spec, Object observed) {
     return call("conditions", manager -> List.copyOf(manager.conditions(spec, observed)));

@@ -1,6 +1,4 @@
 package io.upm.runtime.topology.history;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -23,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,17 +99,28 @@ public final class FailoverRecordWriter implements AutoCloseable {
     }
   }
 
-  /** Queues a record for writing. Its progress is written later, because clients wait for the steps. */
+  /**
+   * Queues a record for writing. Its progress is written later, because clients wait for the steps.
+   */
   void enqueue(HasMetadata owner, FailoverRecordSpec spec) {
     FailoverRecord record = record(owner, spec);
     lock.lock();
     try {
       pending.put(key(record), record);
-} finally { lock.unlock(); }
-if (spec.finished() || informer.getStore().getByKey(key(record)) == null) { startWriting(); } else { CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(this::startWriting); }
-}
+    } finally {
+      lock.unlock();
+    }
+    if (spec.finished() || informer.getStore().getByKey(key(record)) == null) {
+      startWriting();
+    } else {
+      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(this::startWriting);
+    }
+  }
 
-private void startWriting() { lock.lock(); try { if (!writing && !closed) {
+  private void startWriting() {
+    lock.lock();
+    try {
+      if (!writing && !closed) {
         writing = true;
         Thread.ofVirtual().name("records").start(this::writePending);
       }

@@ -1,5 +1,4 @@
 package io.upm.plugin.kit.metric;
-import java.util.HashMap;
 
 import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.plugin.kit.client.SqlSession;
@@ -11,6 +10,7 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -76,15 +76,19 @@ public final class CustomMetrics implements AutoCloseable {
   }
 
   /** Returns the warnings by metric. */
-Map<String, String> run(String parameter, Sessions sessions) {
+  Map<String, String> run(String parameter, Sessions sessions) {
     var found = new ArrayList<MetricSample>();
     var failures = new TreeMap<String, String>();
     // A login costs the agent more than most queries.
-var byDatabase = new HashMap<String, SqlSession>();
-for (CustomQuery query : CustomQuery.parseAll(parameter)) { try {
-SqlSession session = byDatabase.get(query.database());
-if (session == null) { session = sessions.open(query.database(), QUERY_TIMEOUT); byDatabase.put(query.database(), session); }
-session.within(QUERY_TIMEOUT.multipliedBy(2));
+    var byDatabase = new HashMap<String, SqlSession>();
+    for (CustomQuery query : CustomQuery.parseAll(parameter)) {
+      try {
+        SqlSession session = byDatabase.get(query.database());
+        if (session == null) {
+          session = sessions.open(query.database(), QUERY_TIMEOUT);
+          byDatabase.put(query.database(), session);
+        }
+        session.within(QUERY_TIMEOUT.multipliedBy(2));
         sessions.restrict(session, query.database());
         found.addAll(query.samples(session.rows(query.limitedSql())));
       } catch (SQLException | PluginException | IllegalArgumentException e) {
@@ -94,15 +98,19 @@ session.within(QUERY_TIMEOUT.multipliedBy(2));
       }
     }
     byDatabase.values().forEach(SqlSession::close);
-samples = List.copyOf(found);
+    samples = List.copyOf(found);
     return failures;
   }
 
-/** Engines share no SQLSTATE for these two failures. */
-private static String advice(String reason) {
- if (reason.contains(" denied ")) { return "For each table that it reads, run: GRANT SELECT ON <table> TO monitor"; }
- return reason.matches(".*(statement timeout|execution time).*") ? "Its query must end within %d s".formatted(QUERY_TIMEOUT.toSeconds()) : "Correct spec.parameters." + PARAMETER;
-}
+  /** Engines share no SQLSTATE for these two failures. */
+  private static String advice(String reason) {
+    if (reason.contains(" denied ")) {
+      return "For each table that it reads, run: GRANT SELECT ON <table> TO monitor";
+    }
+    return reason.matches(".*(statement timeout|execution time).*")
+        ? "Its query must end within %d s".formatted(QUERY_TIMEOUT.toSeconds())
+        : "Correct spec.parameters." + PARAMETER;
+  }
 
   /** The message of a data exception may quote a row. */
   private static String reason(Exception failure) {

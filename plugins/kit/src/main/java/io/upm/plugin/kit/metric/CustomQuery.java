@@ -79,8 +79,11 @@ record CustomQuery(String name, String database, String sql) {
       require(
           labels.values().stream().allMatch(label -> label.length() <= MAX_LABEL_LENGTH),
           "a label has more than %d characters".formatted(MAX_LABEL_LENGTH));
-      if (value != null && !value.isEmpty()) { value = Map.of("t", "1", "f", "0").getOrDefault(value, value);
-        require(value.matches("-?\\d+(\\.\\d*)?([eE][+-]?\\d+)?"), "its value is not a number, so cast it to one");
+      if (value != null && !value.isEmpty()) {
+        value = Map.of("t", "1", "f", "0").getOrDefault(value, value);
+        require(
+            value.matches("-?\\d+(\\.\\d*)?([eE][+-]?\\d+)?"),
+            "its value is not a number, so cast it to one");
         var family =
             new MetricFamily(
                 name,

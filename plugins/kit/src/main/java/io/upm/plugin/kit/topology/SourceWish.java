@@ -85,10 +85,15 @@ public record SourceWish(Memory memory) {
 
   /**
    * Waits until {@link #RETRY} after an abandoned switchover to the same server, because each
-   * attempt blocks writes for a while. It also waits for an action on the source. Returns empty if the next attempt may start.
+   * attempt blocks writes for a while. It also waits for an action on the source. Returns empty if
+   * the next attempt may start.
    */
   public Optional<Decision> pause(String preferred, Instant now) {
-if (memory.fact(Memory.SOURCE_BUSY).isPresent()) { return memory.fact(Memory.SOURCE_BUSY).map(action -> WaitFor.forUser(action + " has ended", "wait, or cancel it")); }
+    if (memory.fact(Memory.SOURCE_BUSY).isPresent()) {
+      return memory
+          .fact(Memory.SOURCE_BUSY)
+          .map(action -> WaitFor.forUser(action + " has ended", "wait, or cancel it"));
+    }
     if (memory.fact(ABANDONED).filter(preferred::equals).isEmpty()) {
       return Optional.empty();
     }

@@ -68,7 +68,11 @@ class CustomQueryTest {
                 .hasMessageNotContaining("private"));
   }
 
-@Test void aBooleanIsOneOrZero() {
- assertThat(query.samples(List.of(Map.of("a", "x", "value", "t"), Map.of("a", "y", "value", "f")))).extracting(MetricSample::value).containsExactly(1.0, 0.0);
-}
+  @Test
+  void aBooleanIsOneOrZero() {
+    assertThat(
+            query.samples(List.of(Map.of("a", "x", "value", "t"), Map.of("a", "y", "value", "f"))))
+        .extracting(MetricSample::value)
+        .containsExactly(1.0, 0.0);
+  }
 }

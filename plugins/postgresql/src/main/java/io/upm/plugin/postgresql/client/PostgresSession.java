@@ -1,6 +1,5 @@
 package io.upm.plugin.postgresql.client;
 
-import org.postgresql.PGConnection;
 import io.upm.plugin.kit.client.LoginSockets;
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.spi.instance.Accounts;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.locks.LockSupport;
 import org.postgresql.Driver;
+import org.postgresql.PGConnection;
 
 /**
  * A connection to one database. Booleans are read as {@code t} and {@code f}. Names are looked up
@@ -44,13 +44,20 @@ public final class PostgresSession extends SqlSession {
 
   private final PGConnection connection;
 
-private PostgresSession(Connection connection, Duration timeout) throws SQLException { super(connection, timeout); this.connection = connection.unwrap(PGConnection.class); }
+  private PostgresSession(Connection connection, Duration timeout) throws SQLException {
+    super(connection, timeout);
+    this.connection = connection.unwrap(PGConnection.class);
+  }
 
-/**
- * Lets the server keep the plans of this session's statements. Planning a query of the system views takes several times as long as
- * running it. This is not the default, because the source of an import may be behind a pooler.
- */
-public PostgresSession cachingPlans() { connection.setPrepareThreshold(1); return this; }
+  /**
+   * Lets the server keep the plans of this session's statements. Planning a query of the system
+   * views takes several times as long as running it. This is not the default, because the source of
+   * an import may be behind a pooler.
+   */
+  public PostgresSession cachingPlans() {
+    connection.setPrepareThreshold(1);
+    return this;
+  }
 
   /**
    * Loading the driver has registered it with DriverManager, which would keep the plugin from being
@@ -111,8 +118,8 @@ public PostgresSession cachingPlans() { connection.setPrepareThreshold(1); retur
     properties.setProperty("assumeMinServerVersion", "15");
     properties.setProperty("gssEncMode", "disable");
     properties.setProperty("prepareThreshold", "0");
-properties.setProperty("preferQueryMode", "extendedCacheEverything");
-properties.setProperty("binaryTransfer", "false");
+    properties.setProperty("preferQueryMode", "extendedCacheEverything");
+    properties.setProperty("binaryTransfer", "false");
     // Details may quote values of a statement.
     properties.setProperty("logServerErrorDetail", "false");
     properties.setProperty("socketFactory", LoginSockets.class.getName());

@@ -1,9 +1,8 @@
 package io.upm.plugin.postgresql.engine;
-import io.upm.plugin.postgresql.client.CachedSession;
 
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.client.CachedSession;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
-import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
@@ -59,8 +58,15 @@ record LogicalSenders(Instance instance, AgentContext context, CachedSession cac
   }
 
   private List<String> findWalSenders() {
-    try { return cachedSession.use(instance, LOOKUP_TIMEOUT, LOOKUP_TIMEOUT, session -> session.rows(
-              "SELECT pid FROM pg_stat_activity WHERE backend_type = 'walsender' AND datid IS NOT NULL"))
+    try {
+      return cachedSession
+          .use(
+              instance,
+              LOOKUP_TIMEOUT,
+              LOOKUP_TIMEOUT,
+              session ->
+                  session.rows(
+                      "SELECT pid FROM pg_stat_activity WHERE backend_type = 'walsender' AND datid IS NOT NULL"))
           .stream()
           .map(row -> row.getOrDefault("pid", ""))
           .toList();

@@ -44,7 +44,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   private final ServerMaintenance upkeep;
   private final RolePasswords passwords;
   private final UpmAddresses addresses;
-private volatile boolean hasAnswered;
+  private volatile boolean hasAnswered;
 
   public PostgresLifecycle(AgentContext context) {
     this.context = context;
@@ -103,7 +103,9 @@ private volatile boolean hasAnswered;
       // The server exits at once, and logs the reason.
       return server;
     }
-if (hasAnswered) { SuccessorHeadStart.await(instance); }
+    if (hasAnswered) {
+      SuccessorHeadStart.await(instance);
+    }
     new DataCompatibility(instance, context, () -> createDataDirectory(instance, Optional.empty()))
         .run();
     return new StandbyStart(instance, context.processes()).prepareStart(server);
@@ -133,7 +135,9 @@ if (hasAnswered) { SuccessorHeadStart.await(instance); }
     archiver.update(instance);
     Health health =
         upkeep.report(instance, new UpgradePreparation(instance).report(probe.run(instance)));
-if (health.alive()) { hasAnswered = true; }
+    if (health.alive()) {
+      hasAnswered = true;
+    }
     health = PeerVerification.addFacts(instance, health, context.clock().instant());
     if (instance.peers().size() > 1 && PostgresEngine.isReplicated(instance.mode())) {
       health = diskSpace.addTo(health, PostgresLayout.of(instance).exchange()::recloneAdvice);

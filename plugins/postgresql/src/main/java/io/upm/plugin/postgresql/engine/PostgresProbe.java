@@ -97,5 +97,7 @@ final class PostgresProbe implements AutoCloseable {
     cachedSession.close();
   }
 
-CachedSession session() { return cachedSession; }
+  CachedSession session() {
+    return cachedSession;
+  }
 }

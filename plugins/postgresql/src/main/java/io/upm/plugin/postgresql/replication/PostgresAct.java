@@ -116,7 +116,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
     switch (step.kind()) {
       case PostgresSteps.STOP_RECEIVING ->
           onEach(names(PostgresSteps.NAMES), PER_SERVER_TIMEOUT, this::stopWalReceiver);
-case PostgresSteps.SHUT_DOWN -> shutDown();
+      case PostgresSteps.SHUT_DOWN -> shutDown();
       case PostgresSteps.PROMOTE -> promote();
       case PostgresSteps.FOLLOW ->
           alter((session, state) ->
@@ -162,23 +162,40 @@ case PostgresSteps.SHUT_DOWN -> shutDown();
   private static void awaitReplay(PostgresSession session, int maxPolls, String condition)
       throws SQLException {
     for (int poll = 0; poll < maxPolls; poll += POLLS_PER_CONFLICT_CHECK) {
-      if (pollUntil(session, POLLS_PER_CONFLICT_CHECK, condition)) { return; }
-session.run(TERMINATE_CONFLICTING);
+      if (pollUntil(session, POLLS_PER_CONFLICT_CHECK, condition)) {
+        return;
+      }
+      session.run(TERMINATE_CONFLICTING);
     }
   }
 
   /** A standby that isn't detached here gets a step of its own later. */
-private void shutDown() {
- alter((session, _) -> { if (!ArmedShutdown.trigger(session)) { throw changed("its agent has not begun the shutdown"); } });
- tryEach(names(PostgresSteps.NAMES), PER_SERVER_TIMEOUT, session -> {
-  read(session);
-  if (pollUntil(session, SHORT_WAIT_POLLS, "SELECT status IS DISTINCT FROM 'streaming' FROM pg_stat_get_wal_receiver()")) { detach(session); }
- });
-}
+  private void shutDown() {
+    alter((session, _) -> {
+      if (!ArmedShutdown.trigger(session)) {
+        throw changed("its agent has not begun the shutdown");
+      }
+    });
+    tryEach(
+        names(PostgresSteps.NAMES),
+        PER_SERVER_TIMEOUT,
+        session -> {
+          read(session);
+          if (pollUntil(
+              session,
+              SHORT_WAIT_POLLS,
+              "SELECT status IS DISTINCT FROM 'streaming' FROM pg_stat_get_wal_receiver()")) {
+            detach(session);
+          }
+        });
+  }
 
-private void stopWalReceiver(PostgresSession session) throws SQLException { read(session); detach(session); }
+  private void stopWalReceiver(PostgresSession session) throws SQLException {
+    read(session);
+    detach(session);
+  }
 
-private void detach(PostgresSession session) throws SQLException {
+  private void detach(PostgresSession session) throws SQLException {
     alterSystem(session, Map.of(PRIMARY_CONNINFO, ""));
     pollUntil(
         session,

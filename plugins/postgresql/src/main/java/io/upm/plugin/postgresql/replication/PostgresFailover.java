@@ -179,7 +179,9 @@ record PostgresFailover(PostgresSituation situation) {
     if (!stillNeeded || isPastDeadline(intent)) {
       return abort(intent, primary.name() + " is still writable");
     }
-if (situation.observation().armed().contains(primary.name())) { return situation.steps().shutDown(primary, inSyncStandbys()); }
+    if (situation.observation().armed().contains(primary.name())) {
+      return situation.steps().shutDown(primary, inSyncStandbys());
+    }
     return situation.isManaged(primary)
         ? situation
             .steps()

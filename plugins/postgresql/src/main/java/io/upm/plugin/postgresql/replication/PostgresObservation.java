@@ -24,7 +24,8 @@ record PostgresObservation(
     Set<String> interruptedRewinds,
     Map<String, LoginRefusal> refusals,
     ReplicationTrust trust,
-    OptionalInt archivedTimeline, Set<String> armed) {
+    OptionalInt archivedTimeline,
+    Set<String> armed) {
 
   /** Creates an observation of servers that don't verify each other. */
   PostgresObservation(
@@ -40,6 +41,7 @@ record PostgresObservation(
         interruptedRewinds,
         refusals,
         ReplicationTrust.NONE,
-        OptionalInt.of(0), /* armed= */ Set.of());
+        OptionalInt.of(0),
+        /* armed= */ Set.of());
   }
 }

@@ -138,7 +138,7 @@ final class PostgresReader {
         nodes.all().stream()
             .anyMatch(node -> node.fact(StandbyStart.PRIMARY_UNREACHABLE).isPresent());
     var refusals = new ConcurrentHashMap<String, LoginRefusal>();
-Set<String> armed = ConcurrentHashMap.newKeySet();
+    Set<String> armed = ConcurrentHashMap.newKeySet();
     var readings =
         nodes.readAll(
             READ_TIMEOUT,
@@ -150,11 +150,16 @@ Set<String> armed = ConcurrentHashMap.newKeySet();
                 if (!node.managed()) {
                   checkMajorVersion(session);
                 }
-                // Proxies wait for the first observation of a primary, which its agent still takes for a standby.
-boolean wasStandby = node.health().filter(health -> health.role().equals("standby")).isPresent();
-PostgresState state = read(session, wasStandby ? Detail.ALL : Detail.ALL_AFTER_CATCH_UP);
-if (state.is(ReceiverState.PRIMARY) && ArmedShutdown.isArmed(session)) { armed.add(node.name()); }
-return state;
+                // Proxies wait for the first observation of a primary, which its agent still takes
+                // for a standby.
+                boolean wasStandby =
+                    node.health().filter(health -> health.role().equals("standby")).isPresent();
+                PostgresState state =
+                    read(session, wasStandby ? Detail.ALL : Detail.ALL_AFTER_CATCH_UP);
+                if (state.is(ReceiverState.PRIMARY) && ArmedShutdown.isArmed(session)) {
+                  armed.add(node.name());
+                }
+                return state;
               } catch (SQLException e) {
                 LoginRefusal.of(e).ifPresent(refusal -> refusals.put(node.name(), refusal));
                 throw PluginException.retryable(PostgresFailure.message(e), null);
@@ -167,7 +172,8 @@ return state;
         names(nodes, node -> node.fact(StandbyStart.REWIND_INTERRUPTED).isPresent()),
         Map.copyOf(refusals),
         new ReplicationTrust(nodes.all()),
-        ArchivedTimeline.reportedBy(nodes.all()), Set.copyOf(armed));
+        ArchivedTimeline.reportedBy(nodes.all()),
+        Set.copyOf(armed));
   }
 
   private static void checkMajorVersion(PostgresSession session) throws SQLException {
@@ -207,22 +213,25 @@ return state;
                 all,
                 (password, left) ->
                     RuntimeLogin.open(
-                        nodes,
-                        node,
-                        new PostgresLogin(
-                                endpoint.host(), endpoint.port(), credential.user(), password)
-                            .verifiedWith(ReportedCas.of(node)),
-                        left).cachingPlans()));
+                            nodes,
+                            node,
+                            new PostgresLogin(
+                                    endpoint.host(), endpoint.port(), credential.user(), password)
+                                .verifiedWith(ReportedCas.of(node)),
+                            left)
+                        .cachingPlans()));
   }
 
   /** How much of a server's state is read. */
-enum Detail {
-/** Without its standbys, its durability and its limits, which no step checks. */
-FOR_STEP, ALL,
-/** Also waits briefly for the standbys to receive what a primary has just written. */
-ALL_AFTER_CATCH_UP }
+  enum Detail {
+    /** Without its standbys, its durability and its limits, which no step checks. */
+    FOR_STEP,
+    ALL,
+    /** Also waits briefly for the standbys to receive what a primary has just written. */
+    ALL_AFTER_CATCH_UP
+  }
 
-static PostgresState read(PostgresSession session, Detail detail) throws SQLException {
+  static PostgresState read(PostgresSession session, Detail detail) throws SQLException {
     Map<String, String> row = new HashMap<>(session.row(ROLE).orElseThrow());
     row.putAll(
         session.row(isTrue(row, "standby") ? STANDBY_POSITIONS : PRIMARY_POSITIONS).orElseThrow());
@@ -247,10 +256,19 @@ static PostgresState read(PostgresSession session, Detail detail) throws SQLExce
         text(row, "standing"),
         wal,
         recoveryState(row),
-        detail == Detail.FOR_STEP ? new PostgresState.Commits(text(row, "awaited"), /* unsafeSetting= */ "", Map.of(), Set.of(), Map.of()) : commits(session, row, isTrue(row, "standby") ? 0 : wal.end(), detail == Detail.ALL ? 1 : CATCH_UP_POLLS),
+        detail == Detail.FOR_STEP
+            ? new PostgresState.Commits(
+                text(row, "awaited"), /* unsafeSetting= */ "", Map.of(), Set.of(), Map.of())
+            : commits(
+                session,
+                row,
+                isTrue(row, "standby") ? 0 : wal.end(),
+                detail == Detail.ALL ? 1 : CATCH_UP_POLLS),
         slots(session),
         Integer.parseInt(text(row, "free")),
-detail == Detail.FOR_STEP ? new PostgresState.HotStandbyLimits(Map.of(), Set.of()) : capacity(session));
+        detail == Detail.FOR_STEP
+            ? new PostgresState.HotStandbyLimits(Map.of(), Set.of())
+            : capacity(session));
   }
 
   private static PostgresState.Recovery recoveryState(Map<String, String> row) {
@@ -299,13 +317,13 @@ detail == Detail.FOR_STEP ? new PostgresState.HotStandbyLimits(Map.of(), Set.of(
   }
 
   private static PostgresState.Commits commits(
-      PostgresSession session, Map<String, String> row, long written, int maxPolls) throws SQLException {
+      PostgresSession session, Map<String, String> row, long written, int maxPolls)
+      throws SQLException {
     var lags = new HashMap<String, Long>();
     var caughtUp = new HashSet<String>();
     var backlogs = new HashMap<String, PostgresState.Backlog>();
     for (int poll = 0;
-        poll == 0
-            || (poll < maxPolls && (caughtUp.size() < lags.size() || !backlogs.isEmpty()));
+        poll == 0 || (poll < maxPolls && (caughtUp.size() < lags.size() || !backlogs.isEmpty()));
         poll++) {
       session.pause(poll == 0 ? Duration.ZERO : CATCH_UP_PAUSE);
       backlogs.clear();

@@ -160,15 +160,26 @@ public final class PostgresReplication
     return set.users().getOrDefault(account.purpose(), account.defaultUser());
   }
 
+  /** Proxies hold their clients from this step until they see a writable primary. */
+  @Override
+  public boolean isSwitchingOver(Decision next, Memory memory) {
+    return next instanceof Decision.Perform(Step step)
+        && step.kind().equals(PostgresSteps.SHUT_DOWN);
+  }
 
-/** Proxies hold their clients from this step until they see a writable primary. */
-@Override public boolean isSwitchingOver(Decision next, Memory memory) { return next instanceof Decision.Perform(Step step) && step.kind().equals(PostgresSteps.SHUT_DOWN); }
-
-/**
- * Detaching is always safe, and a promotion rechecks the run id, the epoch and the role. The proof between the two needs
- * readings with the new epoch, so it can't use an earlier observation.
- */
-@Override public boolean reusesObservationAfter(Decision.Remember remembered) {
- return remembered.memory().intent().filter(intent -> intent.kind().equals(PostgresFailover.FAILOVER) || intent.notes().containsKey(PostgresFailover.CHOSEN_RUN_ID)).isPresent();
-}
+  /**
+   * Detaching is always safe, and a promotion rechecks the run id, the epoch and the role. The
+   * proof between the two needs readings with the new epoch, so it can't use an earlier
+   * observation.
+   */
+  @Override
+  public boolean reusesObservationAfter(Decision.Remember remembered) {
+    return remembered
+        .memory()
+        .intent()
+        .filter(intent ->
+            intent.kind().equals(PostgresFailover.FAILOVER)
+                || intent.notes().containsKey(PostgresFailover.CHOSEN_RUN_ID))
+        .isPresent();
+  }
 }

@@ -30,7 +30,7 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
           "process", state -> state.runId() + "/" + state.process(), "the server was restarted");
 
   static final String STOP_RECEIVING = "stop-receiving";
-static final String SHUT_DOWN = "shut-down";
+  static final String SHUT_DOWN = "shut-down";
   static final String PROMOTE = "promote";
   static final String FOLLOW = "follow";
   static final String SET_SYNCHRONOUS_STANDBYS = "await-standbys";
@@ -93,10 +93,14 @@ static final String SHUT_DOWN = "shut-down";
         STOP_RECEIVING, servers.getFirst(), Map.of(NAMES, Respondent.names(servers, ",")), reason);
   }
 
-/** Triggers a prepared shutdown, and detaches each of these standbys once it has the last WAL. */
-Decision shutDown(ReachableServer primary, List<ReachableServer> standbys) {
- return step(SHUT_DOWN, primary, Map.of(NAMES, Respondent.names(standbys, ",")), "the primary is prepared, and sends its last WAL to the standbys");
-}
+  /** Triggers a prepared shutdown, and detaches each of these standbys once it has the last WAL. */
+  Decision shutDown(ReachableServer primary, List<ReachableServer> standbys) {
+    return step(
+        SHUT_DOWN,
+        primary,
+        Map.of(NAMES, Respondent.names(standbys, ",")),
+        "the primary is prepared, and sends its last WAL to the standbys");
+  }
 
   Decision promote(
       ReachableServer server,
@@ -187,7 +191,11 @@ Decision shutDown(ReachableServer primary, List<ReachableServer> standbys) {
     return new Call(
         server.name(),
         RestartAsStandby.NAME,
-        Map.of("lower", Boolean.toString(lowerSettings), "armed", Boolean.toString(server.isPrimary())),
+        Map.of(
+            "lower",
+            Boolean.toString(lowerSettings),
+            "armed",
+            Boolean.toString(server.isPrimary())),
         "restart-" + server.state().runId(),
         reason);
   }

@@ -1,5 +1,4 @@
 package io.upm.plugin.postgresql.replication;
-import io.upm.plugin.postgresql.engine.SuccessorHeadStart;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.backup.Place;
@@ -8,6 +7,7 @@ import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.plugin.postgresql.engine.SuccessorHeadStart;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
@@ -28,8 +28,8 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Para
   static final String NAME = "restart-as-standby";
 
   private static final Duration CHECKPOINT_TIMEOUT = Duration.ofSeconds(30);
-private static final Duration SHORT_CHECKPOINT = Duration.ofMillis(200);
-private static final int MAX_CHECKPOINTS = 3;
+  private static final Duration SHORT_CHECKPOINT = Duration.ofMillis(200);
+  private static final int MAX_CHECKPOINTS = 3;
 
   /** Parameters of the action. */
   public record Parameters(
@@ -38,7 +38,10 @@ private static final int MAX_CHECKPOINTS = 3;
                   + " similar settings from its configuration.")
           @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
           @Nullable String lower,
-@JsonPropertyDescription("If true, a primary prepares its shutdown, and waits until its PostgresReplication triggers it.") @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS) @Nullable String armed) {}
+      @JsonPropertyDescription(
+              "If true, a primary prepares its shutdown, and waits until its PostgresReplication triggers it.")
+          @Pattern(regexp = Place.TRUTH, message = Place.TRUTH_WORDS)
+          @Nullable String armed) {}
 
   @Override
   public boolean internal() {
@@ -69,18 +72,23 @@ private static final int MAX_CHECKPOINTS = 3;
           "%s is not part of a PostgresReplication, so nothing would promote it again"
               .formatted(context.instance().identity().unit()));
     }
-checkpoint(context);
-if ("true".equals(parameters.armed())) { ArmedShutdown.awaitTrigger(context); }
-}
+    checkpoint(context);
+    if ("true".equals(parameters.armed())) {
+      ArmedShutdown.awaitTrigger(context);
+    }
+  }
 
-/** Clients dirty further buffers during a long checkpoint, so another one follows it. */
-private static void checkpoint(ActionContext context) {
+  /** Clients dirty further buffers during a long checkpoint, so another one follows it. */
+  private static void checkpoint(ActionContext context) {
     try (var session =
         PostgresSession.openLocal(context.instance(), context.accounts(), CHECKPOINT_TIMEOUT)) {
       for (int round = 0; round < MAX_CHECKPOINTS; round++) {
- long began = System.nanoTime();
- session.run("CHECKPOINT");
- if (System.nanoTime() - began < SHORT_CHECKPOINT.toNanos()) { return; } }
+        long began = System.nanoTime();
+        session.run("CHECKPOINT");
+        if (System.nanoTime() - began < SHORT_CHECKPOINT.toNanos()) {
+          return;
+        }
+      }
     } catch (SQLException e) {
       context.log("the checkpoint before the shutdown failed: " + PostgresFailure.message(e));
     }
@@ -90,7 +98,10 @@ private static void checkpoint(ActionContext context) {
   public ActionResult run(Parameters parameters, ActionContext context) {
     var start = new StandbyStart(context.instance(), context.processes());
     if ("true".equals(parameters.lower())) {
-      start.applyLoweredSettings(); } else { SuccessorHeadStart.await(context.instance()); }
+      start.applyLoweredSettings();
+    } else {
+      SuccessorHeadStart.await(context.instance());
+    }
     StandbyStart.createStandbySignal(PostgresLayout.of(context.instance()).data());
     return new ActionResult("the server is starting as a standby", Map.of());
   }

@@ -1,6 +1,4 @@
 package io.upm.plugin.postgresql.it;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CompletableFuture;
 
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresLogin;
@@ -21,17 +19,18 @@ import io.upm.spi.topology.SetView;
 import io.upm.testkit.ForwardingNodes;
 import io.upm.testkit.engine.DecisionLoop;
 import io.upm.testkit.engine.LiveNodes;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The decision loop for the units of one set. It stands in for the runtime and the agents. */
 public final class PostgresLoop extends DecisionLoop<PostgresReplicationSpec>
     implements AutoCloseable {
   private final List<PostgresUnit> units;
   private final List<ActionResult> results = new CopyOnWriteArrayList<>();
-private CompletableFuture<?> armedRestart = CompletableFuture.completedFuture(null);
+  private CompletableFuture<?> armedRestart = CompletableFuture.completedFuture(null);
 
   /** Creates the loop without starting the units. */
   public PostgresLoop(List<PostgresUnit> units) {
@@ -69,7 +68,9 @@ private CompletableFuture<?> armedRestart = CompletableFuture.completedFuture(nu
 
   @Override
   protected Nodes nodes(List<Endpoint> endpoints) {
-if (!journal().isEmpty() && journal().getLast().startsWith("shut-down ")) { armedRestart.join(); }
+    if (!journal().isEmpty() && journal().getLast().startsWith("shut-down ")) {
+      armedRestart.join();
+    }
     var login =
         PostgresLogin.administrator(
             units.getFirst().instance(), units.getFirst().agent().accounts());
@@ -107,14 +108,16 @@ if (!journal().isEmpty() && journal().getLast().startsWith("shut-down ")) { arme
 
   @Override
   protected void call(Decision.Call call) {
- if (!"true".equals(call.parameters().get("armed"))) { run(call); } else if (armedRestart.isDone()) {
-  // This call waits for a step of the loop.
-  armedRestart.join();
-  armedRestart = CompletableFuture.runAsync(() -> run(call), Thread::startVirtualThread);
- }
-}
+    if (!"true".equals(call.parameters().get("armed"))) {
+      run(call);
+    } else if (armedRestart.isDone()) {
+      // This call waits for a step of the loop.
+      armedRestart.join();
+      armedRestart = CompletableFuture.runAsync(() -> run(call), Thread::startVirtualThread);
+    }
+  }
 
-private void run(Decision.Call call) {
+  private void run(Decision.Call call) {
     PostgresUnit unit = unit(call.node());
     Map<String, String> given = call.parameters();
     Record wanted =

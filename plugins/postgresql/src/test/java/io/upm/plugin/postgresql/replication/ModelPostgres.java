@@ -69,7 +69,8 @@ final class ModelPostgres {
   }
 
   void restart() {
-    life++; armed = false;
+    life++;
+    armed = false;
     replayed = 0;
     primary = false;
     received = false;

@@ -1,13 +1,11 @@
 package io.upm.plugin.postgresql.replication;
-import java.util.OptionalInt;
-import java.util.stream.Collectors;
-import io.upm.plugin.kit.topology.ReplicationTrust;
 
 import static java.util.Objects.requireNonNull;
 
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.kit.topology.ListedServer;
 import io.upm.plugin.kit.topology.NamesFact;
+import io.upm.plugin.kit.topology.ReplicationTrust;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.replication.PostgresReplicationSpec.Promotion;
@@ -27,8 +25,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Models the servers, the agents and the user of one simulated history. */
 final class ModelPostgresSet
@@ -153,7 +153,17 @@ final class ModelPostgresSet
   @Override
   public PostgresObservation observation(Map<String, Reading<PostgresState>> readings) {
     return new PostgresObservation(
-        world.clock(World.RUNTIME), readings, servers.keySet(), Set.of(), Map.of(), ReplicationTrust.NONE, OptionalInt.of(0), servers.values().stream().filter(server -> server.armed).map(server -> server.name).collect(Collectors.toSet()));
+        world.clock(World.RUNTIME),
+        readings,
+        servers.keySet(),
+        Set.of(),
+        Map.of(),
+        ReplicationTrust.NONE,
+        OptionalInt.of(0),
+        servers.values().stream()
+            .filter(server -> server.armed)
+            .map(server -> server.name)
+            .collect(Collectors.toSet()));
   }
 
   @Override
@@ -177,11 +187,15 @@ final class ModelPostgresSet
     }
     switch (step.kind()) {
       case PostgresSteps.PROMOTE -> promote(server, step);
-case PostgresSteps.SHUT_DOWN -> {
- if (!server.armed) { throw GuardedStep.changed(step, "it is not armed"); }
- restartCleanly(server);
- others(step).stream().filter(_ -> world.chance().below(4) > 0).forEach(standby -> standby.upstream = "");
-}
+      case PostgresSteps.SHUT_DOWN -> {
+        if (!server.armed) {
+          throw GuardedStep.changed(step, "it is not armed");
+        }
+        restartCleanly(server);
+        others(step).stream()
+            .filter(_ -> world.chance().below(4) > 0)
+            .forEach(standby -> standby.upstream = "");
+      }
       case PostgresSteps.FOLLOW -> follow(server, step.argument(PostgresSteps.UPSTREAM));
       case PostgresSteps.SET_SYNCHRONOUS_STANDBYS -> {
         server.awaited = step.argument(PostgresSteps.SYNCHRONOUS_STANDBYS);
@@ -194,16 +208,16 @@ case PostgresSteps.SHUT_DOWN -> {
     }
   }
 
-private void restartCleanly(ModelPostgres server) {
-      servers.values().stream()
-          .filter(one ->
-              server.flushed.containsKey(PostgresSteps.slotName(one.name))
-                  && !one.upstream.isEmpty()
-                  && world.network().connects(one.name, server.name)
-                  && one.canReceiveFrom(server))
-          .forEach(one -> one.receive(server, server.log.size(), Instant.EPOCH));
-      server.restart();
-}
+  private void restartCleanly(ModelPostgres server) {
+    servers.values().stream()
+        .filter(one ->
+            server.flushed.containsKey(PostgresSteps.slotName(one.name))
+                && !one.upstream.isEmpty()
+                && world.network().connects(one.name, server.name)
+                && one.canReceiveFrom(server))
+        .forEach(one -> one.receive(server, server.log.size(), Instant.EPOCH));
+    server.restart();
+  }
 
   private List<ModelPostgres> others(Step step) {
     return NamesFact.split(step.argument(PostgresSteps.NAMES)).stream()
@@ -256,8 +270,10 @@ private void restartCleanly(ModelPostgres server) {
       throw PluginException.retryable("its agent is away", null);
     }
     if (call.action().equals(RestartAsStandby.NAME)) {
-server.armed = server.primary && "true".equals(call.parameters().get("armed"));
-if (!server.armed) { restartCleanly(server); }
+      server.armed = server.primary && "true".equals(call.parameters().get("armed"));
+      if (!server.armed) {
+        restartCleanly(server);
+      }
       return;
     }
     ModelPostgres donor =

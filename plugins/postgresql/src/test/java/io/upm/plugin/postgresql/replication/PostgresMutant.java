@@ -53,7 +53,14 @@ enum PostgresMutant {
             .orElse(reading));
     var observed =
         new PostgresObservation(
-            seen.at(), readings, seen.managed(), seen.interruptedRewinds(), seen.refusals(), seen.trust(), seen.archivedTimeline(), seen.armed());
+            seen.at(),
+            readings,
+            seen.managed(),
+            seen.interruptedRewinds(),
+            seen.refusals(),
+            seen.trust(),
+            seen.archivedTimeline(),
+            seen.armed());
     Decision decision = new PostgresReplication().decide(spec, observed, misremember(memory, seen));
     return switch (decision) {
       case Perform(Step step) -> misdo(step);

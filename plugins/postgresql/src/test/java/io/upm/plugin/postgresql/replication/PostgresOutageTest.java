@@ -1,10 +1,9 @@
 package io.upm.plugin.postgresql.replication;
-import java.util.OptionalInt;
-import io.upm.plugin.kit.topology.ReplicationTrust;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.kit.topology.ListedServer;
+import io.upm.plugin.kit.topology.ReplicationTrust;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.replication.PostgresReplicationSpec.Standby;
@@ -23,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,7 +95,16 @@ class PostgresOutageTest {
       readings.put(
           one.name, unknown ? Reading.unknown(now, "lost") : Reading.of(one.state(now), now));
     }
-    var seen = new PostgresObservation(now, readings, readings.keySet(), Set.of(), refusals, ReplicationTrust.NONE, OptionalInt.of(0), a.armed ? Set.of("a") : Set.of());
+    var seen =
+        new PostgresObservation(
+            now,
+            readings,
+            readings.keySet(),
+            Set.of(),
+            refusals,
+            ReplicationTrust.NONE,
+            OptionalInt.of(0),
+            a.armed ? Set.of("a") : Set.of());
     Decision next = new PostgresReplication().decide(spec(), seen, memory);
     if (next instanceof Remember remember) {
       memory = remember.memory();
@@ -299,22 +308,24 @@ class PostgresOutageTest {
     assertThat(decide()).isInstanceOf(Nothing.class);
   }
 
-@Test void holdsClientsOnlyOnceThePrimaryHasPreparedItsShutdown() {
- preferred = "b";
- assertThat(new PostgresReplication().isSwitchingOver(decide(), memory)).isFalse();
- a.armed = true;
- assertThat(new PostgresReplication().isSwitchingOver(decide(), memory)).isTrue();
- preferred = "a";
- assertThat(decide()).as("A withdrawn switchover triggers nothing.").isInstanceOf(Nothing.class);
-}
+  @Test
+  void holdsClientsOnlyOnceThePrimaryHasPreparedItsShutdown() {
+    preferred = "b";
+    assertThat(new PostgresReplication().isSwitchingOver(decide(), memory)).isFalse();
+    a.armed = true;
+    assertThat(new PostgresReplication().isSwitchingOver(decide(), memory)).isTrue();
+    preferred = "a";
+    assertThat(decide()).as("A withdrawn switchover triggers nothing.").isInstanceOf(Nothing.class);
+  }
 
-@Test void maintainsStandbysAndFailsOverWhileASwitchoverWaitsForAnAction() {
- preferred = "b";
- memory = memory.with(Memory.SOURCE_BUSY, "backup");
- assertThat(advice()).contains("cancel it");
- b.slots.remove("upm_c");
- assertThat(step().kind()).isEqualTo(PostgresSteps.RECONCILE_SLOTS);
- unreachable.add("a");
- assertThat(step().kind()).isEqualTo(PostgresSteps.STOP_RECEIVING);
-}
+  @Test
+  void maintainsStandbysAndFailsOverWhileASwitchoverWaitsForAnAction() {
+    preferred = "b";
+    memory = memory.with(Memory.SOURCE_BUSY, "backup");
+    assertThat(advice()).contains("cancel it");
+    b.slots.remove("upm_c");
+    assertThat(step().kind()).isEqualTo(PostgresSteps.RECONCILE_SLOTS);
+    unreachable.add("a");
+    assertThat(step().kind()).isEqualTo(PostgresSteps.STOP_RECEIVING);
+  }
 }

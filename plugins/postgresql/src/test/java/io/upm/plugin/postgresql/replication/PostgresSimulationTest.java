@@ -1,15 +1,15 @@
 package io.upm.plugin.postgresql.replication;
-import org.jspecify.annotations.Nullable;
-import io.upm.spi.topology.Decision;
-import io.upm.spi.topology.Memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Memory;
 import io.upm.testkit.simulation.Decider;
 import io.upm.testkit.simulation.Outcome;
 import io.upm.testkit.simulation.Simulation;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +26,7 @@ class PostgresSimulationTest {
   private static final long HISTORIES = Long.getLong("upm.simulation.histories", 600);
   private static final long MOST_FOR_A_MUTANT = Long.getLong("upm.simulation.mutant", 20_000);
 
-private record Reusable(Memory memory, PostgresObservation observation) {}
+  private record Reusable(Memory memory, PostgresObservation observation) {}
 
   static Outcome run(
       String mode,
@@ -36,20 +36,26 @@ private record Reusable(Memory memory, PostgresObservation observation) {}
       long count) {
     // Each history runs on a single thread.
     var model = new ThreadLocal<ModelPostgresSet>();
-var reusable = new ThreadLocal<@Nullable Reusable>();
+    var reusable = new ThreadLocal<@Nullable Reusable>();
     return new Simulation<PostgresReplicationSpec, PostgresState, PostgresObservation>(
             world -> {
-              reusable.remove(); model.set(new ModelPostgresSet(world, mode, units));
+              reusable.remove();
+              model.set(new ModelPostgresSet(world, mode, units));
               return model.get();
             },
             (spec, seen, memory) -> {
               model.get().sees(memory);
               Reusable last = reusable.get();
-// Unlike the runtime, this reuses an observation of any age.
-PostgresObservation used = last != null && last.memory().equals(memory) ? last.observation() : seen;
-Decision decision = decider.decide(spec, used, memory);
-reusable.set(decision instanceof Decision.Remember next && new PostgresReplication().reusesObservationAfter(next) ? new Reusable(next.memory(), used) : null);
-return decision;
+              // Unlike the runtime, this reuses an observation of any age.
+              PostgresObservation used =
+                  last != null && last.memory().equals(memory) ? last.observation() : seen;
+              Decision decision = decider.decide(spec, used, memory);
+              reusable.set(
+                  decision instanceof Decision.Remember next
+                          && new PostgresReplication().reusesObservationAfter(next)
+                      ? new Reusable(next.memory(), used)
+                      : null);
+              return decision;
             },
             Duration.ofSeconds(90))
         .run(first, count);
@@ -63,7 +69,8 @@ return decision;
     assertThat(outcome.failure()).isEmpty();
     assertThat(outcome.tally())
         .containsKeys(
-            PostgresSteps.SHUT_DOWN, PostgresSteps.STOP_RECEIVING,
+            PostgresSteps.SHUT_DOWN,
+            PostgresSteps.STOP_RECEIVING,
             PostgresSteps.FENCE_STALE_PRIMARY,
             RestartAsStandby.NAME,
             "rewind",
