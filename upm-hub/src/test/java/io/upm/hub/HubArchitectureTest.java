@@ -1,6 +1,7 @@
 package io.upm.hub;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -63,6 +64,11 @@ class HubArchitectureTest {
                       && !ARROWS.getOrDefault(from, List.of()).contains(partOf(target));
                 }))
         .isEmpty();
+  }
+
+  @Test
+  void packagesAreFreeOfCycles() {
+    slices().matching("io.upm.(**)").should().beFreeOfCycles().check(CLASSES);
   }
 
   @Test

@@ -240,7 +240,7 @@ class ArrowsTest {
 
   /** Each package is its own slice, including a module's root package and nested packages. */
   @ParameterizedTest
-  @ValueSource(strings = {"io.upm.view..", "io.upm.runtime..", "io.upm.cli..", "io.upm.hub.."})
+  @ValueSource(strings = {"io.upm.view..", "io.upm.runtime..", "io.upm.cli.."})
   void packagesAreFreeOfCycles(String module) {
     slices()
         .matching("io.upm.(**)")
