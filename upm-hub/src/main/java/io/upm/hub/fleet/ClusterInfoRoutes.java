@@ -47,7 +47,7 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
   private record EngineItem(
       @JsonUnwrapped EngineSpec spec,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EngineEdition> editions,
-      String databaseTerm) {}
+      @Nullable String databaseTerm) {}
 
   private record NodeItem(
       String name,
@@ -231,6 +231,6 @@ public record ClusterInfoRoutes(ClusterFleet fleet, EngineCatalog engines) {
             .describe(cluster, spec.type(), spec.plugin().version())
             .flatMap(KnownEngine::traits)
             .map(EngineTraits::databaseTerm)
-            .orElse("database"));
+            .orElse(null));
   }
 }

@@ -8,6 +8,7 @@ import io.upm.acceptance.node.support.ElasticsearchSet;
 import io.upm.acceptance.node.support.Ledger;
 import io.upm.acceptance.node.support.SmokeScenario;
 import io.upm.acceptance.node.support.Tool;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the smoke test on an Elasticsearch cluster, whose elected master is killed. */
@@ -32,14 +33,12 @@ class ElasticsearchSmokeIT extends SmokeScenario {
   @Override
   protected void checkActivity(Cluster cluster, String primary) throws Exception {
     var set = new ElasticsearchSet(cluster, setName);
-    set.send("POST /%s/_refresh".formatted(ElasticsearchLedger.INDEX));
-    String task =
-        set.send(
-                "POST /%s/_update_by_query?wait_for_completion=false&scroll_size=1&requests_per_second=0.05&conflicts=proceed"
-                    .formatted(ElasticsearchLedger.INDEX))
-            .path("task")
-            .asText();
-    assertThat(awaitActivity(cluster, primary, "byquery")).isEqualTo(task);
+    var request =
+        CompletableFuture.runAsync(
+            () -> set.send("GET /_cluster/health?wait_for_nodes=9&timeout=5m"),
+            Thread::startVirtualThread);
+    String task = awaitActivity(cluster, primary, "monitor/health +([3-9]|\\d\\d)");
+    assertThat(request).isNotDone();
     new Tool(cluster.namespace)
         .runInProcess("run", primary, "cancel-statement", "session=" + task)
         .expect(0);

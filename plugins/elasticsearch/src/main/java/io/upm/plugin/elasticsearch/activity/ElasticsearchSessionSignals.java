@@ -30,7 +30,7 @@ public final class ElasticsearchSessionSignals {
     return api.get("/_tasks?detailed=true&group_by=none").items("tasks").stream()
         .filter(task ->
             task.text("parent_task_id").isEmpty()
-                && !task.text("action").startsWith("cluster:monitor/"))
+                && !task.text("action").startsWith("cluster:monitor/task"))
         .toList();
   }
 
