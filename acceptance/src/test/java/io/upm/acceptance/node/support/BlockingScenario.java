@@ -73,7 +73,8 @@ public abstract class BlockingScenario {
         "a warning",
         Duration.ofSeconds(2),
         () -> upm("status", "orders").out().matches("(?s).*custom_items.*denied.*"));
-    upm("connect", "orders", "--database", "shop", "--command", "GRANT SELECT ON item TO monitor")
+    new Tool(cluster.namespace)
+        .connect("GRANT SELECT ON item TO monitor;", "orders", "--database", "shop")
         .expect(0);
     cluster.await(
         "the metric",
@@ -105,7 +106,7 @@ public abstract class BlockingScenario {
     cluster.await(
         "a login with it",
         Duration.ofSeconds(2),
-        () -> upm("connect", "orders", "--command", "SELECT 6 * 7").out().contains("42"));
+        () -> new Tool(cluster.namespace).connect("SELECT 6 * 7;", "orders").out().contains("42"));
     assertThat(cluster.podAddress("orders-0")).isEqualTo(address);
   }
 
