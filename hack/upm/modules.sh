@@ -40,12 +40,18 @@ built_name() {
   echo "$(artifact_of "$1")-$({ fingerprint_of pom.xml .mvn "${paths[@]}"; cat "$JAVA_HOME/release"; } | sha256sum | cut -c1-32)"
 }
 
-# restore_cached_modules FOLDER…: puts them there as they once were built. Prints those that never were: "FOLDER NAME".
+# restore_cached_modules FOLDER…: restores their builds. Prints "FOLDER NAME" for each that has none, or that uses one that has none.
+# A parallel Maven 3.8 doesn't order two modules if a module between them is left out.
 restore_cached_modules() {
-  local folder name
+  local folder missing=()
+  local -A names
   for folder; do
-    name=$(built_name "$folder")
-    restore_cached_module "$folder" "$name" || echo "$folder $name"
+    names[$folder]=$(built_name "$folder")
+    restore_cached_module "$folder" "${names[$folder]}" || missing+=("$folder")
+  done
+  ((${#missing[@]})) || return 0
+  for folder; do
+    if grep -qxFf <(printf '%s\n' "${missing[@]}") <<<"$(needed_modules "$folder")"; then echo "$folder ${names[$folder]}"; fi
   done
 }
 
@@ -53,11 +59,12 @@ restore_cached_modules() {
 restore_cached_module() {
   local target=$REPO/$1/target from=$BUILT/$2 installed
   installed=$REPOSITORY/io/upm/$(artifact_of "$1")
+  # The cache evicts the builds that were used least recently.
+  touch --no-create "$from"
   if [[ -e $target/.built && $(<"$target/.built") == "$2" && -d $installed && -z $(find "$target/classes" -newer "$target/.built" -print -quit) ]]; then
     return
   fi
   [[ -d $from ]] || return 1
-  touch "$from"
   rm -rf "$target" "$installed"
   mkdir -p "${installed%/*}"
   cp -a --reflink=auto "$from/target" "$target" && cp -a --reflink=auto "$from/installed" "$installed"
