@@ -119,7 +119,7 @@ final class TopologyObserver {
             topology,
             "reuses-observation",
             PURE_CALL_TIMEOUT,
-            () -> topology.reusesObservationAfter(remember))) {
+            () -> topology.reusesObservationAfter(remember, memory))) {
       reusable =
           Optional.of(
               new Reusable(observation, object.spec(), remember.memory(), lastObservedNanos));

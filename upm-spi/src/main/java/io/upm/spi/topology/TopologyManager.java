@@ -170,7 +170,7 @@ public interface TopologyManager<S extends Record, O> {
    * clients wait. That is safe only if it needs no reading from after the memory was persisted, and
    * its step rechecks the node. Pure.
    */
-  default boolean reusesObservationAfter(Decision.Remember remembered) {
+  default boolean reusesObservationAfter(Decision.Remember remembered, Memory before) {
     return false;
   }
 }

@@ -147,8 +147,8 @@ public final class ManagedTopology {
     return call("isSwitchingOver", manager -> manager.isSwitchingOver(next, memory));
   }
 
-  public boolean reusesObservationAfter(Decision.Remember remembered) {
-    return call("reusesObservationAfter", manager -> manager.reusesObservationAfter(remembered));
+  public boolean reusesObservationAfter(Decision.Remember remembered, Memory before) {
+    return call("reusesObservationAfter", manager -> manager.reusesObservationAfter(remembered, before));
   }
 
   public List<TopologyCondition> conditions(Record spec, Object observed) {

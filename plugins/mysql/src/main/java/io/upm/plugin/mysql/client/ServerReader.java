@@ -117,6 +117,21 @@ public final class ServerReader {
       MysqlSession session, Consumer<Duration> onSilence, Predicate<String> knownStall)
       throws SQLException, UnsupportedServerException {
     session.run("SET SESSION time_zone = 'SYSTEM'");
+Map<String, String> self = readSelf(session);
+ List<Map<String, String>> channels = session.rows(CHANNELS);
+ Map<String, String> status = session.pairs(STATUS);
+ Map<String, String> semiSync = session.pairs(SEMI_SYNC);
+ Optional<Map<String, String>> receiving = defaultChannel(channels).filter(row -> field(row, "replica_io_running").equals("Yes"));
+ boolean silent = receiving.isPresent() && isSilent(session, receiving.get(), onSilence, knownStall);
+ return state(self, channels, silent, status, semiSync(semiSync, status, isReplicaEnabledSinceStart(session, semiSync)));
+}
+
+/** Reads the identity, the GTIDs and the channel. It omits semi-sync, TLS and the source's silence, which take most of the time. */
+public static MysqlServerState readWithoutSemiSync(MysqlSession session) throws SQLException, UnsupportedServerException {
+ return state(readSelf(session), session.rows(CHANNELS), /* silent= */ false, Map.of(), MysqlServerState.SemiSync.NONE);
+}
+
+private static Map<String, String> readSelf(MysqlSession session) throws SQLException, UnsupportedServerException {
     Map<String, String> self = session.row(SELF).orElseThrow();
     String version = self.getOrDefault("version", "");
     // The text after the first dash describes the build.
@@ -125,19 +140,18 @@ public final class ServerReader {
         .isEmpty()) {
       throw new UnsupportedServerException(version);
     }
-    List<Map<String, String>> channels = session.rows(CHANNELS);
-    Map<String, String> status = session.pairs(STATUS);
-    Map<String, String> semiSync = session.pairs(SEMI_SYNC);
-    Optional<Map<String, String>> defaultChannel =
-        channels.stream().filter(row -> field(row, "channel_name").isEmpty()).findFirst();
-    LocalDateTime clock = LocalDateTime.parse(field(self, "clock"), CLOCK);
-    boolean silent =
-        defaultChannel.filter(row -> field(row, "replica_io_running").equals("Yes")).isPresent()
-            && isSilent(session, defaultChannel.orElseThrow(), onSilence, knownStall);
+return self; }
+
+private static Optional<Map<String, String>> defaultChannel(List<Map<String, String>> channels) {
+ return channels.stream().filter(row -> field(row, "channel_name").isEmpty()).findFirst(); }
+
+private static MysqlServerState state(Map<String, String> self, List<Map<String, String>> channels, boolean silent, Map<String, String> status, MysqlServerState.SemiSync semiSync) {
+ Optional<Map<String, String>> defaultChannel = defaultChannel(channels);
+ LocalDateTime clock = LocalDateTime.parse(field(self, "clock"), CLOCK);
     return new MysqlServerState(
         new MysqlServerState.Identity(
             field(self, "uuid"),
-            version,
+            field(self, "version"),
             field(self, "gtid_mode").equals("ON"),
             field(self, "log_bin").equals("1"),
             !field(status, "ssl_server_not_after").isEmpty(),
@@ -148,7 +162,7 @@ public final class ServerReader {
             GtidSet.parse(field(self, "executed")), GtidSet.parse(field(self, "purged"))),
         defaultChannel.map(row -> channel(row, silent, clock)),
         channels.size() - (defaultChannel.isPresent() ? 1 : 0),
-        semiSync(semiSync, status, isReplicaEnabledSinceStart(session, semiSync)));
+        semiSync);
   }
 
   /**

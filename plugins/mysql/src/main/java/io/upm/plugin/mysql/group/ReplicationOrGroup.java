@@ -138,4 +138,6 @@ public final class ReplicationOrGroup implements TopologyManager<MysqlReplicatio
   public boolean isSwitchingOver(Decision next, Memory memory) {
     return replication.isSwitchingOver(next, memory) || group.isSwitchingOver(next, memory);
   }
+
+@Override public boolean reusesObservationAfter(Decision.Remember remembered, Memory before) { return replication.reusesObservationAfter(remembered, before); }
 }

@@ -1,4 +1,5 @@
 package io.upm.plugin.mysql.replication;
+import io.upm.spi.topology.Endpoint;
 
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.kit.topology.ReplicationTrust;
@@ -39,6 +40,9 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
   /** Shorter than the session's timeout, so that the server gives up first. */
   private static final int LOCK_WAIT_SECONDS = 10;
 
+/** A server that needs longer to apply the old source's last transactions is left to a later step. */
+private static final int CATCH_UP_SECONDS = 1;
+
   private final ErrantFlushes flushes;
   private final Credential management;
   private final Credential replication;
@@ -59,8 +63,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
       case MysqlSteps.KILL -> nodes.killEngine(step.node(), step.reason());
       case MysqlSteps.STOP_RECEIVING ->
           onEach(names(MysqlSteps.REPLICAS), STEP_TIMEOUT, MysqlChanges::stopReceiving);
-      case MysqlSteps.MAKE_READ_ONLY ->
-          alter((session, state) -> MysqlChanges.makeReadOnly(session, state, step));
+case MysqlSteps.MAKE_READ_ONLY -> makeReadOnly();
       case MysqlSteps.COMMIT_EMPTY_TRANSACTIONS ->
           alter((session, state) -> MysqlChanges.commitEmptyTransactions(session, state, step));
       case MysqlSteps.START ->
@@ -125,10 +128,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
     if (replicas.isEmpty() || !same || !source.isReadOnly()) {
       return;
     }
-    Credential login;
-    try {
-      login = replicationLogin(step.node());
-    } catch (PluginException e) {
+    Optional<Credential> login = findReplicationLogin(step.node()); if (login.isEmpty()) {
       return;
     }
     tryEach(
@@ -137,10 +137,57 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
         session -> {
           MysqlServerState replica = ServerReader.read(session);
           if (source.gtids().executed().contains(replica.received())) {
-            MysqlChanges.changeSource(session, replica, step, login, caFile(replica, step.node()));
+            MysqlChanges.changeSource(session, replica, step, login.get(), caFile(replica, step.node()));
           }
         });
   }
+
+private void makeReadOnly() {
+ if (!step.arguments().containsKey(MysqlSteps.SUCCESSOR)) {
+  alter((session, state) -> MysqlChanges.makeReadOnly(session, state, step));
+  return;
+ }
+ String successor = step.argument(MysqlSteps.SUCCESSOR);
+ Optional<Credential> login = findReplicationLogin(successor);
+ ask(step.node(), step.argument(MysqlSteps.UUID), this::stopCommits).ifPresent(finalGtids -> nodes.readAll(REPOINT_TIMEOUT, node -> {
+  if (node.name().equals(successor)) { prepareSuccessor(node, finalGtids); }
+  else if (login.isPresent() && names(MysqlSteps.REPLICAS).contains(node.name())) { repointAtSuccessor(node, finalGtids, login.get()); }
+  return true;
+ }));
+}
+
+/** Returns the final GTID set, or empty if the next step has to drain the source again. */
+private Optional<GtidSet> stopCommits(MysqlSession session, MysqlServerState state) throws SQLException {
+ MysqlChanges.makeReadOnly(session, state, step);
+ try { return Optional.of(SourceDrain.drainAndReadGtids(session, step, management.user())); }
+ catch (PluginException e) { return Optional.empty(); }
+}
+
+private void prepareSuccessor(Node node, GtidSet finalGtids) throws SQLException, UnsupportedServerException {
+ try (MysqlSession session = connect(node)) {
+  MysqlServerState state = read(session);
+  if (state.identity().uuid().equals(step.argument(MysqlSteps.SOURCE_UUID)) && MysqlChanges.awaitExecuted(session, finalGtids, CATCH_UP_SECONDS)) {
+   MysqlChanges.prepareSource(session, state, step, finalGtids);
+  }
+ }
+}
+
+/** The successor is still read-only, so there is nothing to acknowledge before its quorum is recorded. */
+private void repointAtSuccessor(Node node, GtidSet finalGtids, Credential login) throws SQLException, UnsupportedServerException {
+ Endpoint oldSource = nodes.find(step.node()).orElseThrow().endpoint();
+ try (MysqlSession session = connect(node)) {
+  if (!MysqlChanges.awaitExecuted(session, finalGtids, CATCH_UP_SECONDS)) { return; }
+  MysqlServerState state = ServerReader.read(session);
+  // A stopped receiver may be fencing the old source for a failover.
+  if (finalGtids.contains(state.received()) && state.channel().filter(one -> one.isRunning() && one.pointsTo(oldSource)).isPresent()) {
+   MysqlChanges.changeSource(session, state, step, login, new ReplicationTrust(nodes.all()).caFile(node.name(), step.argument(MysqlSteps.SOURCE)));
+  }
+ }
+}
+
+private Optional<Credential> findReplicationLogin(String source) {
+ try { return Optional.of(replicationLogin(source)); } catch (PluginException e) { return Optional.empty(); }
+}
 
   private void prepareSource() {
     String oldSource = step.argument(MysqlSteps.OLD_SOURCE);
@@ -150,8 +197,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
             : ask(
                 oldSource,
                 step.argument(MysqlSteps.OLD_SOURCE_UUID),
-                (session, state) ->
-                    SourceDrain.drainAndReadGtids(session, state, step, management.user()));
+                (session, state) -> { MysqlChanges.requireReadOnly(state, step); return SourceDrain.drainAndReadGtids(session, step, management.user()); });
     alter((session, state) -> MysqlChanges.prepareSource(session, state, step, finalGtids));
   }
 
@@ -253,7 +299,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
 
   private MysqlServerState readState(Node node) throws SQLException, UnsupportedServerException {
     try (MysqlSession session = connect(node)) {
-      return ServerReader.read(session);
+return readForStep(session);
     }
   }
 
@@ -265,9 +311,13 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
   @Override
   protected MysqlServerState read(MysqlSession session)
       throws SQLException, UnsupportedServerException {
-    session.run("SET SESSION lock_wait_timeout = " + LOCK_WAIT_SECONDS);
-    return ServerReader.read(session);
-  }
+    session.run("SET SESSION lock_wait_timeout = " + LOCK_WAIT_SECONDS); return readForStep(session); }
+
+/** Clients wait for two of the steps. Those need the semi-sync state only of a superseded source. */
+private MysqlServerState readForStep(MysqlSession session) throws SQLException, UnsupportedServerException {
+ boolean brief = step.kind().equals(MysqlSteps.MAKE_READ_ONLY) || (step.kind().equals(MysqlSteps.MAKE_WRITABLE) && names(MysqlSteps.SUPERSEDED).isEmpty());
+ return brief ? ServerReader.readWithoutSemiSync(session) : ServerReader.read(session);
+}
 
   @Override
   protected Optional<String> explain(Exception failure) {

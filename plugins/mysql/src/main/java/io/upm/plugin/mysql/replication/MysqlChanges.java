@@ -40,7 +40,7 @@ final class MysqlChanges {
   static void makeReadOnly(MysqlSession session, MysqlServerState state, Step step)
       throws SQLException {
     if (state.isWritable() && step.arguments().containsKey(MysqlSteps.SUCCESSOR)) {
-      SourceDrain.refuseStaleXa(session, step);
+      SourceDrain.refuseStaleXa(session, step); session.run("SET SESSION lock_wait_timeout = ?", LongWriters.SECONDS);
     }
     // This also sets read_only.
     session.run("SET GLOBAL super_read_only = ON");
@@ -135,17 +135,15 @@ final class MysqlChanges {
     session.run("STOP REPLICA IO_THREAD");
     for (Map<String, String> channel : session.rows("SHOW REPLICA STATUS")) {
       String received = channel.getOrDefault("retrieved_gtid_set", "");
-      boolean applied =
-          session
-              .rows("SELECT WAIT_FOR_EXECUTED_GTID_SET(?, ?) AS late", received, APPLY_SECONDS)
-              .getFirst()
-              .containsValue("0");
-      if (!applied) {
+      if (!awaitExecuted(session, GtidSet.parse(received), APPLY_SECONDS)) {
         return false;
       }
     }
     return true;
   }
+
+static boolean awaitExecuted(MysqlSession session, GtidSet gtids, int seconds) throws SQLException {
+ return session.rows("SELECT WAIT_FOR_EXECUTED_GTID_SET(?, ?) AS late", gtids.toString(), seconds).getFirst().containsValue("0"); }
 
   static void startReplication(MysqlSession session, MysqlServerState state, Step step)
       throws SQLException {
@@ -212,12 +210,12 @@ final class MysqlChanges {
       MysqlSession session, MysqlServerState state, Step step, GtidSet finalGtids)
       throws SQLException, UnsupportedServerException {
     requireReadOnly(state, step);
-    if (!state.gtids().executed().contains(finalGtids)) {
+    if (!session.executed().contains(finalGtids)) {
       throw GuardedStep.changed(
           step, "%s has more transactions".formatted(step.argument(MysqlSteps.OLD_SOURCE)));
     }
     session.run("STOP REPLICA IO_THREAD");
-    MysqlServerState stopped = ServerReader.read(session);
+    MysqlServerState stopped = ServerReader.readWithoutSemiSync(session);
     if (!stopped.gtids().executed().contains(stopped.received())) {
       throw GuardedStep.changed(step, "it has received transactions that it has not applied yet");
     }

@@ -18,6 +18,7 @@ import java.util.Set;
  * @param heldAtStart the run ids of killed sources whose agents are holding their start, by name
  * @param longCommitWaits the servers on which a commit has waited for replicas for several seconds
  * @param trust which servers can verify each other
+ * @param longWriters the id of a session that would block a switchover, by server name
  */
 public record MysqlObservation(
     Instant at,
@@ -25,7 +26,7 @@ public record MysqlObservation(
     Evidence evidence,
     Map<String, String> heldAtStart,
     Set<String> longCommitWaits,
-    ReplicationTrust trust) {
+    ReplicationTrust trust, Map<String, String> longWriters) {
   /**
    * Evidence from Kubernetes, from agents, or from comparing servers.
    *
@@ -58,7 +59,7 @@ public record MysqlObservation(
   }
 
   public MysqlObservation {
-    servers = Map.copyOf(servers);
+    servers = Map.copyOf(servers); longWriters = Map.copyOf(longWriters);
     heldAtStart = Map.copyOf(heldAtStart);
     longCommitWaits = Set.copyOf(longCommitWaits);
   }
@@ -70,7 +71,7 @@ public record MysqlObservation(
       Evidence evidence,
       Map<String, String> heldAtStart,
       Set<String> longCommitWaits) {
-    this(at, servers, evidence, heldAtStart, longCommitWaits, ReplicationTrust.NONE);
+    this(at, servers, evidence, heldAtStart, longCommitWaits, ReplicationTrust.NONE, Map.of());
   }
 
   /** Creates an observation in which no commit has waited for long. */

@@ -35,8 +35,8 @@ final class SourceDrain {
    * @param upmUser UPM's own user, whose connections stay
    */
   static GtidSet drainAndReadGtids(
-      MysqlSession session, MysqlServerState state, Step step, String upmUser) throws SQLException {
-    MysqlChanges.requireReadOnly(state, step);
+      MysqlSession session, Step step, String upmUser) throws SQLException {
+    
     Set<String> disconnected = MysqlClients.disconnectAll(session, upmUser);
     for (Map<String, String> row : session.rows(OPEN_WRITE_TRANSACTIONS)) {
       String thread = row.getOrDefault("thread", PREPARED_XA_THREAD);

@@ -1,4 +1,5 @@
 package io.upm.plugin.mysql.replication;
+import io.upm.plugin.kit.topology.ReplicationTrust;
 
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.Channel.Receiver;
@@ -30,6 +31,7 @@ final class MysqlModel {
   final Map<String, Server> servers = new LinkedHashMap<>();
   MysqlReplicationSpec spec;
   Instant now = NOW;
+  Map<String, String> longWriters = Map.of();
   Memory memory = Memory.EMPTY;
 
   /** The replicas that are connected to a source that UPM can't reach. */
@@ -126,7 +128,7 @@ final class MysqlModel {
             servers.keySet(),
             current(readings),
             flushed,
-            events));
+events), Map.of(), Set.of(), ReplicationTrust.NONE, longWriters);
   }
 
   private Set<String> gone() {

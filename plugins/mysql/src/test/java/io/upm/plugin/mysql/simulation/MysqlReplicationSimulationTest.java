@@ -1,4 +1,7 @@
 package io.upm.plugin.mysql.simulation;
+import io.upm.testkit.simulation.Decider;
+import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.Decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,7 +35,7 @@ class MysqlReplicationSimulationTest {
   private static final String[] FAILOVER = {
     "stop-receiving",
     "prepare-source",
-    "followed first",
+    "followed first", "followed the successor",
     "semi-sync-source",
     "semi-sync-replica",
     "kill",
@@ -44,9 +47,23 @@ class MysqlReplicationSimulationTest {
       String mode) {
     return new Simulation<>(
         world -> new Servers(world, mode, List.of("a", "b", "c"), false),
-        Promptness.of(new MysqlReplication()::decide),
+        reusingObservations(),
         TROUBLED);
   }
+
+/** Reuses an observation as the runtime does, but for longer. */
+private static Decider<MysqlReplicationSpec, MysqlObservation> reusingObservations() {
+ record Reusable(Memory memory, MysqlObservation observation) {}
+ var manager = new MysqlReplication();
+ var reusable = new ThreadLocal<Reusable>();
+ return (spec, seen, memory) -> {
+  Reusable last = reusable.get();
+  MysqlObservation used = last != null && last.memory().equals(memory) ? last.observation() : seen;
+  Decision decision = Promptness.of(manager::decide).decide(spec, used, memory);
+  reusable.set(decision instanceof Decision.Remember next && manager.reusesObservationAfter(next, memory) ? new Reusable(next.memory(), used) : null);
+  return decision;
+ };
+}
 
   @ParameterizedTest
   @ValueSource(strings = {"rpl_async", "rpl_semi_sync"})
@@ -66,7 +83,7 @@ class MysqlReplicationSimulationTest {
     var simulation =
         new Simulation<>(
             world -> new Servers(world, "rpl_semi_sync", List.of("a", "b", "c", "d", "e"), false),
-            Promptness.of(new MysqlReplication()::decide),
+            reusingObservations(),
             TROUBLED);
 
     assertThat(simulation.run(FIRST, HISTORIES / 3).failure()).isEmpty();

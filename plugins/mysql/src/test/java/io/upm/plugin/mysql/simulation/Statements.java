@@ -1,4 +1,5 @@
 package io.upm.plugin.mysql.simulation;
+import io.upm.plugin.kit.topology.NamesFact;
 
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.GtidSet;
@@ -27,7 +28,7 @@ final class Statements {
 
   private final World world;
   private final Map<String, SimulatedMysql> servers;
-  private final boolean careless;
+  private final boolean careless; private int handOvers;
   private final ToIntFunction<SimulatedMysql> ids;
   private final Consumer<SimulatedMysql> starting;
 
@@ -100,6 +101,11 @@ final class Statements {
       }
       case "follow" -> checkSource(step);
       case "prepare-source" -> checkRelieved(step);
+case "set-read-only" -> {
+ // The runtime may pause before this step, or between its two parts.
+ SimulatedMysql source = server(step.node());
+ if (step.arguments().containsKey("relievedBy") && ++handOvers % 2 == 0 && answers(source) && source.uuid().equals(step.argument("serverUuid"))) { stopCommits(source, step); }
+}
       default -> {}
     }
   }
@@ -187,7 +193,10 @@ final class Statements {
       throw changed(step, "it was replaced by another server");
     }
     switch (step.kind()) {
-      case "set-read-only" -> close(server, step);
+      case "set-read-only" -> {
+ if (!last.containsKey(step)) { stopCommits(server, step); }
+ if (last.containsKey(step)) { handOver(server, step); }
+}
       case "open-for-writes" -> open(server, step);
       case "follow" -> follow(server, step);
       case "start-replication" -> start(server, step);
@@ -250,6 +259,26 @@ final class Statements {
     server.readOnly = true;
     server.superReadOnly = true;
   }
+
+private void stopCommits(SimulatedMysql source, Step step) {
+ close(source, step);
+ if (step.arguments().containsKey("relievedBy") && source.prepared.isEmpty() && source.waiting() == 0) { last.put(step, source.executed.set()); }
+}
+
+private void handOver(SimulatedMysql source, Step step) {
+ SimulatedMysql successor = server(step.argument("relievedBy"));
+ for (String name : NamesFact.split(step.argument("replicas"))) {
+  SimulatedMysql replica = server(name);
+  if (answers(replica) && replica.superReadOnly && replica.receiving.source == source && replica.receiving.channel().isRunning()
+    && replica.executed.set().contains(last.get(step)) && last.get(step).contains(replica.received())) {
+   replica.receiving.follow(successor);
+   world.count("followed the successor");
+  }
+ }
+ try {
+  if (answers(successor) && successor.uuid().equals(step.argument("sourceUuid"))) { prepare(successor, step); }
+ } catch (PluginException e) { world.count("prepared later"); }
+}
 
   private void open(SimulatedMysql server, Step step) {
     Instant since = looked.getOrDefault(step, Instant.EPOCH);

@@ -173,7 +173,7 @@ public final class PostgresReplication
    * observation.
    */
   @Override
-  public boolean reusesObservationAfter(Decision.Remember remembered) {
+  public boolean reusesObservationAfter(Decision.Remember remembered, Memory before) {
     return remembered
         .memory()
         .intent()

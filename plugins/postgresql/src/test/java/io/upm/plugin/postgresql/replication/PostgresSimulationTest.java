@@ -52,7 +52,7 @@ class PostgresSimulationTest {
               Decision decision = decider.decide(spec, used, memory);
               reusable.set(
                   decision instanceof Decision.Remember next
-                          && new PostgresReplication().reusesObservationAfter(next)
+                          && new PostgresReplication().reusesObservationAfter(next, memory)
                       ? new Reusable(next.memory(), used)
                       : null);
               return decision;
