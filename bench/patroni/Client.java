@@ -30,7 +30,8 @@ final class Client implements AutoCloseable {
     POSTGRESQL("postgresql://%s/postgres?sslmode=disable&loginTimeout=%d&socketTimeout=%<d"),
     PGBOUNCER("postgresql://%s:6432/postgres?sslmode=disable&socketTimeout=%d"),
     PGBOUNCER_CONSOLE("postgresql://%s:6432/pgbouncer?preferQueryMode=simple&socketTimeout=%d"),
-    MYSQL("mysql://%s/sys?sslMode=DISABLED&allowPublicKeyRetrieval=true&socketTimeout=%d000");
+    MYSQL("mysql://%s/sys?sslMode=DISABLED&allowPublicKeyRetrieval=true&socketTimeout=%d000"),
+    PROXYSQL("mysql://%s:6033/sys?sslMode=REQUIRED&socketTimeout=%d000");
 
     private final String url;
 
@@ -39,7 +40,9 @@ final class Client implements AutoCloseable {
     }
 
     String readOnlyQuery() {
-      return this == MYSQL ? "SELECT IF(@@read_only, 'on', 'off')" : "SHOW transaction_read_only";
+      return url.startsWith("jdbc:mysql")
+          ? "SELECT IF(@@read_only, 'on', 'off')"
+          : "SHOW transaction_read_only";
     }
   }
 

@@ -9,6 +9,8 @@ import java.util.concurrent.Callable;
 
 /** The UnitSet "orders". A subclass has the floor of its engine. */
 abstract class Database {
+  private static final String PAUSE = "compose-operator/skip-reconcile";
+
   final Cluster.Upm upm;
   final String topology;
   final List<String> hosts;
@@ -36,6 +38,21 @@ abstract class Database {
 
   abstract void createTables() throws Exception;
 
+  /** Modifies pages on the primary, and returns how many MB are dirty. */
+  abstract int dirtyBuffers(int primary) throws Exception;
+
+  abstract void cleanBuffers(int primary) throws Exception;
+
+  /** Starts a dump that lasts, and returns its Backup once it runs. */
+  abstract String startDump(Connection session, int unit) throws Exception;
+
+  final String createBackup(String type, String database, int unit) throws Exception {
+    return create(
+        "Backup",
+        "type: %s, action: logical-backup, store: s3, parameters: {database: %s}, unit: orders-%d"
+            .formatted(type, database, unit));
+  }
+
   abstract Optional<Client> clientOfProxy();
 
   /** UPM is paused meanwhile. */
@@ -48,6 +65,15 @@ abstract class Database {
   void prefer(int unit) throws Exception {
     String first = upm.get(topology, ".spec.%s[0].name".formatted(replicasField));
     upm.swapPrimary(topology, primaryField, replicasField, first.endsWith("-" + unit) ? 0 : 1);
+  }
+
+  void pause(String object) throws Exception {
+    upm.kubectl("annotate", object, PAUSE + "=true");
+    upm.kubectl("wait", object, "--for=condition=Paused");
+  }
+
+  void resume(String object) throws Exception {
+    upm.kubectl("annotate", object, PAUSE + "-");
   }
 
   void awaitHealthy() throws Exception {

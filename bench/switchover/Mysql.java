@@ -1,12 +1,18 @@
 import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.FutureTask;
 
-/** MySQL with semi-synchronous replication. */
+/** MySQL with semi-synchronous replication, behind one ProxySQL if the set has one. */
 final class Mysql extends Database {
   private final String replicationPassword = secret("orders-secret", "replication");
   private final List<String> names = List.of(hostName(0), hostName(1), hostName(2));
+  private final boolean proxied = !upm.get("unitset/orders", ".spec.proxy").isEmpty();
+  private final String proxy = proxied ? addressOf("orders-proxy-0") : "";
+  private final Client.Login application =
+      new Client.Login(
+          Client.Engine.PROXYSQL, "app" + System.nanoTime(), UUID.randomUUID().toString());
 
   Mysql(String namespace) throws Exception {
     super(namespace, Client.Engine.MYSQL, "mysqlreplication", "source", "replica");
@@ -14,13 +20,79 @@ final class Mysql extends Database {
 
   @Override
   void createTables() throws Exception {
-    query(primary(), "DROP TABLE IF EXISTS numbered");
-    query(primary(), "CREATE TABLE numbered (id bigint PRIMARY KEY)");
+    try (var session = connect(primary())) {
+      run(
+          session,
+          "DROP TABLE IF EXISTS numbered",
+          "CREATE TABLE numbered (id bigint PRIMARY KEY)",
+          "CREATE USER %s IDENTIFIED BY '%s'".formatted(application.user(), application.password()),
+          "GRANT INSERT ON numbered TO " + application.user(),
+          "CREATE DATABASE IF NOT EXISTS bench",
+          "SET cte_max_recursion_depth = 99999",
+          "CREATE TABLE IF NOT EXISTS bench.wide (id int PRIMARY KEY, n int, filler varchar(1500))",
+          """
+          INSERT IGNORE INTO bench.wide
+          WITH RECURSIVE ids (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM ids WHERE id < 70000)
+          SELECT id, 0, repeat('x', 1000) FROM ids
+          """);
+      awaitReplicas(session);
+    }
+    // With two rows in a page, a small binary log dirties many pages.
+    for (int unit = 0; unit < 3; unit++) {
+      query(unit, "SET GLOBAL innodb_fill_factor = 10, GLOBAL innodb_io_capacity = 100");
+    }
+    try (var session = connect(primary())) {
+      run(session, "ALTER TABLE bench.wide FORCE");
+      awaitReplicas(session);
+    }
+    awaitHealthy();
+  }
+
+  private void awaitReplicas(Connection source) throws Exception {
+    String catchUp = catchUpWith(source);
+    for (int unit = 0; unit < 3; unit++) {
+      query(unit, catchUp);
+    }
+  }
+
+  private static String catchUpWith(Connection source) throws Exception {
+    String gtids = Client.query(source, "SELECT @@gtid_executed").getFirst();
+    return "SELECT WAIT_FOR_EXECUTED_GTID_SET('%s')".formatted(gtids);
+  }
+
+  /** The update isn't replicated, because only the source's pages are in question. */
+  @Override
+  int dirtyBuffers(int primary) throws Exception {
+    try (var session = connect(primary)) {
+      run(session, "SET sql_log_bin = 0", "UPDATE bench.wide SET n = n + 1");
+    }
+    return dirtyMegabytes(primary);
+  }
+
+  private int dirtyMegabytes(int unit) throws Exception {
+    String sql =
+        "SELECT variable_value DIV 1000000 FROM performance_schema.global_status"
+            + " WHERE variable_name = 'Innodb_buffer_pool_bytes_dirty'";
+    return Integer.parseInt(query(unit, sql).getFirst());
+  }
+
+  @Override
+  void cleanBuffers(int primary) throws Exception {
+    query((primary + 2) % 3, "FLUSH LOCAL TABLES bench.wide FOR EXPORT");
+  }
+
+  /** It lasts because of the table's size. */
+  @Override
+  String startDump(Connection session, int unit) throws Exception {
+    String backup = createBackup("mysql", "bench", unit);
+    String dumping = "SELECT id FROM performance_schema.processlist WHERE db = 'bench'";
+    await("the dump", 20, () -> !Client.query(session, dumping).isEmpty());
+    return backup;
   }
 
   @Override
   Optional<Client> clientOfProxy() {
-    return Optional.empty();
+    return proxied ? Optional.of(new Client(application, List.of(proxy), 60)) : Optional.empty();
   }
 
   @Override
@@ -28,16 +100,24 @@ final class Mysql extends Database {
     Connection source = connect(from);
     Connection successor = connect(to);
     Connection follower = connect(other);
+    ProxysqlFloor routing = proxied ? new ProxysqlFloor(this, proxy) : null;
     return new Floor() {
       @Override
       public void switchOver() throws Exception {
+        if (routing != null) {
+          routing.drain();
+        }
         handOver(source, successor, follower, to);
+        if (routing != null) {
+          routing.routeTo(names.get(to));
+        }
       }
 
       /** Switches back, so that UPM finds its source. */
       @Override
       public void close() throws Exception {
-        try (source;
+        try (routing;
+            source;
             successor;
             follower) {
           follow(source, to);
@@ -51,9 +131,7 @@ final class Mysql extends Database {
   private void handOver(Connection source, Connection successor, Connection follower, int to)
       throws Exception {
     run(source, "SET GLOBAL super_read_only = ON");
-    String gtids = Client.query(source, "SELECT @@gtid_executed").getFirst();
-    String catchUp = "SELECT WAIT_FOR_EXECUTED_GTID_SET('%s')".formatted(gtids);
-    run(successor, catchUp, "SET GLOBAL rpl_semi_sync_source_enabled = ON");
+    run(successor, catchUpWith(source), "SET GLOBAL rpl_semi_sync_source_enabled = ON");
     var redirection = new FutureTask<>(() -> follow(follower, to));
     Thread.startVirtualThread(redirection);
     run(successor, "STOP REPLICA", "RESET REPLICA ALL", "SET GLOBAL read_only = OFF");

@@ -37,13 +37,27 @@ final class Postgres extends Database {
   }
 
   /** Each row has a page of its own, so little WAL dirties many buffers. */
-  void dirtyBuffers(int primary) throws Exception {
+  @Override
+  int dirtyBuffers(int primary) throws Exception {
     query(primary, "CHECKPOINT");
     query(primary, "INSERT INTO wide SELECT n, '' FROM generate_series(1, 64000) n");
     String megabytes = "SELECT count(*) * 8192 / 1000000 FROM pg_buffercache WHERE isdirty";
-    if (Integer.parseInt(query(primary, megabytes).getFirst()) < 500) {
-      throw new IllegalStateException("Less than 500 MB are dirty.");
-    }
+    return Integer.parseInt(query(primary, megabytes).getFirst());
+  }
+
+  @Override
+  void cleanBuffers(int primary) throws Exception {
+    query(primary, "TRUNCATE wide");
+  }
+
+  /** A lock keeps it running until the session ends. */
+  @Override
+  String startDump(Connection session, int unit) throws Exception {
+    run(session, "BEGIN", "LOCK TABLE locked");
+    String backup = createBackup("postgresql", "postgres", unit);
+    String waiting = "SELECT pid FROM pg_locks WHERE NOT granted";
+    await("the dump", 100, () -> !Client.query(session, waiting).isEmpty());
+    return backup;
   }
 
   @Override

@@ -18,7 +18,6 @@ final class Switchovers {
     BACKUP
   }
 
-  private static final String PAUSE = "compose-operator/skip-reconcile";
   private static final String DIRECT = "direct";
   private static final String PROXY = "proxy";
 
@@ -39,7 +38,6 @@ final class Switchovers {
       var run = new Switchovers(mysql ? new Mysql(arguments[2]) : new Postgres(arguments[2]));
       List<Case> cases =
           Stream.of(Case.values())
-              .limit(mysql ? 2 : 4)
               .filter(one -> arguments.length == 4 || List.of(arguments).contains(one.name()))
               .toList();
       run.database.createTables();
@@ -59,11 +57,10 @@ final class Switchovers {
   private void measure(Case one) throws Exception {
     int from = database.primary();
     int to = (from + 1) % 3;
-    if (one == Case.DIRTY) {
-      ((Postgres) database).dirtyBuffers(from);
+    if (one == Case.DIRTY && database.dirtyBuffers(from) < 500) {
+      throw new IllegalStateException("Less than 500 MB are dirty.");
     } else if (one == Case.FLOOR) {
-      database.upm.kubectl("annotate", database.topology, PAUSE + "=true");
-      database.upm.kubectl("wait", database.topology, "--for=condition=Paused");
+      database.pause(database.topology);
     }
     clients.put(DIRECT, new Client(database.administrator, database.hosts, 5));
     database.clientOfProxy().ifPresent(client -> clients.put(PROXY, client));
@@ -79,7 +76,7 @@ final class Switchovers {
       }
     }
     if (one == Case.DIRTY) {
-      database.query(to, "TRUNCATE wide");
+      database.cleanBuffers(to);
     }
     database.awaitHealthy();
   }
@@ -90,23 +87,14 @@ final class Switchovers {
       floor.switchOver();
       finish(Case.FLOOR, to);
     } finally {
-      database.upm.kubectl("annotate", database.topology, PAUSE + "-");
+      database.resume(database.topology);
     }
   }
 
-  /** A lock keeps the dump running until the switchover waits for it. */
   private void measureDuringBackup(int from, int to) throws Exception {
     String backup;
     try (var holder = database.connect(from)) {
-      Database.run(holder, "BEGIN", "LOCK TABLE locked");
-      backup =
-          database.create(
-              "Backup",
-              "type: postgresql, action: logical-backup, store: s3,"
-                  + " parameters: {database: postgres}, unit: orders-"
-                  + from);
-      String waiting = "SELECT pid FROM pg_locks WHERE NOT granted";
-      Database.await("the dump", 100, () -> !Client.query(holder, waiting).isEmpty());
+      backup = database.startDump(holder, from);
       clients.values().forEach(Client::startMeasuring);
       database.prefer(to);
       Database.await(
