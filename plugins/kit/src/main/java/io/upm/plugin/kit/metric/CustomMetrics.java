@@ -1,4 +1,5 @@
 package io.upm.plugin.kit.metric;
+import java.util.Optional;
 
 import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.plugin.kit.client.SqlSession;
@@ -31,7 +32,10 @@ public final class CustomMetrics implements AutoCloseable {
   private volatile List<MetricSample> samples = List.of();
 
   /** The engine's part. */
-  public interface Sessions {
+public interface Sessions {
+/** Returns the name of the monitoring account. */
+String user();
+
     /** Logs in with the monitoring account. An empty database stands for the default. */
     SqlSession open(String database, Duration timeout) throws SQLException;
 
@@ -92,9 +96,10 @@ public final class CustomMetrics implements AutoCloseable {
         sessions.restrict(session, query.database());
         found.addAll(query.samples(session.rows(query.limitedSql())));
       } catch (SQLException | PluginException | IllegalArgumentException e) {
-        failures.put(
+// The connection may be broken.
+Optional.ofNullable(byDatabase.remove(query.database())).ifPresent(SqlSession::close); failures.put(
             query.name(),
-            "Metric %s is missing: %s. %s".formatted(query.name(), reason(e), advice(reason(e))));
+            "Metric %s is missing: %s. %s".formatted(query.name(), reason(e), advice(reason(e), sessions.user())));
       }
     }
     byDatabase.values().forEach(SqlSession::close);
@@ -103,9 +108,9 @@ public final class CustomMetrics implements AutoCloseable {
   }
 
   /** Engines share no SQLSTATE for these two failures. */
-  private static String advice(String reason) {
+  private static String advice(String reason, String user) {
     if (reason.contains(" denied ")) {
-      return "For each table that it reads, run: GRANT SELECT ON <table> TO monitor";
+      return "For each table that it reads, run: GRANT SELECT ON <table> TO " + user;
     }
     return reason.matches(".*(statement timeout|execution time).*")
         ? "Its query must end within %d s".formatted(QUERY_TIMEOUT.toSeconds())

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CustomMetricsTest {
   @ParameterizedTest
   @CsvSource({
-    "42501, permission denied for table item, GRANT SELECT, spec.parameters",
+    "42501, permission denied for table item, GRANT SELECT ON <table> TO exporter, spec.parameters",
     "57014, canceling statement due to statement timeout, 5 s, GRANT",
     "22P02, invalid input private, SQLSTATE 22P02, private",
     "42601, syntax error, spec.parameters, rant"
@@ -20,7 +20,9 @@ class CustomMetricsTest {
   void theAdviceFitsTheFailure(String state, String message, String expected, String unexpected) {
     var sessions =
         new CustomMetrics.Sessions() {
-          @Override
+          @Override public String user() { return "exporter"; }
+
+@Override
           public SqlSession open(String database, Duration timeout) throws SQLException {
             throw new SQLException(message, state);
           }

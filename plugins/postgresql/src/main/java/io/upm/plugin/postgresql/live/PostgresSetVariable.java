@@ -1,4 +1,5 @@
 package io.upm.plugin.postgresql.live;
+import io.upm.plugin.kit.metric.CustomMetrics;
 
 import io.upm.plugin.kit.action.VariableParameters;
 import io.upm.plugin.kit.config.OpenParameters;
@@ -79,7 +80,7 @@ public final class PostgresSetVariable implements AgentAction<VariableParameters
     return OpenParameters.findListed(catalog, name)
         .filter(parameter ->
             parameter.impact() != Impact.DYNAMIC
-                || parameter.name().equals(PostgresParameters.INIT_SQL))
+                || parameter.name().equals(PostgresParameters.INIT_SQL) || parameter.name().equals(CustomMetrics.PARAMETER))
         .isPresent();
   }
 
