@@ -1,4 +1,5 @@
 package io.upm.runtime.topology;
+import java.time.Instant;
 
 import io.upm.runtime.topology.catalog.ObjectKey;
 import io.upm.spi.topology.FollowedTopology;
@@ -21,7 +22,9 @@ import java.util.stream.Collectors;
  * Status can't be used instead: it has no routes, and may have been written by a runtime that
  * stopped long ago.
  */
-final class ReportRegistry {
+final class ReportRegistry { private static final Duration RECENT = Duration.ofSeconds(1);
+
+
   private final Set<Subscription> subscriptions = ConcurrentHashMap.newKeySet();
   private final InstantSource clock;
 
@@ -131,7 +134,7 @@ final class ReportRegistry {
     private final ObjectKey key;
     private final Runnable onChange;
     private volatile Set<ObjectKey> followed = Set.of();
-    private volatile Reading<FollowedTopology> last;
+    private volatile Reading<FollowedTopology> last; private volatile Instant changingAt = Instant.MIN;
 
     /** The followers that have yet to hold their clients for this topology's switchover. */
     private final AwaitedFollowers draining = new AwaitedFollowers();
@@ -164,6 +167,12 @@ final class ReportRegistry {
                   .toList();
       return keys.stream().collect(Collectors.toMap(ObjectKey::name, ReportRegistry.this::read));
     }
+
+/** Whether the primary of a followed topology is changing, or has just changed. */
+boolean followsRecentChange() {
+ Instant since = clock.instant().minus(RECENT);
+ return !followed.isEmpty() && subscriptions.stream().anyMatch(other -> followed.contains(other.key) && other.changingAt.isAfter(since));
+}
 
     private Optional<AwaitedFollowers> currentChange() {
       return last.value()
@@ -229,7 +238,7 @@ final class ReportRegistry {
       if (isPrimaryChanging(before) && isIn(Phase.STEADY, next)) {
         rerouting.expect(followersOf(key));
       }
-      last = next;
+if (isPrimaryChanging(before) || isPrimaryChanging(next)) { changingAt = clock.instant(); } last = next;
       if (isSignificant(before, next)) {
         notifyFollowers(key);
       }

@@ -67,30 +67,13 @@ final class TopologyReconciler implements AutoCloseable {
   /** After a longer wait for proxies, the observation is stale and the step is decided again. */
   private static final Duration STALE_AFTER = Duration.ofSeconds(3);
 
-  /**
-   * How long proxies may take to route to a new primary before the topology continues. Their
-   * clients wait for that, but not for the Pod labels and the status, whose updates keep the
-   * machine busy.
-   */
-  private static final Duration REROUTING_HEAD_START = Duration.ofMillis(500);
-
-  /**
-   * The Service already selects an intent's successor. Its clients and replicas log in before the
-   * bookkeeping begins.
-   */
-  private static final Duration LOGIN_HEAD_START = Duration.ofMillis(150);
-
-  /** Most changes of the primary have ended by then. An Event keeps its own time. */
-  private static final Executor AFTER_URGENT_STEPS =
-      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread);
-
   private final ObjectKey key;
   private final TopologyDependencies dependencies;
   private final Controller controller;
   private final TopologyStatusWriter statusWriter;
   private final ReportRegistry.Subscription subscription;
   private final TopologyObserver observer;
-  private final NodeActions actions;
+private final NodeActions actions; private final ClientPriority priority;
   private final FailoverRecorder failoverRecorder;
   private final Semaphore reconcileRequests = new Semaphore(0);
   private final RequeuePolicy requeue = new RequeuePolicy();
@@ -103,8 +86,6 @@ final class TopologyReconciler implements AutoCloseable {
   private @Nullable TopologyFailure lastFailure;
   private long epoch;
 
-  /** Whether clients wait for this topology's steps, so that nothing else should use the CPU. */
-  private boolean urgent;
 
   /** Whether the last reconciliation ended in a conflict and is retried immediately. */
   private boolean retrying;
@@ -121,7 +102,7 @@ final class TopologyReconciler implements AutoCloseable {
     this.subscription = dependencies.reports().register(key, this::requestReconcile);
     this.observer =
         new TopologyObserver(dependencies, new ExclusivePluginCalls(), subscription::follow);
-    this.actions = new NodeActions(dependencies);
+this.priority = new ClientPriority(dependencies.quiet(), key.namespace(), subscription); this.actions = new NodeActions(dependencies);
     this.failoverRecorder =
         new FailoverRecorder(dependencies.caches().records(), dependencies.clock());
     this.thread = Thread.ofVirtual().name("topology-" + key).unstarted(this::run);
@@ -244,16 +225,12 @@ final class TopologyReconciler implements AutoCloseable {
       }
       ReconcileResult result = observe(context);
       nodeNames = result.nodeNames();
-      boolean wasUrgent = urgent;
-      context = prioritize(context, result);
-      subscription.publish(result.forFollowers(context.topology().kind().name(), context.memory()));
-      subscription.awaitReroutedFollowers(REROUTING_HEAD_START);
-      if (wasUrgent
-          && !urgent
-          && result.decision() instanceof Decision.Remember
-          && context.memory().intent().isPresent()) {
-        Thread.sleep(LOGIN_HEAD_START);
-      }
+if (priority.prepare(result, context.memory())) {
+ // The first step needs a recent write, for which the clients shouldn't be held.
+ context = writeStatus(context, TopologyConditions.observed(context, result, List.of(), Optional.ofNullable(lastFailure)), List.of());
+}
+subscription.publish(result.forFollowers(context.topology().kind().name(), context.memory()));
+priority.yieldToClients(result, context.memory());
       failoverRecorder.onObserved(observation(context, result), result.decision());
       Duration delay = routeAndAct(context, result);
       recordObservedEngines(result.nodes().engines());
@@ -271,33 +248,7 @@ final class TopologyReconciler implements AutoCloseable {
     }
   }
 
-  /**
-   * Clears the way if clients are about to wait, and returns the context with the updated object.
-   */
-  private ReconcileContext prioritize(ReconcileContext context, ReconcileResult result)
-      throws InterruptedException, StatusConflictException {
-    boolean wasUrgent = urgent;
-    urgent =
-        isRerouting(result)
-            || (context.memory().source().isPresent()
-                && result.phase(context.memory()) != FollowedTopology.Phase.STEADY);
-    if (wasUrgent || !result.switchingOver()) {
-      return context;
-    }
-    dependencies.quiet().beginWhenIdle(key.namespace());
-    // The first step needs a recent write, for which the clients shouldn't be held.
-    return writeStatus(
-        context,
-        TopologyConditions.observed(context, result, List.of(), Optional.ofNullable(lastFailure)),
-        List.of());
-  }
 
-  /**
-   * Such a proxy only copies the roles that this runtime is persisting, so its own status can wait.
-   */
-  private boolean isRerouting(ReconcileResult result) {
-    return result.nodes().isFollower() && dependencies.quiet().isQuiet(key.namespace());
-  }
 
   private void recordObservedEngines(ObservedEngines engines) {
     ObservedEngines before = observedEngines;
@@ -333,7 +284,7 @@ final class TopologyReconciler implements AutoCloseable {
         new RoutingRequestFactory(context, result)
             .request(
                 controller.objectNames(context.object().namespace()), lastFailure != null, now());
-    if (!urgent
+    if (!priority.isUrgent()
         || !request.isAwaitingPrimary()
         || !(result.decision() instanceof Decision.Perform)) {
       return actUnlessPaused(context, result, dependencies.router().updateRouting(request));
@@ -380,7 +331,7 @@ final class TopologyReconciler implements AutoCloseable {
             ? delayDuringOperation(awaited.deadline())
             : delayWhenIdle(result, awaited.deadline());
       }
-      case Decision.Nothing _ when isRerouting(result) ->
+      case Decision.Nothing _ when priority.isRerouting() ->
           RequeuePolicy.min(
               delayWhenIdle(result, Optional.empty()), RequeuePolicy.FOLLOWER_INTERVAL);
       case Decision.Nothing _, Decision.Call _ -> {
@@ -424,7 +375,7 @@ final class TopologyReconciler implements AutoCloseable {
     // written after the step. But status must not still say ready, because others rely on that.
     ReconcileContext written =
         before.isEmpty()
-                && (isRerouting(result)
+                && (priority.isRerouting()
                     || (!context.object().ready() && statusWriter.hasJustWritten(context.object())))
             ? context
             : writeStatus(
@@ -505,8 +456,7 @@ final class TopologyReconciler implements AutoCloseable {
   private void publishEvents(TopologyResource object, List<Note> notes) {
     Instant now = now();
     Events events = dependencies.events();
-    Executor executor = urgent ? AFTER_URGENT_STEPS : Runnable::run;
-    executor.execute(() -> events.publish(object.raw(), notes, now));
+    priority.runWhenCalm(() -> events.publish(object.raw(), notes, now));
   }
 
   private Memory readMemory(TopologyResource object) {

@@ -1,0 +1,60 @@
+package io.upm.runtime.topology;
+import java.util.concurrent.TimeUnit;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.FollowedTopology;
+import io.upm.runtime.kube.QuietPeriods;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
+
+import java.util.List;
+
+/** Puts what waiting clients need before a topology's bookkeeping. Not thread-safe. */
+final class ClientPriority {
+  /**
+   * How long proxies may take to route to a new primary before the topology continues. Their
+   * clients wait for that, but not for the Pod labels and the status, whose updates keep the
+   * machine busy.
+   */
+  private static final Duration REROUTING_HEAD_START = Duration.ofMillis(500);
+
+  /**
+   * The Service already selects an intent's successor. Its clients and replicas log in before the
+   * bookkeeping begins.
+   */
+  private static final Duration LOGIN_HEAD_START = Duration.ofMillis(150);
+
+  /** Most changes of the primary have ended by then. An Event keeps its own time. */
+  private static final Executor AFTER_URGENT_STEPS =
+      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread);
+
+
+private final QuietPeriods quiet; private final String namespace; private final ReportRegistry.Subscription subscription;
+private boolean urgent; private boolean wasUrgent;
+
+ClientPriority(QuietPeriods quiet, String namespace, ReportRegistry.Subscription subscription) { this.quiet = quiet; this.namespace = namespace; this.subscription = subscription; }
+
+/** Notes an observation. Returns whether a switchover is about to hold clients, and then postpones the namespace's other work. */
+boolean prepare(ReconcileResult result, Memory memory) throws InterruptedException {
+ wasUrgent = urgent;
+ urgent = isRerouting() || (memory.source().isPresent() && result.phase(memory) != FollowedTopology.Phase.STEADY);
+ if (wasUrgent || !result.switchingOver()) { return false; }
+ quiet.beginWhenIdle(namespace);
+ return true;
+}
+
+/** Call it after the observation is published. It waits only if a new primary has just become writable. */
+void yieldToClients(ReconcileResult result, Memory memory) throws InterruptedException {
+ subscription.awaitReroutedFollowers(REROUTING_HEAD_START);
+ if (wasUrgent && !urgent && result.decision() instanceof Decision.Remember && memory.intent().isPresent()) { Thread.sleep(LOGIN_HEAD_START); }
+}
+
+/** Whether clients wait for this topology's steps, so that nothing else should use the CPU. */
+boolean isUrgent() { return urgent; }
+
+/** Such a proxy only copies the roles that this runtime is persisting, so its own status can wait. */
+boolean isRerouting() { return subscription.followsRecentChange() && quiet.isQuiet(namespace); }
+
+void runWhenCalm(Runnable work) { if (urgent) { AFTER_URGENT_STEPS.execute(work); } else { work.run(); } }
+}
