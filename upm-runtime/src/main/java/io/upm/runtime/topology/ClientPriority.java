@@ -1,4 +1,5 @@
 package io.upm.runtime.topology;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
@@ -20,10 +21,10 @@ final class ClientPriority {
   private static final Duration REROUTING_HEAD_START = Duration.ofMillis(500);
 
   /**
-   * The Service already selects an intent's successor. Its clients and replicas log in before the
+   * The Service already selects the successor. Its clients and replicas log in before the
    * bookkeeping begins.
    */
-  private static final Duration LOGIN_HEAD_START = Duration.ofMillis(150);
+  private static final Duration LOGIN_HEAD_START = Duration.ofMillis(100);
 
   /** Most changes of the primary have ended by then. An Event keeps its own time. */
   private static final Executor AFTER_URGENT_STEPS =
@@ -31,23 +32,28 @@ final class ClientPriority {
 
 
 private final QuietPeriods quiet; private final String namespace; private final ReportRegistry.Subscription subscription;
-private boolean urgent; private boolean wasUrgent;
+private boolean urgent; private volatile boolean promoted;
 
 ClientPriority(QuietPeriods quiet, String namespace, ReportRegistry.Subscription subscription) { this.quiet = quiet; this.namespace = namespace; this.subscription = subscription; }
 
 /** Notes an observation. Returns whether a switchover is about to hold clients, and then postpones the namespace's other work. */
 boolean prepare(ReconcileResult result, Memory memory) throws InterruptedException {
- wasUrgent = urgent;
+ boolean wasUrgent = urgent;
  urgent = isRerouting() || (memory.source().isPresent() && result.phase(memory) != FollowedTopology.Phase.STEADY);
  if (wasUrgent || !result.switchingOver()) { return false; }
  quiet.beginWhenIdle(namespace);
  return true;
 }
 
-/** Call it after the observation is published. It waits only if a new primary has just become writable. */
-void yieldToClients(ReconcileResult result, Memory memory) throws InterruptedException {
+/** Lets a step release the proxies' clients as soon as it has made the persisted source writable. */
+void beforeStep(ObservedNodes nodes, Memory memory) {
+ nodes.onWritable(name -> promoted = memory.source().equals(Optional.of(name)) && subscription.publishWritable(name));
+}
+
+/** Waits only if a new primary has just become writable. */
+void yieldToClients() throws InterruptedException {
  subscription.awaitReroutedFollowers(REROUTING_HEAD_START);
- if (wasUrgent && !urgent && result.decision() instanceof Decision.Remember && memory.intent().isPresent()) { Thread.sleep(LOGIN_HEAD_START); }
+ if (promoted) { promoted = false; Thread.sleep(LOGIN_HEAD_START); }
 }
 
 /** Whether clients wait for this topology's steps, so that nothing else should use the CPU. */

@@ -113,6 +113,12 @@ final class ReportRegistry { private static final Duration RECENT = Duration.ofS
                     .toList()));
   }
 
+private static FollowedTopology withPrimary(FollowedTopology before, String name) {
+ List<NodeReport> nodes = before.report().nodes().stream().map(node -> !node.name().equals(name) ? node :
+  new NodeReport(name, node.role(), node.ready(), node.problem(), node.lagSeconds(), node.position(), Optional.of(NodeReport.Route.READWRITE), node.details())).toList();
+ return new FollowedTopology(before.kind(), before.endpoints(), new TopologyReport(nodes, before.report().ready(), before.report().message()), before.epoch(), Phase.STEADY, before.unreachable());
+}
+
   /** Copies a report without the plugin's objects, which would keep its class loader alive. */
   private static NodeReport withoutPluginObjects(NodeReport node) {
     var details = new HashMap<>(node.details());
@@ -220,6 +226,13 @@ boolean followsRecentChange() {
                   latest.unreachable()),
               clock.instant()));
     }
+
+/** Ends a change of the primary ahead of the next report, and returns whether there was one. */
+synchronized boolean publishWritable(String name) {
+ Optional<FollowedTopology> waiting = last.value().filter(one -> one.phase() != Phase.STEADY && one.serving(NodeReport.Route.READWRITE).isEmpty());
+ waiting.ifPresent(one -> publish(withPrimary(one, name)));
+ return waiting.isPresent();
+}
 
     /** Invalidates the last report, because roles may have changed since. */
     void invalidate(String reason) {

@@ -138,9 +138,8 @@ final class TopologyObserver {
             .source()
             .filter(unit ->
                 followsImmediately
-                    && memory.intent().isPresent()
-                    && agentReport(object.namespace(), unit)
-                        .filter(report -> report.process() == AgentView.Process.STOPPING)
+                    && memory.intent().filter(intent -> intent.kind().equals("switchover")).isPresent() && agentReport(object.namespace(), unit)
+                        .filter(report -> report.process() == AgentView.Process.STOPPING || report.process() == AgentView.Process.STOPPED)
                         .isPresent());
     Object firstObservation = observe(topology, spec, first, stopping);
     // Steps use these nodes too, and an agent's report must not cut their reads short.
@@ -236,7 +235,7 @@ final class TopologyObserver {
       throws InterruptedException {
     var recentlyUnresponsive = new HashSet<>(unresponsive.recent());
     recentlyUnresponsive.removeAll(slowProxies(nodes));
-    stopping.ifPresent(recentlyUnresponsive::add);
+    stopping.ifPresent(nodes::skipStopped);
     nodes.withUnresponsive(recentlyUnresponsive, followsImmediately);
     return callPlugin(topology, "observe", OBSERVE_TIMEOUT, () -> topology.observe(spec, nodes));
   }

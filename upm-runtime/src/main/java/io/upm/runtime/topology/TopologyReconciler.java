@@ -230,7 +230,7 @@ if (priority.prepare(result, context.memory())) {
  context = writeStatus(context, TopologyConditions.observed(context, result, List.of(), Optional.ofNullable(lastFailure)), List.of());
 }
 subscription.publish(result.forFollowers(context.topology().kind().name(), context.memory()));
-priority.yieldToClients(result, context.memory());
+priority.yieldToClients();
       failoverRecorder.onObserved(observation(context, result), result.decision());
       Duration delay = routeAndAct(context, result);
       recordObservedEngines(result.nodes().engines());
@@ -386,7 +386,7 @@ priority.yieldToClients(result, context.memory());
     LOG.info("topology {}: {} on {}: {}", key, step.kind(), step.node(), step.reason());
     long startNanos = System.nanoTime();
     try {
-      observer.act(context.topology(), step, result);
+priority.beforeStep(result.nodes(), context.memory()); observer.act(context.topology(), step, result);
     } catch (PluginException | PluginFault e) {
       TopologyFailure failure =
           TopologyFailure.of(e, context.topology().plugin(), Optional.of(step.kind()));
@@ -406,7 +406,10 @@ priority.yieldToClients(result, context.memory());
         observation(context, result), step, since(startNanos), Optional.empty());
     dependencies.meters().countStep(kind, step.kind(), true);
     publishEvents(context.object(), List.of(TopologyConditions.note(step, Optional.empty())));
-    return requeue.afterStep(step);
+priority.yieldToClients();
+Duration delay = requeue.afterStep(step);
+// A proxy is notified of the next change. Until then, observing it only takes CPU time.
+return delay.isZero() && priority.isRerouting() ? RequeuePolicy.FOLLOWER_INTERVAL : delay;
   }
 
   private Duration delayWhenIdle(ReconcileResult result, Optional<Instant> deadline) {

@@ -58,8 +58,10 @@ final class PoolerControl implements AutoCloseable {
     String drainSeconds = changes.remove(PoolerState.DRAIN_SECONDS);
     if (!changes.isEmpty()) {
       store(instance, changes);
-      reconcile(instance, Pooler.READ_WRITE);
-      reconcileQuietly(instance, Pooler.READ_ONLY);
+// Writers are held last, and released first.
+if (drainSeconds != null) { reconcileQuietly(instance, Pooler.READ_ONLY); }
+reconcile(instance, Pooler.READ_WRITE);
+if (drainSeconds == null) { reconcileQuietly(instance, Pooler.READ_ONLY); }
     }
     if (drainSeconds != null) {
       awaitDrained(instance, Duration.ofSeconds(Long.parseLong(drainSeconds)));
@@ -130,13 +132,10 @@ final class PoolerControl implements AutoCloseable {
     }
     console.reloadIfChanged(files.writeConfiguration(pooler, state));
     Map<String, String> stored = files.readState();
-    if (stored.remove(STALE + pooler.label()) != null) {
-      console.disconnectFromOldTarget();
-      files.writeState(stored);
-    }
-    if (!held) {
-      console.resume();
-    }
+boolean stale = stored.remove(STALE + pooler.label()) != null;
+if (stale) { console.disconnectFromOldTarget(); }
+if (!held) { console.resume(); }
+if (stale) { files.writeState(stored); }
   }
 
   private void watch(Instance instance, Optional<InetSocketAddress> primary) {

@@ -91,7 +91,7 @@ case MysqlSteps.MAKE_READ_ONLY -> makeReadOnly();
             this::readState,
             others -> others.forEach(this::requireNoConflict));
     lastCheck.own().ifPresent(this::repointInitialReplicas);
-    openAfter(lastCheck, (session, state) -> MysqlChanges.makeWritable(session, state, step));
+    openAfter(lastCheck, (session, state) -> MysqlChanges.makeWritable(session, state, step)); nodes.reportWritable(step.node());
   }
 
   private void requireNoConflict(String name, Reading<MysqlServerState> reading) {

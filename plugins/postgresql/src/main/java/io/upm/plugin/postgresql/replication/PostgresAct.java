@@ -1,4 +1,5 @@
 package io.upm.plugin.postgresql.replication;
+import java.util.stream.Collectors;
 
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.kit.topology.Participant;
@@ -159,14 +160,11 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
   }
 
   /** Waits for a condition that needs replay, and terminates the queries that block it. */
-  private static void awaitReplay(PostgresSession session, int maxPolls, String condition)
+  private static boolean awaitReplay(PostgresSession session, int maxPolls, String condition)
       throws SQLException {
     for (int poll = 0; poll < maxPolls; poll += POLLS_PER_CONFLICT_CHECK) {
       if (pollUntil(session, POLLS_PER_CONFLICT_CHECK, condition)) {
-        return;
-      }
-      session.run(TERMINATE_CONFLICTING);
-    }
+return true; } session.run(TERMINATE_CONFLICTING); } return false;
   }
 
   /** A standby that isn't detached here gets a step of its own later. */
@@ -180,23 +178,23 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
         names(PostgresSteps.NAMES),
         PER_SERVER_TIMEOUT,
         session -> {
-          read(session);
-          if (pollUntil(
+read(session);
+// Every election detaches the standbys, so this is right whenever it is reloaded.
+String inEffect = writeSettings(session, Map.of(PRIMARY_CONNINFO, ""));
+if (pollUntil(
               session,
               SHORT_WAIT_POLLS,
               "SELECT status IS DISTINCT FROM 'streaming' FROM pg_stat_get_wal_receiver()")) {
-            detach(session);
+reload(session, inEffect); awaitNoReceiver(session);
           }
         });
   }
 
   private void stopWalReceiver(PostgresSession session) throws SQLException {
     read(session);
-    detach(session);
-  }
+alterSystem(session, Map.of(PRIMARY_CONNINFO, "")); awaitNoReceiver(session); }
 
-  private void detach(PostgresSession session) throws SQLException {
-    alterSystem(session, Map.of(PRIMARY_CONNINFO, ""));
+private static void awaitNoReceiver(PostgresSession session) throws SQLException {
     pollUntil(
         session,
         SHORT_WAIT_POLLS,
@@ -213,8 +211,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
     if (state.is(ReceiverState.PRIMARY)) {
       throw changed(name + " is a primary");
     }
-    session.run(
-        "SELECT pg_terminate_backend(active_pid, 1000)" + STALE_FAILOVER_SLOTS + " AND active");
+session.run("SELECT pg_terminate_backend(active_pid, 1000)" + STALE_FAILOVER_SLOTS + " AND active");
     session.run("SELECT pg_drop_replication_slot(slot_name)" + STALE_FAILOVER_SLOTS);
     Participant primaryMember =
         spec.members().stream()
@@ -266,7 +263,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
             state.wal().timeline() + 1,
             Integer.parseInt(step.argument(PostgresSteps.TIMELINE)));
         session.run("SELECT pg_promote(false)");
-        awaitReplay(session, LONG_WAIT_POLLS, "SELECT NOT pg_is_in_recovery()");
+        if (awaitReplay(session, LONG_WAIT_POLLS, "SELECT NOT pg_is_in_recovery()")) { nodes.reportWritable(step.node()); }
       }
     });
   }
@@ -352,22 +349,29 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
   /** Applies the settings and the epoch, and returns when they are in effect. */
   private void alterSystem(PostgresSession session, Map<String, String> settings)
       throws SQLException {
-    var all = new LinkedHashMap<>(Map.of(StandbyStart.EPOCH, Long.toString(epoch)));
-    all.putAll(settings);
-    var effectiveChecks = new ArrayList<String>();
-    for (Map.Entry<String, String> setting : all.entrySet()) {
-      String value = Quoted.literal(setting.getValue());
-      effectiveChecks.add("current_setting('%s', true) = %s".formatted(setting.getKey(), value));
-      if (!session.value("SELECT " + effectiveChecks.getLast()).equals("t")) {
-        if (setting.getKey().contains(".")) {
-          // Before PostgreSQL 17, ALTER SYSTEM accepts only custom settings that the session knows.
-          session.run("RESET " + setting.getKey());
-        }
-        session.run("ALTER SYSTEM SET %s = %s".formatted(setting.getKey(), value));
-      }
-    }
-    session.run("SELECT pg_reload_conf()");
-    if (!pollUntil(session, LONG_WAIT_POLLS, "SELECT " + String.join(" AND ", effectiveChecks))) {
+reload(session, writeSettings(session, settings)); }
+
+/** Writes the settings that differ, and returns a query for whether all are in effect. */
+private String writeSettings(PostgresSession session, Map<String, String> settings) throws SQLException {
+ var all = new LinkedHashMap<>(Map.of(StandbyStart.EPOCH, Long.toString(epoch)));
+ all.putAll(settings);
+ var checks = new LinkedHashMap<String, String>();
+ all.forEach((name, value) -> checks.put(name, "current_setting('%s', true) = %s".formatted(name, Quoted.literal(value))));
+ String comparisons = checks.entrySet().stream().map(check -> "%s AS \"%s\"".formatted(check.getValue(), check.getKey())).collect(Collectors.joining(", ", "SELECT ", ""));
+ Map<String, String> equal = session.row(comparisons).orElseThrow();
+ for (Map.Entry<String, String> setting : all.entrySet()) {
+  if ("".equals(equal.get(setting.getKey()))) {
+   // Before PostgreSQL 17, ALTER SYSTEM accepts only custom settings that the session knows.
+   session.run("RESET " + setting.getKey());
+  }
+  if (!"t".equals(equal.get(setting.getKey()))) { session.run("ALTER SYSTEM SET %s = %s".formatted(setting.getKey(), Quoted.literal(setting.getValue()))); }
+ }
+ return "SELECT " + String.join(" AND ", checks.values());
+}
+
+private static void reload(PostgresSession session, String inEffect) throws SQLException {
+ session.run("SELECT pg_reload_conf()");
+ if (!pollUntil(session, LONG_WAIT_POLLS, inEffect)) {
       throw new SQLException(
           "the server did not apply its new settings. Check its log for configuration" + " errors");
     }
@@ -379,7 +383,8 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
       if (session.value(condition).equals("t")) {
         return true;
       }
-      session.pause(POLL_INTERVAL);
+      // Most effects take less than the interval.
+session.pause(poll < 3 ? POLL_INTERVAL.dividedBy(3) : POLL_INTERVAL);
     }
     return false;
   }
