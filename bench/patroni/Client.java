@@ -40,9 +40,12 @@ final class Client implements AutoCloseable {
     }
 
     String readOnlyQuery() {
-      return url.startsWith("jdbc:mysql")
-          ? "SELECT IF(@@read_only, 'on', 'off')"
-          : "SHOW transaction_read_only";
+      return switch (this) {
+        case MYSQL -> "SELECT IF(@@read_only, 'on', 'off')";
+        // Reading a variable would bind the session to its server connection.
+        case PROXYSQL -> "USE sys";
+        default -> "SHOW transaction_read_only";
+      };
     }
   }
 

@@ -98,6 +98,10 @@ final class Postgres extends Database {
           "ALTER SYSTEM SET primary_conninfo = ''",
           "ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (upm_orders_%d,upm_orders_%d)'"
               .formatted(Math.min(from, other), Math.max(from, other)));
+      query(
+          from,
+          "SELECT pg_switch_wal()"
+              + " WHERE (pg_walfile_name_offset(pg_current_wal_lsn())).file_offset > 2000000");
       query(from, "CHECKPOINT");
       signal("STOP", agents);
       Path ini = Path.of("/proc/" + agents.getLast().pid() + "/root", configurationFile());

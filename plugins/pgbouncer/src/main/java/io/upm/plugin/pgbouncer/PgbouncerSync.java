@@ -1,4 +1,5 @@
 package io.upm.plugin.pgbouncer;
+import io.upm.spi.topology.Node;
 
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.proxy.ProxyReports;
@@ -37,6 +38,9 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
 
   private static final Duration INSTALL_TIMEOUT = Duration.ofSeconds(6);
+
+/** The last response of a held pooler, which is cached like a session. */
+private record JustHeld(PoolerState state) implements AutoCloseable { @Override public void close() {} }
 
   @Override
   public TopologyDescriptor<PgbouncerSyncSpec> descriptor() {
@@ -88,7 +92,7 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
     }
     Map<String, Reading<PoolerState>> poolers =
         nodes.readAll(
-            ProxySteps.READ_TIMEOUT, node -> PoolerState.from(nodes.control(node, Map.of())));
+            ProxySteps.READ_TIMEOUT, node -> readPooler(nodes, node, database));
     var routing =
         new PgbouncerObservation(topology, database, poolers, Optional.empty(), Optional.empty());
     Optional<Endpoint> primary =
@@ -127,6 +131,20 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
     }
   }
 
+/** A pooler that was just held needs the new primary in any case, so its clients don't wait for a read. */
+private static PoolerState readPooler(Nodes nodes, Node node, Reading<FollowedTopology> database) {
+ return nodes.kept(node, JustHeld.class).filter(_ -> database.value().filter(PgbouncerSync::routes).isPresent()).map(JustHeld::state).orElseGet(() -> control(nodes, node, Map.of()));
+}
+
+private static PoolerState control(Nodes nodes, Node node, Map<String, String> request) {
+ nodes.kept(node, JustHeld.class).ifPresent(JustHeld::close);
+ PoolerState state = PoolerState.from(nodes.control(node, request));
+ if (state.routing().writes() == WriteRouting.HELD) { nodes.keep(node, new JustHeld(state)); }
+ return state;
+}
+
+private static boolean routes(FollowedTopology database) { return RoutingChange.decide(database, WriteRouting.HELD) == RoutingChange.ROUTE; }
+
   private static LookupRole role(PgbouncerSyncSpec spec, Nodes nodes) {
     return LookupRole.of(spec.authRole(), nodes.credential(PgbouncerSyncSpec.POOLER).password());
   }
@@ -149,15 +167,14 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
         node -> {
           // The route to a primary doesn't depend on the previous one, and held clients wait for
           // each request.
-          boolean routes = RoutingChange.decide(database, WriteRouting.HELD) == RoutingChange.ROUTE;
           PoolerRouting current =
-              PoolerRouting.from(routes ? Map.of() : nodes.control(node, Map.of()));
+              PoolerRouting.from(routes(database) ? Map.of() : nodes.control(node, Map.of()));
           var request =
               new HashMap<>(current.following(spec.postgresReplication(), database).toMap());
           if (RoutingChange.decide(database, current.writes()) == RoutingChange.DRAIN) {
             request.put(PoolerState.DRAIN_SECONDS, Integer.toString(spec.drainSeconds()));
           }
-          return nodes.control(node, request);
+          return control(nodes, node, request);
         });
   }
 

@@ -171,11 +171,11 @@ private static MysqlServerState state(Map<String, String> self, List<Map<String,
    */
   private static boolean isReplicaEnabledSinceStart(
       MysqlSession session, Map<String, String> variables) throws SQLException {
-    return field(variables, "rpl_semi_sync_replica_enabled").equals("ON")
-        && session
-            .row(REPLICA_ENABLED_ORIGIN)
-            .filter(row -> field(row, "origin").equals("PERSISTED"))
-            .isEmpty();
+    if (!field(variables, "rpl_semi_sync_replica_enabled").equals("ON")) { return false; }
+// This is the slowest of the queries.
+if (!session.acknowledgesByCommand) {
+ session.acknowledgesByCommand = session.row(REPLICA_ENABLED_ORIGIN).filter(row -> field(row, "origin").equals("PERSISTED")).isEmpty(); }
+return session.acknowledgesByCommand;
   }
 
   private static boolean isSilent(

@@ -20,17 +20,21 @@ final class LongWriters {
       JOIN performance_schema.threads ON thread_id = owner_thread_id
       WHERE lock_status = 'GRANTED' AND processlist_id IS NOT NULL
         AND (lock_type = 'SHARED_NO_READ_WRITE'
-          OR object_type = 'GLOBAL' AND lock_type = 'INTENTION_EXCLUSIVE' AND processlist_time >= ?)
+          OR object_type = 'GLOBAL' AND lock_type = 'INTENTION_EXCLUSIVE' AND processlist_time >= %d)
       ORDER BY processlist_time DESC LIMIT 1
-      """;
+      """.formatted(SECONDS);
 
  private static final int TABLE_ACCESS_DENIED = 1142;
 
  private LongWriters() {}
 
- /** Returns the oldest one's connection id. The account of an adopted server may not see any. */
+ /** Returns the oldest one's connection id. */
  static Optional<String> findOldest(MysqlSession session) throws SQLException {
-  try { return session.rows(SESSIONS, SECONDS).stream().flatMap(row -> row.values().stream()).findFirst(); }
+  return queryLocks(session, SESSIONS); }
+
+/** Returns the first value. The account of an adopted server may not see any. */
+static Optional<String> queryLocks(MysqlSession session, String sql) throws SQLException {
+try { return session.rows(sql).stream().flatMap(row -> row.values().stream()).findFirst(); }
   catch (SQLException e) { if (e.getErrorCode() != TABLE_ACCESS_DENIED) { throw e; } return Optional.empty(); }
  }
 

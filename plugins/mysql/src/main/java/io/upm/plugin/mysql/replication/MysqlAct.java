@@ -40,8 +40,6 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
   /** Shorter than the session's timeout, so that the server gives up first. */
   private static final int LOCK_WAIT_SECONDS = 10;
 
-/** A server that needs longer to apply the old source's last transactions is left to a later step. */
-private static final int CATCH_UP_SECONDS = 1;
 
   private final ErrantFlushes flushes;
   private final Credential management;
@@ -150,9 +148,9 @@ private void makeReadOnly() {
  String successor = step.argument(MysqlSteps.SUCCESSOR);
  Optional<Credential> login = findReplicationLogin(successor);
  ask(step.node(), step.argument(MysqlSteps.UUID), this::stopCommits).ifPresent(finalGtids -> nodes.readAll(REPOINT_TIMEOUT, node -> {
-  if (node.name().equals(successor)) { prepareSuccessor(node, finalGtids); }
-  else if (login.isPresent() && names(MysqlSteps.REPLICAS).contains(node.name())) { repointAtSuccessor(node, finalGtids, login.get()); }
-  return true;
+if (node.name().equals(successor) || names(MysqlSteps.REPLICAS).contains(node.name())) {
+ try (MysqlSession session = connect(node)) { new SourceHandover(step, nodes, finalGtids, login).run(node, session); } }
+return true;
  }));
 }
 
@@ -161,28 +159,6 @@ private Optional<GtidSet> stopCommits(MysqlSession session, MysqlServerState sta
  MysqlChanges.makeReadOnly(session, state, step);
  try { return Optional.of(SourceDrain.drainAndReadGtids(session, step, management.user())); }
  catch (PluginException e) { return Optional.empty(); }
-}
-
-private void prepareSuccessor(Node node, GtidSet finalGtids) throws SQLException, UnsupportedServerException {
- try (MysqlSession session = connect(node)) {
-  MysqlServerState state = read(session);
-  if (state.identity().uuid().equals(step.argument(MysqlSteps.SOURCE_UUID)) && MysqlChanges.awaitExecuted(session, finalGtids, CATCH_UP_SECONDS)) {
-   MysqlChanges.prepareSource(session, state, step, finalGtids);
-  }
- }
-}
-
-/** The successor is still read-only, so there is nothing to acknowledge before its quorum is recorded. */
-private void repointAtSuccessor(Node node, GtidSet finalGtids, Credential login) throws SQLException, UnsupportedServerException {
- Endpoint oldSource = nodes.find(step.node()).orElseThrow().endpoint();
- try (MysqlSession session = connect(node)) {
-  if (!MysqlChanges.awaitExecuted(session, finalGtids, CATCH_UP_SECONDS)) { return; }
-  MysqlServerState state = ServerReader.read(session);
-  // A stopped receiver may be fencing the old source for a failover.
-  if (finalGtids.contains(state.received()) && state.channel().filter(one -> one.isRunning() && one.pointsTo(oldSource)).isPresent()) {
-   MysqlChanges.changeSource(session, state, step, login, new ReplicationTrust(nodes.all()).caFile(node.name(), step.argument(MysqlSteps.SOURCE)));
-  }
- }
 }
 
 private Optional<Credential> findReplicationLogin(String source) {

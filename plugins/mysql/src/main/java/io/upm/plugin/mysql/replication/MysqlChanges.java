@@ -1,4 +1,6 @@
 package io.upm.plugin.mysql.replication;
+import java.util.ArrayList;
+import java.util.List;
 
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.mysql.client.Channel;
@@ -80,22 +82,22 @@ final class MysqlChanges {
       session.run("SET GLOBAL rpl_semi_sync_replica_enabled = OFF");
     }
     stopReplica(session, state);
-    session.run(
-        CHANGE_SOURCE,
-        step.argument(MysqlSteps.HOST),
-        Integer.parseInt(step.argument(MysqlSteps.PORT)),
-        login.user(),
-        login.password().reveal(),
-        Boolean.parseBoolean(step.argument(MysqlSteps.TLS)) ? 1 : 0);
-    if (caFile.isPresent() || state.channel().filter(one -> one.source().verified()).isPresent()) {
-      changeCaFile(session, caFile);
-    }
-    session.run("START REPLICA");
+connectToSource(session, state, step, login, caFile);
     if (state.channel().isEmpty()) {
       // Clients connected while this server was writable, and must reconnect to the new source.
       MysqlClients.disconnectAll(session, login.user());
     }
   }
+
+/** Points a stopped replica at the step's source, and starts it. Each CHANGE statement writes new relay logs, so there is only one. */
+static void connectToSource(MysqlSession session, MysqlServerState state, Step step, Credential login, Optional<String> caFile) throws SQLException {
+ boolean tls = caFile.isPresent() || Boolean.parseBoolean(step.argument(MysqlSteps.TLS));
+ var values = new ArrayList<Object>(List.of(step.argument(MysqlSteps.HOST), Integer.parseInt(step.argument(MysqlSteps.PORT)), login.user(), login.password().reveal(), tls ? 1 : 0));
+ String statement = CHANGE_SOURCE;
+ if (caFile.isPresent() || state.channel().filter(one -> one.source().verified()).isPresent()) { statement += ", SOURCE_SSL_CA = ?"; values.add(caFile.orElse("")); }
+ session.run(statement, values.toArray());
+ session.run("START REPLICA");
+}
 
   /** Reconnects the receiver with another CA file, or with none. */
   static void setSourceCa(
@@ -210,7 +212,7 @@ static boolean awaitExecuted(MysqlSession session, GtidSet gtids, int seconds) t
       MysqlSession session, MysqlServerState state, Step step, GtidSet finalGtids)
       throws SQLException, UnsupportedServerException {
     requireReadOnly(state, step);
-    if (!session.executed().contains(finalGtids)) {
+    if (!state.gtids().executed().contains(finalGtids)) {
       throw GuardedStep.changed(
           step, "%s has more transactions".formatted(step.argument(MysqlSteps.OLD_SOURCE)));
     }
@@ -219,7 +221,9 @@ static boolean awaitExecuted(MysqlSession session, GtidSet gtids, int seconds) t
     if (!stopped.gtids().executed().contains(stopped.received())) {
       throw GuardedStep.changed(step, "it has received transactions that it has not applied yet");
     }
-    PartialTransaction.stopReplica(session);
+PartialTransaction.stopReplica(session); removeChannelOfSuccessor(session, step); }
+
+static void removeChannelOfSuccessor(MysqlSession session, Step step) throws SQLException {
     session.run("RESET REPLICA ALL");
     if (Boolean.parseBoolean(step.argument(MysqlSteps.SEMI_SYNC))) {
       setSemiSyncSource(session, true);
