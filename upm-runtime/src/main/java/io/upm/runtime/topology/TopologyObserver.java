@@ -57,6 +57,11 @@ final class TopologyObserver {
   private Optional<CredentialReader> lastCredentials = Optional.empty();
   private Optional<Reusable> reusable = Optional.empty();
 
+/** It is an object of the plugin, so it is dropped with the sessions. */
+private @Nullable ParsedSpec parsed;
+
+private record ParsedSpec(Map<String, Object> tree, Record spec) {}
+
   private record Observation(Record spec, ObservedNodes nodes, Object value) {}
 
   /** An observation that the next decision may use, if only this memory was persisted since. */
@@ -225,7 +230,7 @@ final class TopologyObserver {
   void closeSessions() {
     sessions.close();
     sessions = new SessionCache();
-    sessionsPlugin = null;
+sessionsPlugin = null; parsed = null;
     reusable = Optional.empty();
     lastCredentials = Optional.empty();
   }
@@ -257,7 +262,7 @@ final class TopologyObserver {
 
   private Record parseAndValidate(ManagedTopology topology, Map<String, Object> tree)
       throws InterruptedException {
-    Conversion<Record> read =
+if (parsed != null && parsed.tree().equals(tree)) { return parsed.spec(); } Conversion<Record> read =
         callPlugin(topology, "read", PURE_CALL_TIMEOUT, () -> topology.read(tree));
     Record spec = read.value().orElseThrow(() -> new InvalidSpecException(read.problems()));
     List<Problem> problems =
@@ -265,7 +270,7 @@ final class TopologyObserver {
     if (!problems.isEmpty()) {
       throw new InvalidSpecException(problems);
     }
-    return spec;
+parsed = new ParsedSpec(tree, spec); return spec;
   }
 
   private ObservedNodes buildNodes(

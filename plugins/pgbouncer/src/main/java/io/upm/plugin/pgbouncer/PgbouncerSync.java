@@ -1,5 +1,4 @@
 package io.upm.plugin.pgbouncer;
-import io.upm.spi.topology.Node;
 
 import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.proxy.ProxyReports;
@@ -38,9 +37,6 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
 
   private static final Duration INSTALL_TIMEOUT = Duration.ofSeconds(6);
-
-/** The last response of a held pooler, which is cached like a session. */
-private record JustHeld(PoolerState state) implements AutoCloseable { @Override public void close() {} }
 
   @Override
   public TopologyDescriptor<PgbouncerSyncSpec> descriptor() {
@@ -91,8 +87,7 @@ private record JustHeld(PoolerState state) implements AutoCloseable { @Override 
               .sentence());
     }
     Map<String, Reading<PoolerState>> poolers =
-        nodes.readAll(
-            ProxySteps.READ_TIMEOUT, node -> readPooler(nodes, node, database));
+        ProxySteps.readAll(nodes, database, PoolerState.class, node -> PoolerState.from(nodes.control(node, Map.of())), (roles, pooler) -> !pooler.routing().following(topology, roles).equals(pooler.routing()));
     var routing =
         new PgbouncerObservation(topology, database, poolers, Optional.empty(), Optional.empty());
     Optional<Endpoint> primary =
@@ -131,20 +126,6 @@ private record JustHeld(PoolerState state) implements AutoCloseable { @Override 
     }
   }
 
-/** A pooler that was just held needs the new primary in any case, so its clients don't wait for a read. */
-private static PoolerState readPooler(Nodes nodes, Node node, Reading<FollowedTopology> database) {
- return nodes.kept(node, JustHeld.class).filter(_ -> database.value().filter(PgbouncerSync::routes).isPresent()).map(JustHeld::state).orElseGet(() -> control(nodes, node, Map.of()));
-}
-
-private static PoolerState control(Nodes nodes, Node node, Map<String, String> request) {
- nodes.kept(node, JustHeld.class).ifPresent(JustHeld::close);
- PoolerState state = PoolerState.from(nodes.control(node, request));
- if (state.routing().writes() == WriteRouting.HELD) { nodes.keep(node, new JustHeld(state)); }
- return state;
-}
-
-private static boolean routes(FollowedTopology database) { return RoutingChange.decide(database, WriteRouting.HELD) == RoutingChange.ROUTE; }
-
   private static LookupRole role(PgbouncerSyncSpec spec, Nodes nodes) {
     return LookupRole.of(spec.authRole(), nodes.credential(PgbouncerSyncSpec.POOLER).password());
   }
@@ -167,14 +148,15 @@ private static boolean routes(FollowedTopology database) { return RoutingChange.
         node -> {
           // The route to a primary doesn't depend on the previous one, and held clients wait for
           // each request.
+          boolean routes = RoutingChange.decide(database, WriteRouting.HELD) == RoutingChange.ROUTE;
           PoolerRouting current =
-              PoolerRouting.from(routes(database) ? Map.of() : nodes.control(node, Map.of()));
+              PoolerRouting.from(routes ? Map.of() : nodes.control(node, Map.of()));
           var request =
               new HashMap<>(current.following(spec.postgresReplication(), database).toMap());
           if (RoutingChange.decide(database, current.writes()) == RoutingChange.DRAIN) {
             request.put(PoolerState.DRAIN_SECONDS, Integer.toString(spec.drainSeconds()));
           }
-          return control(nodes, node, request);
+          return nodes.control(node, request);
         });
   }
 
