@@ -37,6 +37,10 @@ final class Mysql extends Database {
           """);
       awaitReplicas(session);
     }
+    await(
+        "the proxy's user",
+        200,
+        () -> !proxied || upm.get(ProxysqlFloor.SYNC, ".status").contains(application.user()));
     // With two rows in a page, a small binary log dirties many pages.
     for (int unit = 0; unit < 3; unit++) {
       query(unit, "SET GLOBAL innodb_fill_factor = 10, GLOBAL innodb_io_capacity = 100");

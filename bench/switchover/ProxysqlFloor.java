@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /** ProxySQL's own steps in a switchover. Its ProxysqlSync is paused until this is closed. */
 final class ProxysqlFloor implements AutoCloseable {
-  private static final String SYNC = "proxysqlsync/orders-proxy";
+  static final String SYNC = "proxysqlsync/orders-proxy";
   private static final String LOAD = "LOAD MYSQL SERVERS TO RUNTIME";
 
   private final Database database;

@@ -51,7 +51,7 @@ final class PluginTryWait {
     var reader = new ClusterReader(client);
     try (var changes = new ChangeSignal(client, namespace)) {
       var result =
-          new Poller(changes::await, progress)
+          new Poller(changes, progress)
               .pollUntilDone(timeout, () -> check(reader.read(namespace, name)));
       if (result.done()) {
         return result.value();

@@ -43,7 +43,7 @@ record RestoreWait(KubernetesClient client, UnitSet set, PrintWriter progress) {
     String namespace = set.getMetadata().getNamespace();
     Poller.Result<Optional<GrpcCallStatus>> restored;
     try (var changes = new ChangeSignal(client, namespace)) {
-      restored = new Poller(changes::await, progress).pollUntilDone(timeout, this::check);
+      restored = new Poller(changes, progress).pollUntilDone(timeout, this::check);
     }
     GrpcCallStatus result =
         restored.value().filter(GrpcCallStatus::ended).orElseThrow(() -> timedOut(timeout));

@@ -71,7 +71,7 @@ public final class RestartCommand extends BaseCommand {
       PrintWriter progress = spec.commandLine().getErr();
       try (var changes = new ChangeSignal(client, namespace)) {
         var result =
-            new Poller(changes::await, progress)
+            new Poller(changes, progress)
                 .pollUntilDone(
                     waiting.timeout(), () -> restart.checkProgress(reader.refresh(target)));
         return result.done() ? ExitCodes.OK : reportTimeout(target);

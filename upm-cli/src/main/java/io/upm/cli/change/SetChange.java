@@ -140,7 +140,7 @@ final class SetChange {
   <T> T await(String checkCommand, Supplier<Poller.Result<T>> check) throws InterruptedException {
     try (var changes = new ChangeSignal(client, namespace)) {
       Poller.Result<T> result =
-          new Poller(changes::await, command.getErr())
+          new Poller(changes, command.getErr())
               .pollUntilDone(Duration.between(Instant.now(), start.plus(waiting.timeout())), check);
       if (!result.done()) {
         throw new CliException(

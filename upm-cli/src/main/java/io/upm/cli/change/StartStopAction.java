@@ -132,7 +132,7 @@ final class StartStopAction {
     PrintWriter err = spec.commandLine().getErr();
     try (var changes = new ChangeSignal(client, target.namespace())) {
       var result =
-          new Poller(changes::await, err)
+          new Poller(changes, err)
               .pollUntilDone(waiting.timeout(), () -> check.apply(reader.refresh(target)));
       if (!result.done()) {
         err.printf(

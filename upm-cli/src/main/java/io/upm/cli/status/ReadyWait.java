@@ -34,7 +34,7 @@ public final class ReadyWait {
       throws InterruptedException {
     try (var changes = new ChangeSignal(client, namespace)) {
       return await(
-          new Poller(changes::await, progress), timeout, name, () -> reader.read(namespace, name));
+          new Poller(changes, progress), timeout, name, () -> reader.read(namespace, name));
     }
   }
 

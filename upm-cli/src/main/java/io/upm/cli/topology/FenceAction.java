@@ -64,7 +64,7 @@ final class FenceAction {
       throws InterruptedException {
     PrintWriter err = spec.commandLine().getErr();
     try (var changes = new ChangeSignal(client, connection.namespace(client))) {
-      var result = new Poller(changes::await, err).pollUntilDone(waiting.timeout(), check);
+      var result = new Poller(changes, err).pollUntilDone(waiting.timeout(), check);
       if (result.done()) {
         return ExitCodes.OK;
       }

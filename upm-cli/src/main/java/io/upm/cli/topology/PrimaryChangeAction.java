@@ -71,7 +71,7 @@ final class PrimaryChangeAction {
       PrintWriter progress = spec.commandLine().getErr();
       try (var changes = new ChangeSignal(client, namespace)) {
         var result =
-            new Poller(changes::await, progress)
+            new Poller(changes, progress)
                 .pollUntilDone(
                     waiting.timeout(),
                     () -> checkProgress(finder, finder.refresh(topology), to, epoch));

@@ -97,7 +97,7 @@ public final class RebuildCommand extends BaseCommand {
     PrintWriter err = spec.commandLine().getErr();
     try (var changes = new ChangeSignal(client, call.getMetadata().getNamespace())) {
       var result =
-          new Poller(changes::await, err)
+          new Poller(changes, err)
               .pollUntilDone(
                   waiting.timeout(),
                   () ->

@@ -18,7 +18,10 @@ public final class Poller {
   /** Blocks between two checks. */
   @FunctionalInterface
   public interface Pause {
-    void await() throws InterruptedException;
+void await() throws InterruptedException;
+
+/** A pause that may be long overrides this, to end in time for the last check. */
+default void awaitAtMost(Duration limit) throws InterruptedException { await(); }
   }
 
   private final Pause pause;
@@ -48,7 +51,7 @@ public final class Poller {
       if (result.done() || System.nanoTime() >= deadline) {
         return result;
       }
-      pause.await();
+      pause.awaitAtMost(Duration.ofNanos(deadline - System.nanoTime()));
     }
   }
 }

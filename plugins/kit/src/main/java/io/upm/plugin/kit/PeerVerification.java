@@ -1,4 +1,5 @@
 package io.upm.plugin.kit;
+import org.jspecify.annotations.Nullable;
 
 import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.spi.instance.Health;
@@ -37,6 +38,10 @@ public final class PeerVerification {
   /** The end of {@link #CA_FILE}. The dot distinguishes it from a path that a user has set. */
   public static final String CA_FILE_SUFFIX = "/./ca.crt";
 
+private static volatile @Nullable Verified lastVerified;
+
+private record Verified(ReportedCas cas, X509Certificate own, Optional<X509Certificate> issuer) {}
+
   private PeerVerification() {}
 
   /** Whether the instance's certificate volume requests verification. */
@@ -65,7 +70,7 @@ public final class PeerVerification {
       Health trusting =
           health.withFact(CAS, cas.encode()).withFact(CA_FILE, chain.getParent() + CA_FILE_SUFFIX);
       X509Certificate own = read(chain).getFirst();
-      Optional<X509Certificate> issuer = cas.findIssuer(own);
+      Optional<X509Certificate> issuer = findIssuer(cas, own);
       if (issuer.isEmpty() || !hasLoadedFiles(health)) {
         return trusting;
       }
@@ -78,6 +83,13 @@ public final class PeerVerification {
       return health;
     }
   }
+
+/** Verifying a signature takes longer than the rest of a probe. */
+private static Optional<X509Certificate> findIssuer(ReportedCas cas, X509Certificate own) {
+ Verified last = lastVerified;
+ if (last == null || !last.cas().equals(cas) || !last.own().equals(own)) { last = new Verified(cas, own, cas.findIssuer(own)); lastVerified = last; }
+ return last.issuer();
+}
 
   private static boolean hasLoadedFiles(Health health) {
     return health.ready()
