@@ -62,4 +62,9 @@ public interface ForwardingNodes extends Nodes {
   default Map<String, List<Password>> declaredPasswords(Set<String> users) {
     return own().declaredPasswords(users);
   }
+
+  @Override
+  default void reportWritable(String node) {
+    own().reportWritable(node);
+  }
 }

@@ -1,15 +1,13 @@
 package io.upm.runtime.topology;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import io.upm.spi.topology.Decision;
-import io.upm.spi.topology.Memory;
-import io.upm.spi.topology.FollowedTopology;
-import io.upm.runtime.kube.QuietPeriods;
-import java.time.Duration;
-import java.util.concurrent.Executor;
-import java.util.concurrent.CompletableFuture;
 
-import java.util.List;
+import io.upm.runtime.kube.QuietPeriods;
+import io.upm.spi.topology.FollowedTopology;
+import io.upm.spi.topology.Memory;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /** Puts what waiting clients need before a topology's bookkeeping. Not thread-safe. */
 final class ClientPriority {
@@ -30,37 +28,69 @@ final class ClientPriority {
   private static final Executor AFTER_URGENT_STEPS =
       CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread);
 
+  private final QuietPeriods quiet;
+  private final String namespace;
+  private final ReportRegistry.Subscription subscription;
+  private boolean urgent;
+  private volatile boolean promoted;
 
-private final QuietPeriods quiet; private final String namespace; private final ReportRegistry.Subscription subscription;
-private boolean urgent; private volatile boolean promoted;
+  ClientPriority(QuietPeriods quiet, String namespace, ReportRegistry.Subscription subscription) {
+    this.quiet = quiet;
+    this.namespace = namespace;
+    this.subscription = subscription;
+  }
 
-ClientPriority(QuietPeriods quiet, String namespace, ReportRegistry.Subscription subscription) { this.quiet = quiet; this.namespace = namespace; this.subscription = subscription; }
+  /**
+   * Notes an observation. Returns whether a switchover is about to hold clients, and then postpones
+   * the namespace's other work.
+   */
+  boolean prepare(ReconcileResult result, Memory memory) throws InterruptedException {
+    boolean wasUrgent = urgent;
+    urgent =
+        isRerouting()
+            || (memory.source().isPresent()
+                && result.phase(memory) != FollowedTopology.Phase.STEADY);
+    if (wasUrgent || !result.switchingOver()) {
+      return false;
+    }
+    quiet.beginWhenIdle(namespace);
+    return true;
+  }
 
-/** Notes an observation. Returns whether a switchover is about to hold clients, and then postpones the namespace's other work. */
-boolean prepare(ReconcileResult result, Memory memory) throws InterruptedException {
- boolean wasUrgent = urgent;
- urgent = isRerouting() || (memory.source().isPresent() && result.phase(memory) != FollowedTopology.Phase.STEADY);
- if (wasUrgent || !result.switchingOver()) { return false; }
- quiet.beginWhenIdle(namespace);
- return true;
-}
+  /**
+   * Lets a step release the proxies' clients as soon as it has made the persisted source writable.
+   */
+  void beforeStep(ObservedNodes nodes, Memory memory) {
+    nodes.onWritable(name ->
+        promoted = memory.source().equals(Optional.of(name)) && subscription.publishWritable(name));
+  }
 
-/** Lets a step release the proxies' clients as soon as it has made the persisted source writable. */
-void beforeStep(ObservedNodes nodes, Memory memory) {
- nodes.onWritable(name -> promoted = memory.source().equals(Optional.of(name)) && subscription.publishWritable(name));
-}
+  /** Waits only if a new primary has just become writable. */
+  void yieldToClients() throws InterruptedException {
+    subscription.awaitReroutedFollowers(REROUTING_HEAD_START);
+    if (promoted) {
+      promoted = false;
+      Thread.sleep(LOGIN_HEAD_START);
+    }
+  }
 
-/** Waits only if a new primary has just become writable. */
-void yieldToClients() throws InterruptedException {
- subscription.awaitReroutedFollowers(REROUTING_HEAD_START);
- if (promoted) { promoted = false; Thread.sleep(LOGIN_HEAD_START); }
-}
+  /** Whether clients wait for this topology's steps, so that nothing else should use the CPU. */
+  boolean isUrgent() {
+    return urgent;
+  }
 
-/** Whether clients wait for this topology's steps, so that nothing else should use the CPU. */
-boolean isUrgent() { return urgent; }
+  /**
+   * Such a proxy only copies the roles that this runtime is persisting, so its own status can wait.
+   */
+  boolean isRerouting() {
+    return subscription.followsRecentChange() && quiet.isQuiet(namespace);
+  }
 
-/** Such a proxy only copies the roles that this runtime is persisting, so its own status can wait. */
-boolean isRerouting() { return subscription.followsRecentChange() && quiet.isQuiet(namespace); }
-
-void runWhenCalm(Runnable work) { if (urgent) { AFTER_URGENT_STEPS.execute(work); } else { work.run(); } }
+  void runWhenCalm(Runnable work) {
+    if (urgent) {
+      AFTER_URGENT_STEPS.execute(work);
+    } else {
+      work.run();
+    }
+  }
 }

@@ -1,5 +1,4 @@
 package io.upm.runtime.topology;
-import java.util.function.Consumer;
 
 import io.upm.host.plugin.LoadedPlugin;
 import io.upm.host.plugin.PluginDrainedException;
@@ -27,6 +26,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,7 +60,9 @@ final class ObservedNodes implements Nodes {
   private volatile Set<String> unreachable = Set.of();
   private volatile BooleanSupplier agentUpdate = () -> false;
   private volatile Runnable leadershipGate = () -> {};
-private volatile boolean aborted; private volatile Consumer<String> onWritable = _ -> {}; private Set<String> skipped = Set.of();
+  private volatile boolean aborted;
+  private volatile Consumer<String> onWritable = _ -> {};
+  private Set<String> skipped = Set.of();
 
   /**
    * Creates the nodes for one reconciliation.
@@ -137,19 +139,25 @@ private volatile boolean aborted; private volatile Consumer<String> onWritable =
    */
   ObservedNodes forStep(Runnable awaitLeadership) {
     unresponsive = unresponsive.stream().filter(unreachable::contains).collect(Collectors.toSet());
-followsImmediately = false; skipped = Set.of();
+    followsImmediately = false;
+    skipped = Set.of();
     leadershipGate = awaitLeadership;
     return this;
   }
 
-/** Makes the observation report a node as unknown without calling it. */
-void skipStopped(String name) { skipped = Set.of(name); }
+  /** Makes the observation report a node as unknown without calling it. */
+  void skipStopped(String name) {
+    skipped = Set.of(name);
+  }
 
+  void onWritable(Consumer<String> listener) {
+    onWritable = listener;
+  }
 
-
-void onWritable(Consumer<String> listener) { onWritable = listener; }
-
-@Override public void reportWritable(String node) { onWritable.accept(node); }
+  @Override
+  public void reportWritable(String node) {
+    onWritable.accept(node);
+  }
 
   /** Sets the reports of the topologies that this one follows, by name. */
   ObservedNodes withFollowedReports(Map<String, Reading<FollowedTopology>> followed) {
@@ -189,8 +197,11 @@ void onWritable(Consumer<String> listener) { onWritable = listener; }
     long began = System.nanoTime();
     var tasks = new LinkedHashMap<String, TimedTask<Outcome<T>>>();
     for (Node node : nodes) {
-      NodeCall<T> skip = _ -> { throw new IOException("it is shutting down for the switchover"); };
-tasks.put(node.name(), start("read", node, skipped.contains(node.name()) ? skip : call));
+      NodeCall<T> skip =
+          _ -> {
+            throw new IOException("it is shutting down for the switchover");
+          };
+      tasks.put(node.name(), start("read", node, skipped.contains(node.name()) ? skip : call));
     }
     long deadline = awaitAnswersOrAgentUpdate(tasks, began, began + timeout.toNanos());
     var readings = new LinkedHashMap<String, Reading<T>>();

@@ -1,5 +1,4 @@
 package io.upm.runtime.topology;
-import java.time.Instant;
 
 import io.upm.runtime.topology.catalog.ObjectKey;
 import io.upm.spi.topology.FollowedTopology;
@@ -8,6 +7,7 @@ import io.upm.spi.topology.NodeReport;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.TopologyReport;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
  * Status can't be used instead: it has no routes, and may have been written by a runtime that
  * stopped long ago.
  */
-final class ReportRegistry { private static final Duration RECENT = Duration.ofSeconds(1);
-
+final class ReportRegistry {
+  private static final Duration RECENT = Duration.ofSeconds(1);
 
   private final Set<Subscription> subscriptions = ConcurrentHashMap.newKeySet();
   private final InstantSource clock;
@@ -113,11 +113,30 @@ final class ReportRegistry { private static final Duration RECENT = Duration.ofS
                     .toList()));
   }
 
-private static FollowedTopology withPrimary(FollowedTopology before, String name) {
- List<NodeReport> nodes = before.report().nodes().stream().map(node -> !node.name().equals(name) ? node :
-  new NodeReport(name, node.role(), node.ready(), node.problem(), node.lagSeconds(), node.position(), Optional.of(NodeReport.Route.READWRITE), node.details())).toList();
- return new FollowedTopology(before.kind(), before.endpoints(), new TopologyReport(nodes, before.report().ready(), before.report().message()), before.epoch(), Phase.STEADY, before.unreachable());
-}
+  private static FollowedTopology withPrimary(FollowedTopology before, String name) {
+    List<NodeReport> nodes =
+        before.report().nodes().stream()
+            .map(node ->
+                !node.name().equals(name)
+                    ? node
+                    : new NodeReport(
+                        name,
+                        node.role(),
+                        node.ready(),
+                        node.problem(),
+                        node.lagSeconds(),
+                        node.position(),
+                        Optional.of(NodeReport.Route.READWRITE),
+                        node.details()))
+            .toList();
+    return new FollowedTopology(
+        before.kind(),
+        before.endpoints(),
+        new TopologyReport(nodes, before.report().ready(), before.report().message()),
+        before.epoch(),
+        Phase.STEADY,
+        before.unreachable());
+  }
 
   /** Copies a report without the plugin's objects, which would keep its class loader alive. */
   private static NodeReport withoutPluginObjects(NodeReport node) {
@@ -140,7 +159,8 @@ private static FollowedTopology withPrimary(FollowedTopology before, String name
     private final ObjectKey key;
     private final Runnable onChange;
     private volatile Set<ObjectKey> followed = Set.of();
-    private volatile Reading<FollowedTopology> last; private volatile Instant changingAt = Instant.MIN;
+    private volatile Reading<FollowedTopology> last;
+    private volatile Instant changingAt = Instant.MIN;
 
     /** The followers that have yet to hold their clients for this topology's switchover. */
     private final AwaitedFollowers draining = new AwaitedFollowers();
@@ -174,11 +194,13 @@ private static FollowedTopology withPrimary(FollowedTopology before, String name
       return keys.stream().collect(Collectors.toMap(ObjectKey::name, ReportRegistry.this::read));
     }
 
-/** Whether the primary of a followed topology is changing, or has just changed. */
-boolean followsRecentChange() {
- Instant since = clock.instant().minus(RECENT);
- return !followed.isEmpty() && subscriptions.stream().anyMatch(other -> followed.contains(other.key) && other.changingAt.isAfter(since));
-}
+    /** Whether the primary of a followed topology is changing, or has just changed. */
+    boolean followsRecentChange() {
+      Instant since = clock.instant().minus(RECENT);
+      return !followed.isEmpty()
+          && subscriptions.stream()
+              .anyMatch(other -> followed.contains(other.key) && other.changingAt.isAfter(since));
+    }
 
     private Optional<AwaitedFollowers> currentChange() {
       return last.value()
@@ -227,12 +249,15 @@ boolean followsRecentChange() {
               clock.instant()));
     }
 
-/** Ends a change of the primary ahead of the next report, and returns whether there was one. */
-synchronized boolean publishWritable(String name) {
- Optional<FollowedTopology> waiting = last.value().filter(one -> one.phase() != Phase.STEADY && one.serving(NodeReport.Route.READWRITE).isEmpty());
- waiting.ifPresent(one -> publish(withPrimary(one, name)));
- return waiting.isPresent();
-}
+    /** Ends a change of the primary ahead of the next report, and returns whether there was one. */
+    synchronized boolean publishWritable(String name) {
+      Optional<FollowedTopology> waiting =
+          last.value()
+              .filter(one ->
+                  one.phase() != Phase.STEADY && one.serving(NodeReport.Route.READWRITE).isEmpty());
+      waiting.ifPresent(one -> publish(withPrimary(one, name)));
+      return waiting.isPresent();
+    }
 
     /** Invalidates the last report, because roles may have changed since. */
     void invalidate(String reason) {
@@ -251,7 +276,10 @@ synchronized boolean publishWritable(String name) {
       if (isPrimaryChanging(before) && isIn(Phase.STEADY, next)) {
         rerouting.expect(followersOf(key));
       }
-if (isPrimaryChanging(before) || isPrimaryChanging(next)) { changingAt = clock.instant(); } last = next;
+      if (isPrimaryChanging(before) || isPrimaryChanging(next)) {
+        changingAt = clock.instant();
+      }
+      last = next;
       if (isSignificant(before, next)) {
         notifyFollowers(key);
       }

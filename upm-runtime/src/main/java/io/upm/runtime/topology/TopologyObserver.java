@@ -57,10 +57,10 @@ final class TopologyObserver {
   private Optional<CredentialReader> lastCredentials = Optional.empty();
   private Optional<Reusable> reusable = Optional.empty();
 
-/** It is an object of the plugin, so it is dropped with the sessions. */
-private @Nullable ParsedSpec parsed;
+  /** It is an object of the plugin, so it is dropped with the sessions. */
+  private @Nullable ParsedSpec parsed;
 
-private record ParsedSpec(Map<String, Object> tree, Record spec) {}
+  private record ParsedSpec(Map<String, Object> tree, Record spec) {}
 
   private record Observation(Record spec, ObservedNodes nodes, Object value) {}
 
@@ -143,8 +143,14 @@ private record ParsedSpec(Map<String, Object> tree, Record spec) {}
             .source()
             .filter(unit ->
                 followsImmediately
-                    && memory.intent().filter(intent -> intent.kind().equals("switchover")).isPresent() && agentReport(object.namespace(), unit)
-                        .filter(report -> report.process() == AgentView.Process.STOPPING || report.process() == AgentView.Process.STOPPED)
+                    && memory
+                        .intent()
+                        .filter(intent -> intent.kind().equals("switchover"))
+                        .isPresent()
+                    && agentReport(object.namespace(), unit)
+                        .filter(report ->
+                            report.process() == AgentView.Process.STOPPING
+                                || report.process() == AgentView.Process.STOPPED)
                         .isPresent());
     Object firstObservation = observe(topology, spec, first, stopping);
     // Steps use these nodes too, and an agent's report must not cut their reads short.
@@ -230,7 +236,8 @@ private record ParsedSpec(Map<String, Object> tree, Record spec) {}
   void closeSessions() {
     sessions.close();
     sessions = new SessionCache();
-sessionsPlugin = null; parsed = null;
+    sessionsPlugin = null;
+    parsed = null;
     reusable = Optional.empty();
     lastCredentials = Optional.empty();
   }
@@ -262,7 +269,10 @@ sessionsPlugin = null; parsed = null;
 
   private Record parseAndValidate(ManagedTopology topology, Map<String, Object> tree)
       throws InterruptedException {
-if (parsed != null && parsed.tree().equals(tree)) { return parsed.spec(); } Conversion<Record> read =
+    if (parsed != null && parsed.tree().equals(tree)) {
+      return parsed.spec();
+    }
+    Conversion<Record> read =
         callPlugin(topology, "read", PURE_CALL_TIMEOUT, () -> topology.read(tree));
     Record spec = read.value().orElseThrow(() -> new InvalidSpecException(read.problems()));
     List<Problem> problems =
@@ -270,7 +280,8 @@ if (parsed != null && parsed.tree().equals(tree)) { return parsed.spec(); } Conv
     if (!problems.isEmpty()) {
       throw new InvalidSpecException(problems);
     }
-parsed = new ParsedSpec(tree, spec); return spec;
+    parsed = new ParsedSpec(tree, spec);
+    return spec;
   }
 
   private ObservedNodes buildNodes(

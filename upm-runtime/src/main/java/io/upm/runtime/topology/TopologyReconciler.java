@@ -24,8 +24,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -73,7 +71,8 @@ final class TopologyReconciler implements AutoCloseable {
   private final TopologyStatusWriter statusWriter;
   private final ReportRegistry.Subscription subscription;
   private final TopologyObserver observer;
-private final NodeActions actions; private final ClientPriority priority;
+  private final NodeActions actions;
+  private final ClientPriority priority;
   private final FailoverRecorder failoverRecorder;
   private final Semaphore reconcileRequests = new Semaphore(0);
   private final RequeuePolicy requeue = new RequeuePolicy();
@@ -85,7 +84,6 @@ private final NodeActions actions; private final ClientPriority priority;
   private volatile boolean closed;
   private @Nullable TopologyFailure lastFailure;
   private long epoch;
-
 
   /** Whether the last reconciliation ended in a conflict and is retried immediately. */
   private boolean retrying;
@@ -102,7 +100,8 @@ private final NodeActions actions; private final ClientPriority priority;
     this.subscription = dependencies.reports().register(key, this::requestReconcile);
     this.observer =
         new TopologyObserver(dependencies, new ExclusivePluginCalls(), subscription::follow);
-this.priority = new ClientPriority(dependencies.quiet(), key.namespace(), subscription); this.actions = new NodeActions(dependencies);
+    this.priority = new ClientPriority(dependencies.quiet(), key.namespace(), subscription);
+    this.actions = new NodeActions(dependencies);
     this.failoverRecorder =
         new FailoverRecorder(dependencies.caches().records(), dependencies.clock());
     this.thread = Thread.ofVirtual().name("topology-" + key).unstarted(this::run);
@@ -225,12 +224,17 @@ this.priority = new ClientPriority(dependencies.quiet(), key.namespace(), subscr
       }
       ReconcileResult result = observe(context);
       nodeNames = result.nodeNames();
-if (priority.prepare(result, context.memory())) {
- // The first step needs a recent write, for which the clients shouldn't be held.
- context = writeStatus(context, TopologyConditions.observed(context, result, List.of(), Optional.ofNullable(lastFailure)), List.of());
-}
-subscription.publish(result.forFollowers(context.topology().kind().name(), context.memory()));
-priority.yieldToClients();
+      if (priority.prepare(result, context.memory())) {
+        // The first step needs a recent write, for which the clients shouldn't be held.
+        context =
+            writeStatus(
+                context,
+                TopologyConditions.observed(
+                    context, result, List.of(), Optional.ofNullable(lastFailure)),
+                List.of());
+      }
+      subscription.publish(result.forFollowers(context.topology().kind().name(), context.memory()));
+      priority.yieldToClients();
       failoverRecorder.onObserved(observation(context, result), result.decision());
       Duration delay = routeAndAct(context, result);
       recordObservedEngines(result.nodes().engines());
@@ -247,8 +251,6 @@ priority.yieldToClients();
       return delayAfterFailure(topologyFailure);
     }
   }
-
-
 
   private void recordObservedEngines(ObservedEngines engines) {
     ObservedEngines before = observedEngines;
@@ -386,7 +388,8 @@ priority.yieldToClients();
     LOG.info("topology {}: {} on {}: {}", key, step.kind(), step.node(), step.reason());
     long startNanos = System.nanoTime();
     try {
-priority.beforeStep(result.nodes(), context.memory()); observer.act(context.topology(), step, result);
+      priority.beforeStep(result.nodes(), context.memory());
+      observer.act(context.topology(), step, result);
     } catch (PluginException | PluginFault e) {
       TopologyFailure failure =
           TopologyFailure.of(e, context.topology().plugin(), Optional.of(step.kind()));
@@ -406,10 +409,10 @@ priority.beforeStep(result.nodes(), context.memory()); observer.act(context.topo
         observation(context, result), step, since(startNanos), Optional.empty());
     dependencies.meters().countStep(kind, step.kind(), true);
     publishEvents(context.object(), List.of(TopologyConditions.note(step, Optional.empty())));
-priority.yieldToClients();
-Duration delay = requeue.afterStep(step);
-// A proxy is notified of the next change. Until then, observing it only takes CPU time.
-return delay.isZero() && priority.isRerouting() ? RequeuePolicy.FOLLOWER_INTERVAL : delay;
+    priority.yieldToClients();
+    Duration delay = requeue.afterStep(step);
+    // A proxy is notified of the next change. Until then, observing it only takes CPU time.
+    return delay.isZero() && priority.isRerouting() ? RequeuePolicy.FOLLOWER_INTERVAL : delay;
   }
 
   private Duration delayWhenIdle(ReconcileResult result, Optional<Instant> deadline) {

@@ -108,6 +108,31 @@ final class ReportRegistryTest {
     assertThat(shop.awaitDrainedFollowers(timeout)).isGreaterThanOrEqualTo(timeout);
   }
 
+  @Test
+  void aStepEndsTheChangeUnlessAnotherNodeWasWritable() {
+    read("shop");
+    shop.publish(in(Phase.SWITCHOVER, Route.READWRITE, 1));
+    assertThat(shop.publishWritable("b")).isFalse();
+    shop.publish(in(Phase.NO_PRIMARY, Route.READONLY, 2));
+
+    assertThat(shop.publishWritable("a")).isTrue();
+
+    assertThat(read("shop").value()).contains(in(Phase.STEADY, Route.READWRITE, 2));
+    assertThat(woken).hasValue(2);
+  }
+
+  @Test
+  void aFollowerHurriesOnlyForItsOwnDatabase() {
+    read("shop");
+    board
+        .register(new ObjectKey("db", "bank"), () -> {})
+        .publish(in(Phase.NO_PRIMARY, Route.READONLY, 1));
+    assertThat(proxy.followsRecentChange()).isFalse();
+
+    shop.publish(in(Phase.NO_PRIMARY, Route.READONLY, 1));
+    assertThat(proxy.followsRecentChange()).isTrue();
+  }
+
   private static FollowedTopology in(Phase phase, Route route, long epoch) {
     FollowedTopology steady = seen(route, 0);
     return new FollowedTopology("Toy", steady.endpoints(), steady.report(), epoch, phase, Set.of());

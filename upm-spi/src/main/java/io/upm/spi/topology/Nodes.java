@@ -100,10 +100,12 @@ public interface Nodes {
     return Map.of();
   }
 
-/**
- * Reports that a step has observed the persisted {@linkplain Memory#source source} to accept writes. Proxies then release their clients without waiting for the next observation of all nodes.
- */
-default void reportWritable(String node) {}
+  /**
+   * Reports that a step has observed the persisted {@linkplain Memory#source source} to accept
+   * writes. Proxies then release their clients without waiting for the next observation of all
+   * nodes.
+   */
+  default void reportWritable(String node) {}
 
   /** Returns the runtime's time, for observations. */
   Instant now();

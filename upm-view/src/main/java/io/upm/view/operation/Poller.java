@@ -18,10 +18,12 @@ public final class Poller {
   /** Blocks between two checks. */
   @FunctionalInterface
   public interface Pause {
-void await() throws InterruptedException;
+    void await() throws InterruptedException;
 
-/** A pause that may be long overrides this, to end in time for the last check. */
-default void awaitAtMost(Duration limit) throws InterruptedException { await(); }
+    /** A pause that may be long overrides this, to end in time for the last check. */
+    default void awaitAtMost(Duration limit) throws InterruptedException {
+      await();
+    }
   }
 
   private final Pause pause;

@@ -25,7 +25,7 @@ final class Prober {
   /** The interval while the engine starts, so that it becomes ready as early as possible. */
   private static final Duration STARTUP_INTERVAL = Duration.ofMillis(200);
 
-private static final int QUICK_PROBES = 50;
+  private static final int QUICK_PROBES = 50;
 
   /** The minimum interval, even if the engine reports changes more often. */
   private static final Duration MIN_INTERVAL = Duration.ofMillis(50);
@@ -53,13 +53,19 @@ private static final int QUICK_PROBES = 50;
 
   private void run() {
     try {
-int failures = 0; while (true) {
-long version = board.latest().version(); Optional<ProbeTarget> current = watched.get();
+      int failures = 0;
+      while (true) {
+        long version = board.latest().version();
+        Optional<ProbeTarget> current = watched.get();
         boolean alive = current.isPresent() && probe(current.get());
-        if (alive) { failures = 0;          awaitNextProbe(current.orElseThrow());
+        if (alive) {
+          failures = 0;
+          awaitNextProbe(current.orElseThrow());
         } else if (current.isPresent()) {
- Thread.sleep(intervalAfterFailures(++failures));
-} else { failures = 0; board.awaitAfter(version, INTERVAL);
+          Thread.sleep(intervalAfterFailures(++failures));
+        } else {
+          failures = 0;
+          board.awaitAfter(version, INTERVAL);
         }
       }
     } catch (InterruptedException e) {
@@ -67,8 +73,10 @@ long version = board.latest().version(); Optional<ProbeTarget> current = watched
     }
   }
 
-/** A slow start needs the CPU more than it needs to be noticed at once. */
-private static Duration intervalAfterFailures(int failures) { return failures <= QUICK_PROBES ? STARTUP_INTERVAL : INTERVAL; }
+  /** A slow start needs the CPU more than it needs to be noticed at once. */
+  private static Duration intervalAfterFailures(int failures) {
+    return failures <= QUICK_PROBES ? STARTUP_INTERVAL : INTERVAL;
+  }
 
   /** Waits until the next probe is due, or the engine reports a change. */
   private static void awaitNextProbe(ProbeTarget current) throws InterruptedException {

@@ -23,23 +23,46 @@ public final class OwnerOnly {
 
   /** Replaces a file atomically. No other user can read the content at any time. */
   public static void write(Path file, byte[] content) throws IOException {
+    Path temporary = writeBeside(file, content);
+    Directories.flush(temporary);
+    replace(file, temporary);
+  }
+
+  /**
+   * Like {@link #update}, but doesn't wait for the disk. After a power failure, the file may be old
+   * or empty.
+   */
+  public static void updateUnflushed(Path file, String text) throws IOException {
+    if (differs(file, text)) {
+      replace(file, writeBeside(file, text.getBytes(StandardCharsets.UTF_8)));
+    }
+  }
+
+  private static Path writeBeside(Path file, byte[] content) throws IOException {
     Files.createDirectories(file.toAbsolutePath().getParent());
     Path temporary = file.resolveSibling(file.getFileName() + ".new");
     Files.deleteIfExists(temporary);
     Files.createFile(
         temporary,
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Directories.flush(Files.write(temporary, content));
+    return Files.write(temporary, content);
+  }
+
+  private static void replace(Path file, Path temporary) throws IOException {
     Files.move(
         temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
   /** Replaces a file only if its text differs, because a server may be watching it. */
   public static Path update(Path file, String text) throws IOException {
-    if (!Files.exists(file) || !Files.readString(file).equals(text)) {
+    if (differs(file, text)) {
       write(file, text.getBytes(StandardCharsets.UTF_8));
     }
     return file;
+  }
+
+  private static boolean differs(Path file, String text) throws IOException {
+    return !Files.exists(file) || !Files.readString(file).equals(text);
   }
 
   /** Creates a private directory for files whose permissions the server chooses itself. */

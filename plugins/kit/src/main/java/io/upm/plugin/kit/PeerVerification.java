@@ -1,5 +1,4 @@
 package io.upm.plugin.kit;
-import org.jspecify.annotations.Nullable;
 
 import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.spi.instance.Health;
@@ -14,6 +13,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports how a server can be verified, as health facts. They reach the runtime over mutual TLS.
@@ -38,9 +38,9 @@ public final class PeerVerification {
   /** The end of {@link #CA_FILE}. The dot distinguishes it from a path that a user has set. */
   public static final String CA_FILE_SUFFIX = "/./ca.crt";
 
-private static volatile @Nullable Verified lastVerified;
+  private static volatile @Nullable Verified lastVerified;
 
-private record Verified(ReportedCas cas, X509Certificate own, Optional<X509Certificate> issuer) {}
+  private record Verified(ReportedCas cas, X509Certificate own, Optional<X509Certificate> issuer) {}
 
   private PeerVerification() {}
 
@@ -84,12 +84,15 @@ private record Verified(ReportedCas cas, X509Certificate own, Optional<X509Certi
     }
   }
 
-/** Verifying a signature takes longer than the rest of a probe. */
-private static Optional<X509Certificate> findIssuer(ReportedCas cas, X509Certificate own) {
- Verified last = lastVerified;
- if (last == null || !last.cas().equals(cas) || !last.own().equals(own)) { last = new Verified(cas, own, cas.findIssuer(own)); lastVerified = last; }
- return last.issuer();
-}
+  /** Verifying a signature takes longer than the rest of a probe. */
+  private static Optional<X509Certificate> findIssuer(ReportedCas cas, X509Certificate own) {
+    Verified last = lastVerified;
+    if (last == null || !last.cas().equals(cas) || !last.own().equals(own)) {
+      last = new Verified(cas, own, cas.findIssuer(own));
+      lastVerified = last;
+    }
+    return last.issuer();
+  }
 
   private static boolean hasLoadedFiles(Health health) {
     return health.ready()

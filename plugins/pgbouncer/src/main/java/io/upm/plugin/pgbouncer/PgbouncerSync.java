@@ -87,7 +87,13 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
               .sentence());
     }
     Map<String, Reading<PoolerState>> poolers =
-        ProxySteps.readAll(nodes, database, PoolerState.class, node -> PoolerState.from(nodes.control(node, Map.of())), (roles, pooler) -> !pooler.routing().following(topology, roles).equals(pooler.routing()));
+        ProxySteps.readAll(
+            nodes,
+            database,
+            PoolerState.class,
+            node -> PoolerState.from(nodes.control(node, Map.of())),
+            (roles, pooler) ->
+                !pooler.routing().following(topology, roles).equals(pooler.routing()));
     var routing =
         new PgbouncerObservation(topology, database, poolers, Optional.empty(), Optional.empty());
     Optional<Endpoint> primary =

@@ -32,7 +32,7 @@ final class PoolerControl implements AutoCloseable {
   /** Prefix in the stored state: this pooler may still have connections to an old primary. */
   private static final String STALE = "stale.";
 
-  private static final Duration DRAIN_POLL = Duration.ofMillis(5);
+  private static final Duration DRAIN_POLL = Duration.ofMillis(2);
 
   private final AgentContext context;
   private final Map<Path, PoolerConsole> consoles = new ConcurrentHashMap<>();
@@ -58,10 +58,14 @@ final class PoolerControl implements AutoCloseable {
     String drainSeconds = changes.remove(PoolerState.DRAIN_SECONDS);
     if (!changes.isEmpty()) {
       store(instance, changes);
-// Writers are held last, and released first.
-if (drainSeconds != null) { reconcileQuietly(instance, Pooler.READ_ONLY); }
-reconcile(instance, Pooler.READ_WRITE);
-if (drainSeconds == null) { reconcileQuietly(instance, Pooler.READ_ONLY); }
+      // Writers are held last, and released first.
+      if (drainSeconds != null) {
+        reconcileQuietly(instance, Pooler.READ_ONLY);
+      }
+      reconcile(instance, Pooler.READ_WRITE);
+      if (drainSeconds == null) {
+        reconcileQuietly(instance, Pooler.READ_ONLY);
+      }
     }
     if (drainSeconds != null) {
       awaitDrained(instance, Duration.ofSeconds(Long.parseLong(drainSeconds)));
@@ -132,10 +136,16 @@ if (drainSeconds == null) { reconcileQuietly(instance, Pooler.READ_ONLY); }
     }
     console.reloadIfChanged(files.writeConfiguration(pooler, state));
     Map<String, String> stored = files.readState();
-boolean stale = stored.remove(STALE + pooler.label()) != null;
-if (stale) { console.disconnectFromOldTarget(); }
-if (!held) { console.resume(); }
-if (stale) { files.writeState(stored); }
+    boolean stale = stored.remove(STALE + pooler.label()) != null;
+    if (stale) {
+      console.disconnectFromOldTarget();
+    }
+    if (!held) {
+      console.resume();
+    }
+    if (stale) {
+      files.writeState(stored);
+    }
   }
 
   private void watch(Instance instance, Optional<InetSocketAddress> primary) {

@@ -21,6 +21,8 @@ import java.util.stream.Collectors;
 record PoolerFiles(Instance instance, Accounts accounts) {
   private static final String LOOKUP_QUERY = "SELECT * FROM upm_pgbouncer.lookup($1)";
 
+  private static final String WRITE_FAILURE = "PgBouncer's configuration can't be written";
+
   Path directory() {
     return instance.layout().data().resolve("pgbouncer");
   }
@@ -119,7 +121,8 @@ record PoolerFiles(Instance instance, Accounts accounts) {
             "%include " + settings(),
             PlainSettings.render(owned));
     write(users, logins);
-    write(ini(pooler), ini);
+    // Held clients wait for this file, and each start writes it again.
+    FileWork.run(WRITE_FAILURE, () -> OwnerOnly.updateUnflushed(ini(pooler), ini));
     return Objects.hash(ini, logins, certificate.flatMap(CertificateFiles::written));
   }
 
@@ -158,6 +161,6 @@ record PoolerFiles(Instance instance, Accounts accounts) {
   }
 
   private static void write(Path file, String text) {
-    FileWork.run("PgBouncer's configuration can't be written", () -> OwnerOnly.update(file, text));
+    FileWork.run(WRITE_FAILURE, () -> OwnerOnly.update(file, text));
   }
 }

@@ -148,7 +148,8 @@ public final class ManagedTopology {
   }
 
   public boolean reusesObservationAfter(Decision.Remember remembered, Memory before) {
-    return call("reusesObservationAfter", manager -> manager.reusesObservationAfter(remembered, before));
+    return call(
+        "reusesObservationAfter", manager -> manager.reusesObservationAfter(remembered, before));
   }
 
   public List<TopologyCondition> conditions(Record spec, Object observed) {

@@ -1,5 +1,4 @@
 package io.upm.plugin.kit.metric;
-import java.util.Optional;
 
 import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.plugin.kit.client.SqlSession;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -32,9 +32,9 @@ public final class CustomMetrics implements AutoCloseable {
   private volatile List<MetricSample> samples = List.of();
 
   /** The engine's part. */
-public interface Sessions {
-/** Returns the name of the monitoring account. */
-String user();
+  public interface Sessions {
+    /** Returns the name of the monitoring account. */
+    String user();
 
     /** Logs in with the monitoring account. An empty database stands for the default. */
     SqlSession open(String database, Duration timeout) throws SQLException;
@@ -96,10 +96,12 @@ String user();
         sessions.restrict(session, query.database());
         found.addAll(query.samples(session.rows(query.limitedSql())));
       } catch (SQLException | PluginException | IllegalArgumentException e) {
-// The connection may be broken.
-Optional.ofNullable(byDatabase.remove(query.database())).ifPresent(SqlSession::close); failures.put(
+        // The connection may be broken.
+        Optional.ofNullable(byDatabase.remove(query.database())).ifPresent(SqlSession::close);
+        failures.put(
             query.name(),
-            "Metric %s is missing: %s. %s".formatted(query.name(), reason(e), advice(reason(e), sessions.user())));
+            "Metric %s is missing: %s. %s"
+                .formatted(query.name(), reason(e), advice(reason(e), sessions.user())));
       }
     }
     byDatabase.values().forEach(SqlSession::close);

@@ -20,9 +20,12 @@ class CustomMetricsTest {
   void theAdviceFitsTheFailure(String state, String message, String expected, String unexpected) {
     var sessions =
         new CustomMetrics.Sessions() {
-          @Override public String user() { return "exporter"; }
+          @Override
+          public String user() {
+            return "exporter";
+          }
 
-@Override
+          @Override
           public SqlSession open(String database, Duration timeout) throws SQLException {
             throw new SQLException(message, state);
           }

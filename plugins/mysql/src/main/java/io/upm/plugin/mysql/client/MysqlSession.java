@@ -32,8 +32,11 @@ public final class MysqlSession extends SqlSession {
           + " lock_wait_timeout = 31536000, SESSION wait_timeout = 28800, SESSION sql_big_selects = 1,"
           + " SESSION sql_select_limit = 18446744073709551615";
 
-/** Whether the server is known not to run with a persisted rpl_semi_sync_replica_enabled. Only a restart changes that. */
-boolean acknowledgesByCommand;
+  /**
+   * Whether the server is known not to run with a persisted rpl_semi_sync_replica_enabled. Only a
+   * restart changes that.
+   */
+  boolean acknowledgesByCommand;
 
   MysqlSession(Connection connection, long deadline) {
     super(connection, Duration.ofNanos(deadline - System.nanoTime()));

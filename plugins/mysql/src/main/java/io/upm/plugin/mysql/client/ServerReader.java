@@ -117,21 +117,38 @@ public final class ServerReader {
       MysqlSession session, Consumer<Duration> onSilence, Predicate<String> knownStall)
       throws SQLException, UnsupportedServerException {
     session.run("SET SESSION time_zone = 'SYSTEM'");
-Map<String, String> self = readSelf(session);
- List<Map<String, String>> channels = session.rows(CHANNELS);
- Map<String, String> status = session.pairs(STATUS);
- Map<String, String> semiSync = session.pairs(SEMI_SYNC);
- Optional<Map<String, String>> receiving = defaultChannel(channels).filter(row -> field(row, "replica_io_running").equals("Yes"));
- boolean silent = receiving.isPresent() && isSilent(session, receiving.get(), onSilence, knownStall);
- return state(self, channels, silent, status, semiSync(semiSync, status, isReplicaEnabledSinceStart(session, semiSync)));
-}
+    Map<String, String> self = readSelf(session);
+    List<Map<String, String>> channels = session.rows(CHANNELS);
+    Map<String, String> status = session.pairs(STATUS);
+    Map<String, String> semiSync = session.pairs(SEMI_SYNC);
+    Optional<Map<String, String>> receiving =
+        defaultChannel(channels).filter(row -> field(row, "replica_io_running").equals("Yes"));
+    boolean silent =
+        receiving.isPresent() && isSilent(session, receiving.get(), onSilence, knownStall);
+    return state(
+        self,
+        channels,
+        silent,
+        status,
+        semiSync(semiSync, status, isReplicaEnabledSinceStart(session, semiSync)));
+  }
 
-/** Reads the identity, the GTIDs and the channel. It omits semi-sync, TLS and the source's silence, which take most of the time. */
-public static MysqlServerState readWithoutSemiSync(MysqlSession session) throws SQLException, UnsupportedServerException {
- return state(readSelf(session), session.rows(CHANNELS), /* silent= */ false, Map.of(), MysqlServerState.SemiSync.NONE);
-}
+  /**
+   * Reads the identity, the GTIDs and the channel. It omits semi-sync, TLS and the source's
+   * silence, which take most of the time.
+   */
+  public static MysqlServerState readWithoutSemiSync(MysqlSession session)
+      throws SQLException, UnsupportedServerException {
+    return state(
+        readSelf(session),
+        session.rows(CHANNELS),
+        /* silent= */ false,
+        Map.of(),
+        MysqlServerState.SemiSync.NONE);
+  }
 
-private static Map<String, String> readSelf(MysqlSession session) throws SQLException, UnsupportedServerException {
+  private static Map<String, String> readSelf(MysqlSession session)
+      throws SQLException, UnsupportedServerException {
     Map<String, String> self = session.row(SELF).orElseThrow();
     String version = self.getOrDefault("version", "");
     // The text after the first dash describes the build.
@@ -140,14 +157,21 @@ private static Map<String, String> readSelf(MysqlSession session) throws SQLExce
         .isEmpty()) {
       throw new UnsupportedServerException(version);
     }
-return self; }
+    return self;
+  }
 
-private static Optional<Map<String, String>> defaultChannel(List<Map<String, String>> channels) {
- return channels.stream().filter(row -> field(row, "channel_name").isEmpty()).findFirst(); }
+  private static Optional<Map<String, String>> defaultChannel(List<Map<String, String>> channels) {
+    return channels.stream().filter(row -> field(row, "channel_name").isEmpty()).findFirst();
+  }
 
-private static MysqlServerState state(Map<String, String> self, List<Map<String, String>> channels, boolean silent, Map<String, String> status, MysqlServerState.SemiSync semiSync) {
- Optional<Map<String, String>> defaultChannel = defaultChannel(channels);
- LocalDateTime clock = LocalDateTime.parse(field(self, "clock"), CLOCK);
+  private static MysqlServerState state(
+      Map<String, String> self,
+      List<Map<String, String>> channels,
+      boolean silent,
+      Map<String, String> status,
+      MysqlServerState.SemiSync semiSync) {
+    Optional<Map<String, String>> defaultChannel = defaultChannel(channels);
+    LocalDateTime clock = LocalDateTime.parse(field(self, "clock"), CLOCK);
     return new MysqlServerState(
         new MysqlServerState.Identity(
             field(self, "uuid"),
@@ -171,11 +195,18 @@ private static MysqlServerState state(Map<String, String> self, List<Map<String,
    */
   private static boolean isReplicaEnabledSinceStart(
       MysqlSession session, Map<String, String> variables) throws SQLException {
-    if (!field(variables, "rpl_semi_sync_replica_enabled").equals("ON")) { return false; }
-// This is the slowest of the queries.
-if (!session.acknowledgesByCommand) {
- session.acknowledgesByCommand = session.row(REPLICA_ENABLED_ORIGIN).filter(row -> field(row, "origin").equals("PERSISTED")).isEmpty(); }
-return session.acknowledgesByCommand;
+    if (!field(variables, "rpl_semi_sync_replica_enabled").equals("ON")) {
+      return false;
+    }
+    // This is the slowest of the queries.
+    if (!session.acknowledgesByCommand) {
+      session.acknowledgesByCommand =
+          session
+              .row(REPLICA_ENABLED_ORIGIN)
+              .filter(row -> field(row, "origin").equals("PERSISTED"))
+              .isEmpty();
+    }
+    return session.acknowledgesByCommand;
   }
 
   private static boolean isSilent(

@@ -139,5 +139,8 @@ public final class ReplicationOrGroup implements TopologyManager<MysqlReplicatio
     return replication.isSwitchingOver(next, memory) || group.isSwitchingOver(next, memory);
   }
 
-@Override public boolean reusesObservationAfter(Decision.Remember remembered, Memory before) { return replication.reusesObservationAfter(remembered, before); }
+  @Override
+  public boolean reusesObservationAfter(Decision.Remember remembered, Memory before) {
+    return replication.reusesObservationAfter(remembered, before);
+  }
 }

@@ -14,9 +14,12 @@ import java.time.Duration;
 /** The sessions of custom metrics. */
 record MysqlMonitorSessions(Instance instance, Accounts accounts)
     implements CustomMetrics.Sessions {
-@Override public String user() { return instance.user(MysqlEngine.MONITOR); }
+  @Override
+  public String user() {
+    return instance.user(MysqlEngine.MONITOR);
+  }
 
-@Override
+  @Override
   public SqlSession open(String database, Duration timeout) throws SQLException {
     return MysqlSession.open(MysqlLogin.local(instance, MysqlEngine.MONITOR, accounts), timeout);
   }

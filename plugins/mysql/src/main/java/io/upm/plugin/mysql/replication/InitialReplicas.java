@@ -20,19 +20,37 @@ final class InitialReplicas {
     // An old source takes up to a second to stop listening for acknowledgements.
     List<ReachableServer> quick =
         all.stream().filter(one -> !one.state().semiSync().sourceEnabled()).toList();
-    long connected = situation.others(source).stream().filter(replica -> isInSyncWith(situation, source, replica)).count();
- return connected + quick.size() >= source.state().semiSync().requiredAcks() ? quick : all; }
+    long connected =
+        situation.others(source).stream()
+            .filter(replica -> isInSyncWith(situation, source, replica))
+            .count();
+    return connected + quick.size() >= source.state().semiSync().requiredAcks() ? quick : all;
+  }
 
-/** Returns the replicas that can switch to a successor while it is prepared. One that lags would delay it. */
-static List<ReachableServer> forSwitchover(MysqlSituation situation, ReachableServer source, ReachableServer successor) {
- return situation.others(successor).stream().filter(replica -> situation.semiSync() && isInSyncWith(situation, source, replica))
-  .filter(replica -> replica.hasChannel(channel -> channel.isRunning() && !channel.isDelayed() && channel.lagSeconds().orElse(Long.MAX_VALUE) <= 1)).toList();
-}
+  /**
+   * Returns the replicas that can switch to a successor while it is prepared. One that lags would
+   * delay it.
+   */
+  static List<ReachableServer> forSwitchover(
+      MysqlSituation situation, ReachableServer source, ReachableServer successor) {
+    return situation.others(successor).stream()
+        .filter(replica -> situation.semiSync() && isInSyncWith(situation, source, replica))
+        .filter(replica ->
+            replica.hasChannel(channel ->
+                channel.isRunning()
+                    && !channel.isDelayed()
+                    && channel.lagSeconds().orElse(Long.MAX_VALUE) <= 1))
+        .toList();
+  }
 
-private static boolean isInSyncWith(MysqlSituation situation, ReachableServer source, ReachableServer replica) {
- var replication = ReplicaHealth.of(situation, source, replica);
- return replica.belongs() && replica.state().semiSync().replicaEnabled() && replication.blocker().isEmpty() && !needsRepointing(replication);
-}
+  private static boolean isInSyncWith(
+      MysqlSituation situation, ReachableServer source, ReachableServer replica) {
+    var replication = ReplicaHealth.of(situation, source, replica);
+    return replica.belongs()
+        && replica.state().semiSync().replicaEnabled()
+        && replication.blocker().isEmpty()
+        && !needsRepointing(replication);
+  }
 
   private static List<ReachableServer> eligible(MysqlSituation situation, ReachableServer source) {
     boolean remembered = situation.memory().source().filter(source.name()::equals).isPresent();

@@ -1,5 +1,4 @@
 package io.upm.plugin.mysql.replication;
-import io.upm.spi.topology.Endpoint;
 
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.kit.topology.ReplicationTrust;
@@ -40,7 +39,6 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
   /** Shorter than the session's timeout, so that the server gives up first. */
   private static final int LOCK_WAIT_SECONDS = 10;
 
-
   private final ErrantFlushes flushes;
   private final Credential management;
   private final Credential replication;
@@ -61,7 +59,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
       case MysqlSteps.KILL -> nodes.killEngine(step.node(), step.reason());
       case MysqlSteps.STOP_RECEIVING ->
           onEach(names(MysqlSteps.REPLICAS), STEP_TIMEOUT, MysqlChanges::stopReceiving);
-case MysqlSteps.MAKE_READ_ONLY -> makeReadOnly();
+      case MysqlSteps.MAKE_READ_ONLY -> makeReadOnly();
       case MysqlSteps.COMMIT_EMPTY_TRANSACTIONS ->
           alter((session, state) -> MysqlChanges.commitEmptyTransactions(session, state, step));
       case MysqlSteps.START ->
@@ -89,7 +87,8 @@ case MysqlSteps.MAKE_READ_ONLY -> makeReadOnly();
             this::readState,
             others -> others.forEach(this::requireNoConflict));
     lastCheck.own().ifPresent(this::repointInitialReplicas);
-    openAfter(lastCheck, (session, state) -> MysqlChanges.makeWritable(session, state, step)); nodes.reportWritable(step.node());
+    openAfter(lastCheck, (session, state) -> MysqlChanges.makeWritable(session, state, step));
+    nodes.reportWritable(step.node());
   }
 
   private void requireNoConflict(String name, Reading<MysqlServerState> reading) {
@@ -126,7 +125,8 @@ case MysqlSteps.MAKE_READ_ONLY -> makeReadOnly();
     if (replicas.isEmpty() || !same || !source.isReadOnly()) {
       return;
     }
-    Optional<Credential> login = findReplicationLogin(step.node()); if (login.isEmpty()) {
+    Optional<Credential> login = findReplicationLogin(step.node());
+    if (login.isEmpty()) {
       return;
     }
     tryEach(
@@ -135,35 +135,52 @@ case MysqlSteps.MAKE_READ_ONLY -> makeReadOnly();
         session -> {
           MysqlServerState replica = ServerReader.read(session);
           if (source.gtids().executed().contains(replica.received())) {
-            MysqlChanges.changeSource(session, replica, step, login.get(), caFile(replica, step.node()));
+            MysqlChanges.changeSource(
+                session, replica, step, login.get(), caFile(replica, step.node()));
           }
         });
   }
 
-private void makeReadOnly() {
- if (!step.arguments().containsKey(MysqlSteps.SUCCESSOR)) {
-  alter((session, state) -> MysqlChanges.makeReadOnly(session, state, step));
-  return;
- }
- String successor = step.argument(MysqlSteps.SUCCESSOR);
- Optional<Credential> login = findReplicationLogin(successor);
- ask(step.node(), step.argument(MysqlSteps.UUID), this::stopCommits).ifPresent(finalGtids -> nodes.readAll(REPOINT_TIMEOUT, node -> {
-if (node.name().equals(successor) || names(MysqlSteps.REPLICAS).contains(node.name())) {
- try (MysqlSession session = connect(node)) { new SourceHandover(step, nodes, finalGtids, login).run(node, session); } }
-return true;
- }));
-}
+  private void makeReadOnly() {
+    if (!step.arguments().containsKey(MysqlSteps.SUCCESSOR)) {
+      alter((session, state) -> MysqlChanges.makeReadOnly(session, state, step));
+      return;
+    }
+    String successor = step.argument(MysqlSteps.SUCCESSOR);
+    Optional<Credential> login = findReplicationLogin(successor);
+    ask(step.node(), step.argument(MysqlSteps.UUID), this::stopCommits)
+        .ifPresent(finalGtids ->
+            nodes.readAll(
+                REPOINT_TIMEOUT,
+                node -> {
+                  if (node.name().equals(successor)
+                      || names(MysqlSteps.REPLICAS).contains(node.name())) {
+                    try (MysqlSession session = connect(node)) {
+                      new SourceHandover(step, nodes, finalGtids, login).run(node, session);
+                    }
+                  }
+                  return true;
+                }));
+  }
 
-/** Returns the final GTID set, or empty if the next step has to drain the source again. */
-private Optional<GtidSet> stopCommits(MysqlSession session, MysqlServerState state) throws SQLException {
- MysqlChanges.makeReadOnly(session, state, step);
- try { return Optional.of(SourceDrain.drainAndReadGtids(session, step, management.user())); }
- catch (PluginException e) { return Optional.empty(); }
-}
+  /** Returns the final GTID set, or empty if the next step has to drain the source again. */
+  private Optional<GtidSet> stopCommits(MysqlSession session, MysqlServerState state)
+      throws SQLException {
+    MysqlChanges.makeReadOnly(session, state, step);
+    try {
+      return Optional.of(SourceDrain.drainAndReadGtids(session, step, management.user()));
+    } catch (PluginException e) {
+      return Optional.empty();
+    }
+  }
 
-private Optional<Credential> findReplicationLogin(String source) {
- try { return Optional.of(replicationLogin(source)); } catch (PluginException e) { return Optional.empty(); }
-}
+  private Optional<Credential> findReplicationLogin(String source) {
+    try {
+      return Optional.of(replicationLogin(source));
+    } catch (PluginException e) {
+      return Optional.empty();
+    }
+  }
 
   private void prepareSource() {
     String oldSource = step.argument(MysqlSteps.OLD_SOURCE);
@@ -173,7 +190,10 @@ private Optional<Credential> findReplicationLogin(String source) {
             : ask(
                 oldSource,
                 step.argument(MysqlSteps.OLD_SOURCE_UUID),
-                (session, state) -> { MysqlChanges.requireReadOnly(state, step); return SourceDrain.drainAndReadGtids(session, step, management.user()); });
+                (session, state) -> {
+                  MysqlChanges.requireReadOnly(state, step);
+                  return SourceDrain.drainAndReadGtids(session, step, management.user());
+                });
     alter((session, state) -> MysqlChanges.prepareSource(session, state, step, finalGtids));
   }
 
@@ -275,7 +295,7 @@ private Optional<Credential> findReplicationLogin(String source) {
 
   private MysqlServerState readState(Node node) throws SQLException, UnsupportedServerException {
     try (MysqlSession session = connect(node)) {
-return readForStep(session);
+      return readForStep(session);
     }
   }
 
@@ -287,13 +307,21 @@ return readForStep(session);
   @Override
   protected MysqlServerState read(MysqlSession session)
       throws SQLException, UnsupportedServerException {
-    session.run("SET SESSION lock_wait_timeout = " + LOCK_WAIT_SECONDS); return readForStep(session); }
+    session.run("SET SESSION lock_wait_timeout = " + LOCK_WAIT_SECONDS);
+    return readForStep(session);
+  }
 
-/** Clients wait for two of the steps. Those need the semi-sync state only of a superseded source. */
-private MysqlServerState readForStep(MysqlSession session) throws SQLException, UnsupportedServerException {
- boolean brief = step.kind().equals(MysqlSteps.MAKE_READ_ONLY) || (step.kind().equals(MysqlSteps.MAKE_WRITABLE) && names(MysqlSteps.SUPERSEDED).isEmpty());
- return brief ? ServerReader.readWithoutSemiSync(session) : ServerReader.read(session);
-}
+  /**
+   * Clients wait for two of the steps. Those need the semi-sync state only of a superseded source.
+   */
+  private MysqlServerState readForStep(MysqlSession session)
+      throws SQLException, UnsupportedServerException {
+    boolean brief =
+        step.kind().equals(MysqlSteps.MAKE_READ_ONLY)
+            || (step.kind().equals(MysqlSteps.MAKE_WRITABLE)
+                && names(MysqlSteps.SUPERSEDED).isEmpty());
+    return brief ? ServerReader.readWithoutSemiSync(session) : ServerReader.read(session);
+  }
 
   @Override
   protected Optional<String> explain(Exception failure) {

@@ -1,6 +1,4 @@
 package io.upm.plugin.mysql.replication;
-import java.util.ArrayList;
-import java.util.List;
 
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.mysql.client.Channel;
@@ -14,6 +12,8 @@ import io.upm.plugin.mysql.client.ServerReader.UnsupportedServerException;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Step;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -42,7 +42,8 @@ final class MysqlChanges {
   static void makeReadOnly(MysqlSession session, MysqlServerState state, Step step)
       throws SQLException {
     if (state.isWritable() && step.arguments().containsKey(MysqlSteps.SUCCESSOR)) {
-      SourceDrain.refuseStaleXa(session, step); session.run("SET SESSION lock_wait_timeout = ?", LongWriters.SECONDS);
+      SourceDrain.refuseStaleXa(session, step);
+      session.run("SET SESSION lock_wait_timeout = ?", LongWriters.SECONDS);
     }
     // This also sets read_only.
     session.run("SET GLOBAL super_read_only = ON");
@@ -82,22 +83,41 @@ final class MysqlChanges {
       session.run("SET GLOBAL rpl_semi_sync_replica_enabled = OFF");
     }
     stopReplica(session, state);
-connectToSource(session, state, step, login, caFile);
+    connectToSource(session, state, step, login, caFile);
     if (state.channel().isEmpty()) {
       // Clients connected while this server was writable, and must reconnect to the new source.
       MysqlClients.disconnectAll(session, login.user());
     }
   }
 
-/** Points a stopped replica at the step's source, and starts it. Each CHANGE statement writes new relay logs, so there is only one. */
-static void connectToSource(MysqlSession session, MysqlServerState state, Step step, Credential login, Optional<String> caFile) throws SQLException {
- boolean tls = caFile.isPresent() || Boolean.parseBoolean(step.argument(MysqlSteps.TLS));
- var values = new ArrayList<Object>(List.of(step.argument(MysqlSteps.HOST), Integer.parseInt(step.argument(MysqlSteps.PORT)), login.user(), login.password().reveal(), tls ? 1 : 0));
- String statement = CHANGE_SOURCE;
- if (caFile.isPresent() || state.channel().filter(one -> one.source().verified()).isPresent()) { statement += ", SOURCE_SSL_CA = ?"; values.add(caFile.orElse("")); }
- session.run(statement, values.toArray());
- session.run("START REPLICA");
-}
+  /**
+   * Points a stopped replica at the step's source, and starts it. Each CHANGE statement writes new
+   * relay logs, so there is only one.
+   */
+  static void connectToSource(
+      MysqlSession session,
+      MysqlServerState state,
+      Step step,
+      Credential login,
+      Optional<String> caFile)
+      throws SQLException {
+    boolean tls = caFile.isPresent() || Boolean.parseBoolean(step.argument(MysqlSteps.TLS));
+    var values =
+        new ArrayList<Object>(
+            List.of(
+                step.argument(MysqlSteps.HOST),
+                Integer.parseInt(step.argument(MysqlSteps.PORT)),
+                login.user(),
+                login.password().reveal(),
+                tls ? 1 : 0));
+    String statement = CHANGE_SOURCE;
+    if (caFile.isPresent() || state.channel().filter(one -> one.source().verified()).isPresent()) {
+      statement += ", SOURCE_SSL_CA = ?";
+      values.add(caFile.orElse(""));
+    }
+    session.run(statement, values.toArray());
+    session.run("START REPLICA");
+  }
 
   /** Reconnects the receiver with another CA file, or with none. */
   static void setSourceCa(
@@ -144,8 +164,13 @@ static void connectToSource(MysqlSession session, MysqlServerState state, Step s
     return true;
   }
 
-static boolean awaitExecuted(MysqlSession session, GtidSet gtids, int seconds) throws SQLException {
- return session.rows("SELECT WAIT_FOR_EXECUTED_GTID_SET(?, ?) AS late", gtids.toString(), seconds).getFirst().containsValue("0"); }
+  static boolean awaitExecuted(MysqlSession session, GtidSet gtids, int seconds)
+      throws SQLException {
+    return session
+        .rows("SELECT WAIT_FOR_EXECUTED_GTID_SET(?, ?) AS late", gtids.toString(), seconds)
+        .getFirst()
+        .containsValue("0");
+  }
 
   static void startReplication(MysqlSession session, MysqlServerState state, Step step)
       throws SQLException {
@@ -221,9 +246,11 @@ static boolean awaitExecuted(MysqlSession session, GtidSet gtids, int seconds) t
     if (!stopped.gtids().executed().contains(stopped.received())) {
       throw GuardedStep.changed(step, "it has received transactions that it has not applied yet");
     }
-PartialTransaction.stopReplica(session); removeChannelOfSuccessor(session, step); }
+    PartialTransaction.stopReplica(session);
+    removeChannelOfSuccessor(session, step);
+  }
 
-static void removeChannelOfSuccessor(MysqlSession session, Step step) throws SQLException {
+  static void removeChannelOfSuccessor(MysqlSession session, Step step) throws SQLException {
     session.run("RESET REPLICA ALL");
     if (Boolean.parseBoolean(step.argument(MysqlSteps.SEMI_SYNC))) {
       setSemiSyncSource(session, true);

@@ -26,7 +26,8 @@ public record MysqlObservation(
     Evidence evidence,
     Map<String, String> heldAtStart,
     Set<String> longCommitWaits,
-    ReplicationTrust trust, Map<String, String> longWriters) {
+    ReplicationTrust trust,
+    Map<String, String> longWriters) {
   /**
    * Evidence from Kubernetes, from agents, or from comparing servers.
    *
@@ -59,7 +60,8 @@ public record MysqlObservation(
   }
 
   public MysqlObservation {
-    servers = Map.copyOf(servers); longWriters = Map.copyOf(longWriters);
+    servers = Map.copyOf(servers);
+    longWriters = Map.copyOf(longWriters);
     heldAtStart = Map.copyOf(heldAtStart);
     longCommitWaits = Set.copyOf(longCommitWaits);
   }

@@ -58,7 +58,8 @@ final class MysqlObserve {
   private final boolean replicaLostSource;
 
   private final Set<String> processEnded = ConcurrentHashMap.newKeySet();
-  private final Set<String> longCommitWaits = ConcurrentHashMap.newKeySet(); private final Map<String,String> longWriters = new ConcurrentHashMap<>();
+  private final Set<String> longCommitWaits = ConcurrentHashMap.newKeySet();
+  private final Map<String, String> longWriters = new ConcurrentHashMap<>();
 
   private MysqlObserve(Nodes nodes, String preferred, ErrantFlushes flushes) {
     this.nodes = nodes;
@@ -99,7 +100,8 @@ final class MysqlObserve {
             ReportedEvents.of(nodes)),
         killedSources(),
         longCommitWaits,
-        new ReplicationTrust(nodes.all()), longWriters);
+        new ReplicationTrust(nodes.all()),
+        longWriters);
   }
 
   private Map<String, String> killedSources() {
@@ -208,7 +210,10 @@ final class MysqlObserve {
             if (StuckCommits.hasLongWait(session, state)) {
               longCommitWaits.add(node.name());
             }
-if (state.isWritable() && !node.name().equals(preferred)) { LongWriters.findOldest(session).ifPresent(id -> longWriters.put(node.name(), id)); } return state;
+            if (state.isWritable() && !node.name().equals(preferred)) {
+              LongWriters.findOldest(session).ifPresent(id -> longWriters.put(node.name(), id));
+            }
+            return state;
           });
     } catch (UnreadableException e) {
       // The agent's report may be stale. Only a refused connection shows that the process is down

@@ -128,7 +128,13 @@ public final class MysqlReplication
     return SourceWish.successor(spec.members(), node);
   }
 
-/** A switchover's old source can commit nothing more, and the step that follows rechecks all servers. */
-@Override public boolean reusesObservationAfter(Decision.Remember remembered, Memory before) {
- return before.intent().filter(intent -> intent.kind().equals(MysqlSwitchover.KIND)).isPresent() && !remembered.memory().source().equals(before.source()); }
+  /**
+   * A switchover's old source can commit nothing more, and the step that follows rechecks all
+   * servers.
+   */
+  @Override
+  public boolean reusesObservationAfter(Decision.Remember remembered, Memory before) {
+    return before.intent().filter(intent -> intent.kind().equals(MysqlSwitchover.KIND)).isPresent()
+        && !remembered.memory().source().equals(before.source());
+  }
 }

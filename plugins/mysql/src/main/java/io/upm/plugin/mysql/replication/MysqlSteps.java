@@ -91,18 +91,26 @@ final class MysqlSteps {
     return SERVER.step(MAKE_READ_ONLY, server, Map.of(), reason);
   }
 
-/**
- * Makes the source read-only for a switchover. If the successor catches up at once, the same step prepares it.
- *
- * @param replicas those that are pointed at the successor meanwhile
- */
-static Step handOver(ReachableServer source, ReachableServer successor, List<ReachableServer> replicas, boolean semiSync) {
- Map<String, String> arguments = sourceArguments(successor);
- arguments.put(SUCCESSOR, successor.name());
- arguments.put(OLD_SOURCE, source.name());
- arguments.put(SEMI_SYNC, String.valueOf(semiSync));
- arguments.put(REPLICAS, names(replicas));
- return SERVER.step(MAKE_READ_ONLY, source, arguments,
+  /**
+   * Makes the source read-only for a switchover. If the successor catches up at once, the same step
+   * prepares it.
+   *
+   * @param replicas those that are pointed at the successor meanwhile
+   */
+  static Step handOver(
+      ReachableServer source,
+      ReachableServer successor,
+      List<ReachableServer> replicas,
+      boolean semiSync) {
+    Map<String, String> arguments = sourceArguments(successor);
+    arguments.put(SUCCESSOR, successor.name());
+    arguments.put(OLD_SOURCE, source.name());
+    arguments.put(SEMI_SYNC, String.valueOf(semiSync));
+    arguments.put(REPLICAS, names(replicas));
+    return SERVER.step(
+        MAKE_READ_ONLY,
+        source,
+        arguments,
         "a switchover to %s from %s is in progress".formatted(successor.name(), source.name()));
   }
 

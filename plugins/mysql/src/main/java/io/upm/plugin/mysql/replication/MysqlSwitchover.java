@@ -20,11 +20,13 @@ import java.util.Optional;
  * is unchanged ({@link MysqlSituation#mayStaySource}).
  *
  * <ol>
- *   <li>The switchover starts only if the candidate has little lag and can be a source, and the source has no {@link LongWriters}.
+ *   <li>The switchover starts only if the candidate has little lag and can be a source, and the
+ *       source has no {@link LongWriters}.
  *   <li>The old source is made read-only and its clients are disconnected. Its executed set then
  *       holds every acknowledged commit. A prepared XA transaction could still commit there, so it
  *       blocks the switchover.
- *   <li>The candidate applies all of that, and its replication channel is removed. The in-sync replicas connect to it meanwhile.
+ *   <li>The candidate applies all of that, and its replication channel is removed. The in-sync
+ *       replicas connect to it meanwhile.
  *   <li>It is recorded as the source at a new epoch, which is the point of no return. The usual
  *       rules do the rest: {@link SourceActivation} for it, and {@link ReplicaHealth} for the
  *       others. Clients are routed to it once it is writable.
@@ -65,7 +67,8 @@ final class MysqlSwitchover {
     String target = situation.preferredSource();
     return new SourceWish(situation.memory())
         .pause(target, situation.at())
-        .or(() -> findBlocker(situation, source, target)).or(() -> LongWriters.await(situation, source))
+        .or(() -> findBlocker(situation, source, target))
+        .or(() -> LongWriters.await(situation, source))
         .orElseGet(() -> start(situation, source, target));
   }
 
@@ -227,8 +230,15 @@ final class MysqlSwitchover {
     ReachableServer oldSource = source.get();
     if (!oldSource.state().isReadOnly()) {
       return situation.observation().longWriters().containsKey(oldSource.name())
- ? new Remember(situation.memory().withoutIntent(), "the switchover is postponed, because a long write has begun on " + oldSource.name())
- : new Perform(MysqlSteps.handOver(oldSource, candidate, InitialReplicas.forSwitchover(situation, oldSource, candidate), situation.semiSync()));
+          ? new Remember(
+              situation.memory().withoutIntent(),
+              "the switchover is postponed, because a long write has begun on " + oldSource.name())
+          : new Perform(
+              MysqlSteps.handOver(
+                  oldSource,
+                  candidate,
+                  InitialReplicas.forSwitchover(situation, oldSource, candidate),
+                  situation.semiSync()));
     }
     GtidSet missing = oldSource.executed().minus(candidate.executed());
     if (!missing.isEmpty()) {

@@ -1,6 +1,4 @@
 package io.upm.plugin.mysql.replication;
-import java.time.Duration;
-import java.util.Optional;
 
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.mysql.client.GtidSet;
@@ -10,7 +8,9 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.spi.PluginException;
 import io.upm.spi.topology.Step;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Drains an old source, so that it can commit nothing more. */
@@ -27,32 +27,41 @@ final class SourceDrain {
       OPEN_WRITE_TRANSACTIONS
           + " AND trx_mysql_thread_id = 0 AND trx_started < NOW() - INTERVAL 5 SECOND";
 
-/** A transaction that has written keeps such a lock, also while it is prepared. This query's own lock shows that locks are instrumented. */
-private static final String NO_WRITE_LOCK = "SELECT SUM(lock_type LIKE '%WRITE%') = 0 FROM performance_schema.metadata_locks";
+  /**
+   * A transaction that has written keeps such a lock, also while it is prepared. This query's own
+   * lock shows that locks are instrumented.
+   */
+  private static final String NO_WRITE_LOCK =
+      "SELECT SUM(lock_type LIKE '%WRITE%') = 0 FROM performance_schema.metadata_locks";
 
-/** The server refreshes innodb_trx only after it has gone unread for 100 ms (trx0i_s.cc). */
-private static final Duration INNODB_TRX_CACHE = Duration.ofMillis(110);
+  /** The server refreshes innodb_trx only after it has gone unread for 100 ms (trx0i_s.cc). */
+  private static final Duration INNODB_TRX_CACHE = Duration.ofMillis(110);
 
-private static final int POLLS = 20;
+  private static final int POLLS = 20;
 
   private SourceDrain() {}
 
   /**
-   * Returns the final GTID set of a read-only server, whose clients it disconnects if one has uncommitted writes. An XA transaction
-   * that began earlier can still be prepared and committed on a read-only server (8.0.33 and
-   * 9.6.0), so this fails while one is prepared or still rolling back.
+   * Returns the final GTID set of a read-only server, whose clients it disconnects if one has
+   * uncommitted writes. An XA transaction that began earlier can still be prepared and committed on
+   * a read-only server (8.0.33 and 9.6.0), so this fails while one is prepared or still rolling
+   * back.
    *
    * @param upmUser UPM's own user, whose connections stay
    */
-  static GtidSet drainAndReadGtids(
-      MysqlSession session, Step step, String upmUser) throws SQLException {
-    
-    if (hasNoWriteLock(session)) { return session.executed(); }
-Set<String> disconnected = MysqlClients.disconnectAll(session, upmUser);
-for (int poll = 0; poll < POLLS; poll++) {
- session.pause(INNODB_TRX_CACHE.dividedBy(POLLS));
- if (hasNoWriteLock(session)) { return session.executed(); }
-}
+  static GtidSet drainAndReadGtids(MysqlSession session, Step step, String upmUser)
+      throws SQLException {
+
+    if (hasNoWriteLock(session)) {
+      return session.executed();
+    }
+    Set<String> disconnected = MysqlClients.disconnectAll(session, upmUser);
+    for (int poll = 0; poll < POLLS; poll++) {
+      session.pause(INNODB_TRX_CACHE.dividedBy(POLLS));
+      if (hasNoWriteLock(session)) {
+        return session.executed();
+      }
+    }
     for (Map<String, String> row : session.rows(OPEN_WRITE_TRANSACTIONS)) {
       String thread = row.getOrDefault("thread", PREPARED_XA_THREAD);
       if (thread.equals(PREPARED_XA_THREAD) || disconnected.contains(thread)) {
@@ -84,8 +93,9 @@ for (int poll = 0; poll < POLLS; poll++) {
     }
   }
 
-private static boolean hasNoWriteLock(MysqlSession session) throws SQLException {
- return LongWriters.queryLocks(session, NO_WRITE_LOCK).equals(Optional.of("1")); }
+  private static boolean hasNoWriteLock(MysqlSession session) throws SQLException {
+    return LongWriters.queryLocks(session, NO_WRITE_LOCK).equals(Optional.of("1"));
+  }
 
   private static PluginException preparedXaFailure(Step step, String name) {
     return GuardedStep.changed(

@@ -1,6 +1,7 @@
 package io.upm.plugin.mysql.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kit.Directories;
@@ -9,12 +10,16 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.testkit.DataSafety;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the safeguards against behavior of real servers that could lose rows. */
 @ParameterizedClass(name = "{0}")
@@ -99,5 +104,51 @@ final class DataLossPreventionIT {
 
     assertThat(loop.memory().source()).contains("db-1");
     trio.awaitRow(trio.b(), 2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"LOCK TABLES shop.slow WRITE", "INSERT INTO shop.slow SELECT SLEEP(600)"})
+  void clientsKeepWritingWhileASwitchoverWaitsForALongWriter(String statement) throws SQLException {
+    trio.a().run("CREATE TABLE IF NOT EXISTS shop.slow (id INT PRIMARY KEY)");
+    try (MysqlSession session = trio.a().admin()) {
+      session.within(Duration.ofMinutes(5));
+      String age =
+          "SELECT time FROM information_schema.processlist WHERE id = "
+              + session.value("SELECT CONNECTION_ID()");
+      Thread.startVirtualThread(
+          new FutureTask<>(() -> {
+            session.run(statement);
+            return true;
+          }));
+      await().until(() -> Integer.parseInt(trio.a().value(age)) > 2);
+      prefer(trio.b(), trio.a(), trio.c());
+
+      String advice = loop.settleWaiting("has ended its long write or table lock").unblock();
+
+      assertThat(loop.journal()).noneMatch(line -> line.startsWith("set-read-only"));
+      trio.insert(statement.length());
+      trio.a().run(advice.substring(advice.indexOf("KILL")));
+      loop.settle();
+    }
+    assertThat(loop.memory().source()).contains("db-1");
+    trio.awaitRow(trio.b(), statement.length());
+  }
+
+  @Test
+  void anOpenXaTransactionCannotCommitOnTheOldSource() throws SQLException {
+    trio.a().run("CREATE USER coordinator IDENTIFIED BY 'for XA'");
+    trio.a().run("GRANT INSERT ON shop.* TO coordinator");
+    try (MysqlSession session = trio.a().session("coordinator", "for XA")) {
+      session.within(Duration.ofMinutes(5));
+      session.run("XA START 'open'");
+      session.run("INSERT INTO shop.orders VALUES (3, 'x')");
+      session.run("XA END 'open'");
+      prefer(trio.b(), trio.a(), trio.c());
+
+      loop.until(_ -> loop.memory().source().orElseThrow().equals("db-1"));
+
+      assertThatThrownBy(() -> session.run("SELECT 1")).isInstanceOf(SQLException.class);
+    }
+    loop.settle();
   }
 }

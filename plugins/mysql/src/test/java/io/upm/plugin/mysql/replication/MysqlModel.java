@@ -1,6 +1,6 @@
 package io.upm.plugin.mysql.replication;
-import io.upm.plugin.kit.topology.ReplicationTrust;
 
+import io.upm.plugin.kit.topology.ReplicationTrust;
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.Channel.Receiver;
 import io.upm.plugin.mysql.client.GtidSet;
@@ -128,7 +128,11 @@ final class MysqlModel {
             servers.keySet(),
             current(readings),
             flushed,
-events), Map.of(), Set.of(), ReplicationTrust.NONE, longWriters);
+            events),
+        Map.of(),
+        Set.of(),
+        ReplicationTrust.NONE,
+        longWriters);
   }
 
   private Set<String> gone() {

@@ -130,28 +130,31 @@ class MysqlSwitchoverTest extends DecideScene {
     opensWith("a");
   }
 
-@Test void doesNotWaitForTheOldSourceIfAReplicaHasConnectedToTheSuccessor() {
- model.server("a").acknowledges = true;
- assertThat(((Perform) until(MysqlSteps.MAKE_READ_ONLY)).step().argument(MysqlSteps.REPLICAS)).isEqualTo("c");
- model.server("c").source = "b";
- until(MysqlSteps.PREPARE);
- model.apply(model.decide());
+  @Test
+  void doesNotWaitForTheOldSourceIfAReplicaHasConnectedToTheSuccessor() {
+    model.server("a").acknowledges = true;
+    assertThat(((Perform) until(MysqlSteps.MAKE_READ_ONLY)).step().argument(MysqlSteps.REPLICAS))
+        .isEqualTo("c");
+    model.server("c").source = "b";
+    until(MysqlSteps.PREPARE);
+    model.apply(model.decide());
 
- opensWith("");
-}
+    opensWith("");
+  }
 
-@Test void releasesClientsWhileALongWriteRunsAndContinuesAfterIt() {
- model.apply(model.decide());
- model.longWriters = Map.of("a", "42");
- model.apply(model.decide());
+  @Test
+  void releasesClientsWhileALongWriteRunsAndContinuesAfterIt() {
+    model.apply(model.decide());
+    model.longWriters = Map.of("a", "42");
+    model.apply(model.decide());
 
- assertThat(model.memory.intent()).isEmpty();
- waitsFor("session 42 on a has ended its long write");
+    assertThat(model.memory.intent()).isEmpty();
+    waitsFor("session 42 on a has ended its long write");
 
- model.longWriters = Map.of();
- assertThat(model.settle(ROUNDS)).isInstanceOf(Nothing.class);
- assertThat(model.memory.source()).contains("b");
-}
+    model.longWriters = Map.of();
+    assertThat(model.settle(ROUNDS)).isInstanceOf(Nothing.class);
+    assertThat(model.memory.source()).contains("b");
+  }
 
   private void opensWith(String replicas) {
     assertThat(model.decide())

@@ -1,7 +1,4 @@
 package io.upm.plugin.mysql.simulation;
-import io.upm.testkit.simulation.Decider;
-import io.upm.spi.topology.Memory;
-import io.upm.spi.topology.Decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +6,9 @@ import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.replication.MysqlObservation;
 import io.upm.plugin.mysql.replication.MysqlReplication;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Memory;
+import io.upm.testkit.simulation.Decider;
 import io.upm.testkit.simulation.Outcome;
 import io.upm.testkit.simulation.Simulation;
 import java.time.Duration;
@@ -35,7 +35,8 @@ class MysqlReplicationSimulationTest {
   private static final String[] FAILOVER = {
     "stop-receiving",
     "prepare-source",
-    "followed first", "followed the successor",
+    "followed first",
+    "followed the successor",
     "semi-sync-source",
     "semi-sync-replica",
     "kill",
@@ -51,19 +52,23 @@ class MysqlReplicationSimulationTest {
         TROUBLED);
   }
 
-/** Reuses an observation as the runtime does, but for longer. */
-private static Decider<MysqlReplicationSpec, MysqlObservation> reusingObservations() {
- record Reusable(Memory memory, MysqlObservation observation) {}
- var manager = new MysqlReplication();
- var reusable = new ThreadLocal<Reusable>();
- return (spec, seen, memory) -> {
-  Reusable last = reusable.get();
-  MysqlObservation used = last != null && last.memory().equals(memory) ? last.observation() : seen;
-  Decision decision = Promptness.of(manager::decide).decide(spec, used, memory);
-  reusable.set(decision instanceof Decision.Remember next && manager.reusesObservationAfter(next, memory) ? new Reusable(next.memory(), used) : null);
-  return decision;
- };
-}
+  /** Reuses an observation as the runtime does, but for longer. */
+  private static Decider<MysqlReplicationSpec, MysqlObservation> reusingObservations() {
+    record Reusable(Memory memory, MysqlObservation observation) {}
+    var manager = new MysqlReplication();
+    var reusable = new ThreadLocal<Reusable>();
+    return (spec, seen, memory) -> {
+      Reusable last = reusable.get();
+      MysqlObservation used =
+          last != null && last.memory().equals(memory) ? last.observation() : seen;
+      Decision decision = Promptness.of(manager::decide).decide(spec, used, memory);
+      reusable.set(
+          decision instanceof Decision.Remember next && manager.reusesObservationAfter(next, memory)
+              ? new Reusable(next.memory(), used)
+              : null);
+      return decision;
+    };
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {"rpl_async", "rpl_semi_sync"})

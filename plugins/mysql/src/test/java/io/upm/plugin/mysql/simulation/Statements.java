@@ -1,6 +1,6 @@
 package io.upm.plugin.mysql.simulation;
-import io.upm.plugin.kit.topology.NamesFact;
 
+import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.plugin.mysql.client.Channel;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlServerState;
@@ -28,7 +28,8 @@ final class Statements {
 
   private final World world;
   private final Map<String, SimulatedMysql> servers;
-  private final boolean careless; private int handOvers;
+  private final boolean careless;
+  private int handOvers;
   private final ToIntFunction<SimulatedMysql> ids;
   private final Consumer<SimulatedMysql> starting;
 
@@ -101,11 +102,16 @@ final class Statements {
       }
       case "follow" -> checkSource(step);
       case "prepare-source" -> checkRelieved(step);
-case "set-read-only" -> {
- // The runtime may pause before this step, or between its two parts.
- SimulatedMysql source = server(step.node());
- if (step.arguments().containsKey("relievedBy") && ++handOvers % 2 == 0 && answers(source) && source.uuid().equals(step.argument("serverUuid"))) { stopCommits(source, step); }
-}
+      case "set-read-only" -> {
+        // The runtime may pause before this step, or between its two parts.
+        SimulatedMysql source = server(step.node());
+        if (step.arguments().containsKey("relievedBy")
+            && ++handOvers % 2 == 0
+            && answers(source)
+            && source.uuid().equals(step.argument("serverUuid"))) {
+          stopCommits(source, step);
+        }
+      }
       default -> {}
     }
   }
@@ -194,9 +200,13 @@ case "set-read-only" -> {
     }
     switch (step.kind()) {
       case "set-read-only" -> {
- if (!last.containsKey(step)) { stopCommits(server, step); }
- if (last.containsKey(step)) { handOver(server, step); }
-}
+        if (!last.containsKey(step)) {
+          stopCommits(server, step);
+        }
+        if (last.containsKey(step)) {
+          handOver(server, step);
+        }
+      }
       case "open-for-writes" -> open(server, step);
       case "follow" -> follow(server, step);
       case "start-replication" -> start(server, step);
@@ -260,25 +270,37 @@ case "set-read-only" -> {
     server.superReadOnly = true;
   }
 
-private void stopCommits(SimulatedMysql source, Step step) {
- close(source, step);
- if (step.arguments().containsKey("relievedBy") && source.prepared.isEmpty() && source.waiting() == 0) { last.put(step, source.executed.set()); }
-}
-
-private void handOver(SimulatedMysql source, Step step) {
- SimulatedMysql successor = server(step.argument("relievedBy"));
- for (String name : NamesFact.split(step.argument("replicas"))) {
-  SimulatedMysql replica = server(name);
-  if (answers(replica) && replica.superReadOnly && replica.receiving.source == source && replica.receiving.channel().isRunning()
-    && replica.executed.set().contains(last.get(step)) && last.get(step).contains(replica.received())) {
-   replica.receiving.follow(successor);
-   world.count("followed the successor");
+  private void stopCommits(SimulatedMysql source, Step step) {
+    close(source, step);
+    if (step.arguments().containsKey("relievedBy")
+        && source.prepared.isEmpty()
+        && source.waiting() == 0) {
+      last.put(step, source.executed.set());
+    }
   }
- }
- try {
-  if (answers(successor) && successor.uuid().equals(step.argument("sourceUuid"))) { prepare(successor, step); }
- } catch (PluginException e) { world.count("prepared later"); }
-}
+
+  private void handOver(SimulatedMysql source, Step step) {
+    SimulatedMysql successor = server(step.argument("relievedBy"));
+    for (String name : NamesFact.split(step.argument("replicas"))) {
+      SimulatedMysql replica = server(name);
+      if (answers(replica)
+          && replica.superReadOnly
+          && replica.receiving.source == source
+          && replica.receiving.channel().isRunning()
+          && replica.executed.set().contains(last.get(step))
+          && last.get(step).contains(replica.received())) {
+        replica.receiving.follow(successor);
+        world.count("followed the successor");
+      }
+    }
+    try {
+      if (answers(successor) && successor.uuid().equals(step.argument("sourceUuid"))) {
+        prepare(successor, step);
+      }
+    } catch (PluginException e) {
+      world.count("prepared later");
+    }
+  }
 
   private void open(SimulatedMysql server, Step step) {
     Instant since = looked.getOrDefault(step, Instant.EPOCH);

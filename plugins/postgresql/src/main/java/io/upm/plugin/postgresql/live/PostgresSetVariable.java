@@ -1,8 +1,8 @@
 package io.upm.plugin.postgresql.live;
-import io.upm.plugin.kit.metric.CustomMetrics;
 
 import io.upm.plugin.kit.action.VariableParameters;
 import io.upm.plugin.kit.config.OpenParameters;
+import io.upm.plugin.kit.metric.CustomMetrics;
 import io.upm.plugin.postgresql.config.PostgresConfig;
 import io.upm.plugin.postgresql.config.PostgresParameters;
 import io.upm.plugin.postgresql.config.PostgresValues;
@@ -80,7 +80,8 @@ public final class PostgresSetVariable implements AgentAction<VariableParameters
     return OpenParameters.findListed(catalog, name)
         .filter(parameter ->
             parameter.impact() != Impact.DYNAMIC
-                || parameter.name().equals(PostgresParameters.INIT_SQL) || parameter.name().equals(CustomMetrics.PARAMETER))
+                || parameter.name().equals(PostgresParameters.INIT_SQL)
+                || parameter.name().equals(CustomMetrics.PARAMETER))
         .isPresent();
   }
 

@@ -13,11 +13,14 @@ import java.time.Duration;
 /** The sessions of custom metrics. */
 record PostgresMonitorSessions(Instance instance, Accounts accounts)
     implements CustomMetrics.Sessions {
-@Override public String user() { return instance.user(PostgresEngine.MONITOR); }
+  @Override
+  public String user() {
+    return instance.user(PostgresEngine.MONITOR);
+  }
 
-@Override
+  @Override
   public SqlSession open(String database, Duration timeout) throws SQLException {
-    
+
     PostgresLogin login =
         PostgresLogin.local(instance, user(), PostgresLogin.password(accounts, user()));
     return PostgresSession.open(database.isEmpty() ? login : login.withDatabase(database), timeout);

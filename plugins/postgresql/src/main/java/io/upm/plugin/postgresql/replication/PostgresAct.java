@@ -1,5 +1,4 @@
 package io.upm.plugin.postgresql.replication;
-import java.util.stream.Collectors;
 
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.kit.topology.Participant;
@@ -15,13 +14,13 @@ import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.Step;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 
 /**
  * Performs one step on the servers. All settings go into {@code postgresql.auto.conf}, so they
@@ -164,7 +163,11 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
       throws SQLException {
     for (int poll = 0; poll < maxPolls; poll += POLLS_PER_CONFLICT_CHECK) {
       if (pollUntil(session, POLLS_PER_CONFLICT_CHECK, condition)) {
-return true; } session.run(TERMINATE_CONFLICTING); } return false;
+        return true;
+      }
+      session.run(TERMINATE_CONFLICTING);
+    }
+    return false;
   }
 
   /** A standby that isn't detached here gets a step of its own later. */
@@ -178,23 +181,26 @@ return true; } session.run(TERMINATE_CONFLICTING); } return false;
         names(PostgresSteps.NAMES),
         PER_SERVER_TIMEOUT,
         session -> {
-read(session);
-// Every election detaches the standbys, so this is right whenever it is reloaded.
-String inEffect = writeSettings(session, Map.of(PRIMARY_CONNINFO, ""));
-if (pollUntil(
+          read(session);
+          // Every election detaches the standbys, so this is right whenever it is reloaded.
+          String inEffect = writeSettings(session, Map.of(PRIMARY_CONNINFO, ""));
+          if (pollUntil(
               session,
               SHORT_WAIT_POLLS,
               "SELECT status IS DISTINCT FROM 'streaming' FROM pg_stat_get_wal_receiver()")) {
-reload(session, inEffect); awaitNoReceiver(session);
+            reload(session, inEffect);
+            awaitNoReceiver(session);
           }
         });
   }
 
   private void stopWalReceiver(PostgresSession session) throws SQLException {
     read(session);
-alterSystem(session, Map.of(PRIMARY_CONNINFO, "")); awaitNoReceiver(session); }
+    alterSystem(session, Map.of(PRIMARY_CONNINFO, ""));
+    awaitNoReceiver(session);
+  }
 
-private static void awaitNoReceiver(PostgresSession session) throws SQLException {
+  private static void awaitNoReceiver(PostgresSession session) throws SQLException {
     pollUntil(
         session,
         SHORT_WAIT_POLLS,
@@ -211,7 +217,8 @@ private static void awaitNoReceiver(PostgresSession session) throws SQLException
     if (state.is(ReceiverState.PRIMARY)) {
       throw changed(name + " is a primary");
     }
-session.run("SELECT pg_terminate_backend(active_pid, 1000)" + STALE_FAILOVER_SLOTS + " AND active");
+    session.run(
+        "SELECT pg_terminate_backend(active_pid, 1000)" + STALE_FAILOVER_SLOTS + " AND active");
     session.run("SELECT pg_drop_replication_slot(slot_name)" + STALE_FAILOVER_SLOTS);
     Participant primaryMember =
         spec.members().stream()
@@ -245,25 +252,34 @@ session.run("SELECT pg_terminate_backend(active_pid, 1000)" + STALE_FAILOVER_SLO
   private void promoteServer(List<String> followers) {
     alter((session, state) -> {
       refuseIfOutdated(state);
-      alterSystem(
-          session,
+      Map<String, String> settings =
           Map.of(
               PRIMARY_CONNINFO,
               "",
               SYNCHRONOUS_STANDBY_NAMES,
               step.argument(PostgresSteps.SYNCHRONOUS_STANDBYS),
               StandbyStart.DATA_MARKER,
-              inSyncMarker()));
+              inSyncMarker());
+      boolean promotesFirst = PostgresSteps.canPromoteBeforeSettings(step, state);
+      if (!promotesFirst) {
+        alterSystem(session, settings);
+      }
       for (String follower : followers) {
         createSlot(session, state, PostgresSteps.slotName(follower));
       }
-      if (!state.is(ReceiverState.PRIMARY)) {
-        skipTimelines(
-            session,
-            state.wal().timeline() + 1,
-            Integer.parseInt(step.argument(PostgresSteps.TIMELINE)));
-        session.run("SELECT pg_promote(false)");
-        if (awaitReplay(session, LONG_WAIT_POLLS, "SELECT NOT pg_is_in_recovery()")) { nodes.reportWritable(step.node()); }
+      if (state.is(ReceiverState.PRIMARY)) {
+        return;
+      }
+      skipTimelines(
+          session,
+          state.wal().timeline() + 1,
+          Integer.parseInt(step.argument(PostgresSteps.TIMELINE)));
+      session.run("SELECT pg_promote(false)");
+      if (promotesFirst) {
+        alterSystem(session, settings);
+      }
+      if (awaitReplay(session, LONG_WAIT_POLLS, "SELECT NOT pg_is_in_recovery()")) {
+        nodes.reportWritable(step.node());
       }
     });
   }
@@ -349,29 +365,40 @@ session.run("SELECT pg_terminate_backend(active_pid, 1000)" + STALE_FAILOVER_SLO
   /** Applies the settings and the epoch, and returns when they are in effect. */
   private void alterSystem(PostgresSession session, Map<String, String> settings)
       throws SQLException {
-reload(session, writeSettings(session, settings)); }
-
-/** Writes the settings that differ, and returns a query for whether all are in effect. */
-private String writeSettings(PostgresSession session, Map<String, String> settings) throws SQLException {
- var all = new LinkedHashMap<>(Map.of(StandbyStart.EPOCH, Long.toString(epoch)));
- all.putAll(settings);
- var checks = new LinkedHashMap<String, String>();
- all.forEach((name, value) -> checks.put(name, "current_setting('%s', true) = %s".formatted(name, Quoted.literal(value))));
- String comparisons = checks.entrySet().stream().map(check -> "%s AS \"%s\"".formatted(check.getValue(), check.getKey())).collect(Collectors.joining(", ", "SELECT ", ""));
- Map<String, String> equal = session.row(comparisons).orElseThrow();
- for (Map.Entry<String, String> setting : all.entrySet()) {
-  if ("".equals(equal.get(setting.getKey()))) {
-   // Before PostgreSQL 17, ALTER SYSTEM accepts only custom settings that the session knows.
-   session.run("RESET " + setting.getKey());
+    reload(session, writeSettings(session, settings));
   }
-  if (!"t".equals(equal.get(setting.getKey()))) { session.run("ALTER SYSTEM SET %s = %s".formatted(setting.getKey(), Quoted.literal(setting.getValue()))); }
- }
- return "SELECT " + String.join(" AND ", checks.values());
-}
 
-private static void reload(PostgresSession session, String inEffect) throws SQLException {
- session.run("SELECT pg_reload_conf()");
- if (!pollUntil(session, LONG_WAIT_POLLS, inEffect)) {
+  /** Writes the settings that differ, and returns a query for whether all are in effect. */
+  private String writeSettings(PostgresSession session, Map<String, String> settings)
+      throws SQLException {
+    var all = new LinkedHashMap<>(Map.of(StandbyStart.EPOCH, Long.toString(epoch)));
+    all.putAll(settings);
+    var checks = new LinkedHashMap<String, String>();
+    all.forEach((name, value) ->
+        checks.put(
+            name, "current_setting('%s', true) = %s".formatted(name, Quoted.literal(value))));
+    String comparisons =
+        checks.entrySet().stream()
+            .map(check -> "%s AS \"%s\"".formatted(check.getValue(), check.getKey()))
+            .collect(Collectors.joining(", ", "SELECT ", ""));
+    Map<String, String> equal = session.row(comparisons).orElseThrow();
+    for (Map.Entry<String, String> setting : all.entrySet()) {
+      if ("".equals(equal.get(setting.getKey()))) {
+        // Before PostgreSQL 17, ALTER SYSTEM accepts only custom settings that the session knows.
+        session.run("RESET " + setting.getKey());
+      }
+      if (!"t".equals(equal.get(setting.getKey()))) {
+        session.run(
+            "ALTER SYSTEM SET %s = %s"
+                .formatted(setting.getKey(), Quoted.literal(setting.getValue())));
+      }
+    }
+    return "SELECT " + String.join(" AND ", checks.values());
+  }
+
+  private static void reload(PostgresSession session, String inEffect) throws SQLException {
+    session.run("SELECT pg_reload_conf()");
+    if (!pollUntil(session, LONG_WAIT_POLLS, inEffect)) {
       throw new SQLException(
           "the server did not apply its new settings. Check its log for configuration" + " errors");
     }
@@ -384,7 +411,7 @@ private static void reload(PostgresSession session, String inEffect) throws SQLE
         return true;
       }
       // Most effects take less than the interval.
-session.pause(poll < 3 ? POLL_INTERVAL.dividedBy(3) : POLL_INTERVAL);
+      session.pause(poll < 3 ? POLL_INTERVAL.dividedBy(3) : POLL_INTERVAL);
     }
     return false;
   }

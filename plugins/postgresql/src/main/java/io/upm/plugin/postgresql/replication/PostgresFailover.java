@@ -372,7 +372,7 @@ record PostgresFailover(PostgresSituation situation) {
     return chosen
         .filter(server ->
             !server.isPrimary()
-                || (forced
+                || ((forced || blocksAllCommits(server))
                     && !server
                         .state()
                         .commits()
@@ -417,6 +417,15 @@ record PostgresFailover(PostgresSituation situation) {
         && hasStoppedReceiving(server, situation.memory().epoch() - 1)
         && WalPosition.ORDER.compare(server.wal(), chosen.wal()) <= 0
         && server.wal().isAncestorOf(chosen.wal(), server.wal().end());
+  }
+
+  /** A promotion may have been interrupted before it wrote its settings. */
+  private static boolean blocksAllCommits(ReachableServer server) {
+    return server
+        .state()
+        .commits()
+        .synchronousStandbyNames()
+        .equals(CommitQuorum.BLOCK_ALL_COMMITS);
   }
 
   /** Aborts at a new epoch, which cancels a restart that hasn't started yet. */

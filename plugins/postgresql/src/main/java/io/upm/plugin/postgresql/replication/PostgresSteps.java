@@ -4,6 +4,7 @@ import io.upm.plugin.kit.topology.Participant;
 import io.upm.plugin.kit.topology.Respondent;
 import io.upm.plugin.kit.topology.ServerIdentity;
 import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.replication.PostgresSituation.ReachableServer;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.topology.Decision;
@@ -81,6 +82,18 @@ record PostgresSteps(PostgresReplicationSpec spec, long epoch) {
   static boolean isOutdated(Step step, PostgresState state) {
     String observed = step.arguments().get(OBSERVED_COMMITS);
     return observed != null && !observed.equals(describeCommits(state));
+  }
+
+  /**
+   * A detached in-sync standby that blocks all commits can get its settings while it is being
+   * promoted.
+   */
+  static boolean canPromoteBeforeSettings(Step step, PostgresState state) {
+    return !state.is(PostgresState.ReceiverState.PRIMARY)
+        && state.epoch() == Long.parseLong(step.argument(EPOCH)) - 1
+        && state.recovery().primaryConninfo().isEmpty()
+        && state.dataMarker().equals(StandbyStart.inSyncMarker(step.node()))
+        && state.commits().synchronousStandbyNames().equals(CommitQuorum.BLOCK_ALL_COMMITS);
   }
 
   private static String describeCommits(PostgresState state) {

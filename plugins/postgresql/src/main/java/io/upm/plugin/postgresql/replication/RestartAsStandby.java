@@ -31,8 +31,12 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Para
   private static final Duration SHORT_CHECKPOINT = Duration.ofMillis(200);
   private static final int MAX_CHECKPOINTS = 3;
 
-/** A standby fetches the current WAL file again from its new primary, before it acknowledges a commit. An archiving server switches files at shutdown anyway. */
-private static final String SWITCH_WAL = """
+  /**
+   * A standby fetches the current WAL file again from its new primary, before it acknowledges a
+   * commit. An archiving server switches files at shutdown anyway.
+   */
+  private static final String SWITCH_WAL =
+      """
       SELECT pg_switch_wal() WHERE CASE WHEN pg_is_in_recovery() OR current_setting('archive_mode') <> 'off' THEN false
         ELSE (pg_walfile_name_offset(pg_current_wal_lsn())).file_offset > 2000000 END
       """;
@@ -90,7 +94,8 @@ private static final String SWITCH_WAL = """
         PostgresSession.openLocal(context.instance(), context.accounts(), CHECKPOINT_TIMEOUT)) {
       for (int round = 0; round < MAX_CHECKPOINTS; round++) {
         long began = System.nanoTime();
-        session.run(SWITCH_WAL); session.run("CHECKPOINT");
+        session.run(SWITCH_WAL);
+        session.run("CHECKPOINT");
         if (System.nanoTime() - began < SHORT_CHECKPOINT.toNanos()) {
           return;
         }

@@ -9,6 +9,7 @@ import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.live.PostgresLiveSettings;
 import io.upm.plugin.postgresql.metric.PostgresMetrics;
 import io.upm.plugin.postgresql.replication.CloneStandby;
+import io.upm.plugin.postgresql.replication.RestartAsStandby;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Decision;
@@ -220,6 +221,19 @@ class PostgresInUseIT {
     assertThat(loop.primary()).isNotSameAs(old);
     assertThat(loop.journal()).noneMatch(step -> step.startsWith("clone"));
     old.sql("SELECT pg_drop_replication_slot('feed')");
+  }
+
+  @Test
+  void anArmedShutdownExpiresWithoutStoppingThePrimary() {
+    PostgresUnit primary = loop.primary();
+    String started = primary.value("SELECT pg_postmaster_start_time()");
+
+    assertThatThrownBy(() ->
+            primary.run("restart-as-standby", new RestartAsStandby.Parameters("false", "true")))
+        .hasMessageContaining("the server keeps running");
+
+    primary.sql(insert());
+    assertThat(primary.value("SELECT pg_postmaster_start_time()")).isEqualTo(started);
   }
 
   /** With wal_sender_timeout off, the connection stands in for a client that answers keepalives. */

@@ -179,6 +179,10 @@ final class ModelPostgresSet
       others(step).forEach(one -> follow(one, step.node()));
     }
     ModelPostgres server = requireNonNull(servers.get(step.node()));
+    boolean interrupted =
+        step.kind().equals(PostgresSteps.PROMOTE)
+            && PostgresSteps.canPromoteBeforeSettings(step, read(server.name))
+            && world.chance().below(4) == 0;
     if (!step.argument("life").equals(server.name + server.life) || !stamp(server, step)) {
       throw GuardedStep.changed(step, "it is another");
     }
@@ -186,7 +190,13 @@ final class ModelPostgresSet
       throw GuardedStep.changed(step, "its role or its synchronous standbys have changed");
     }
     switch (step.kind()) {
-      case PostgresSteps.PROMOTE -> promote(server, step);
+      case PostgresSteps.PROMOTE -> {
+        promote(server, step);
+        if (interrupted) {
+          server.epoch--;
+          server.awaited = CommitQuorum.BLOCK_ALL_COMMITS;
+        }
+      }
       case PostgresSteps.SHUT_DOWN -> {
         if (!server.armed) {
           throw GuardedStep.changed(step, "it is not armed");

@@ -82,14 +82,18 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
     }
     var sessions = new SyncSessions(nodes, READ_TIMEOUT);
     Map<String, Reading<ProxysqlObservation.Proxy>> proxies =
-        ProxySteps.readAll(nodes, database, ProxysqlObservation.Proxy.class,
+        ProxySteps.readAll(
+            nodes,
+            database,
+            ProxysqlObservation.Proxy.class,
             node ->
                 new SyncSessions(nodes, ProxySteps.READ_TIMEOUT)
                     .onProxy(
                         node,
                         admin ->
                             new ProxysqlObservation.Proxy(
-                                ServerTable.read(node, admin), UserTable.read(admin))), (roles, proxy) -> !new ServerPlan(spec, roles, proxy.servers()).statements().isEmpty());
+                                ServerTable.read(node, admin), UserTable.read(admin))),
+            (roles, proxy) -> !new ServerPlan(spec, roles, proxy.servers()).statements().isEmpty());
     var routing =
         new ProxysqlObservation(spec, database, proxies, Optional.empty(), Optional.empty());
     Optional<Endpoint> primary =
