@@ -5,6 +5,7 @@ import io.upm.plugin.mysql.replication.MysqlSituation.ReachableServer;
 import io.upm.spi.topology.Decision;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds the sessions that {@code SET GLOBAL super_read_only} would wait for. All other writers
@@ -29,13 +30,15 @@ final class LongWriters {
       """
           .formatted(SECONDS);
 
-  private static final int TABLE_ACCESS_DENIED = 1142;
+  /** The errors for a missing table privilege and a missing PROCESS privilege. */
+  private static final Set<Integer> ACCESS_DENIED = Set.of(1142, 1227);
 
   private LongWriters() {}
 
-  /** Returns the oldest one's connection id. */
+  /** Returns the oldest one's connection id. An XA transaction that stays prepared counts too. */
   static Optional<String> findOldest(MysqlSession session) throws SQLException {
-    return queryLocks(session, SESSIONS);
+    Optional<String> prepared = queryLocks(session, SourceDrain.STALE_PREPARED_XA);
+    return prepared.isPresent() ? prepared : queryLocks(session, SESSIONS);
   }
 
   /** Returns the first value. The account of an adopted server may not see any. */
@@ -43,7 +46,7 @@ final class LongWriters {
     try {
       return session.rows(sql).stream().flatMap(row -> row.values().stream()).findFirst();
     } catch (SQLException e) {
-      if (e.getErrorCode() != TABLE_ACCESS_DENIED) {
+      if (!ACCESS_DENIED.contains(e.getErrorCode())) {
         throw e;
       }
       return Optional.empty();
@@ -53,9 +56,14 @@ final class LongWriters {
   static Optional<Decision> await(MysqlSituation situation, ReachableServer source) {
     return Optional.ofNullable(situation.observation().longWriters().get(source.name()))
         .map(id ->
-            situation.waitFor(
-                "session %s on %s has ended its long write or table lock. The switchover starts then, and clients are served meanwhile"
-                    .formatted(id, source.name()),
-                "wait, or run this on %s: KILL %s".formatted(source.name(), id)));
+            id.equals(SourceDrain.PREPARED_XA_THREAD)
+                ? situation.waitFor(
+                    "no XA transaction is prepared on %s. The switchover starts then, and clients are served meanwhile"
+                        .formatted(source.name()),
+                    "list them with XA RECOVER, and commit them or roll them back")
+                : situation.waitFor(
+                    "session %s on %s has ended its long write or table lock. The switchover starts then, and clients are served meanwhile"
+                        .formatted(id, source.name()),
+                    "wait, or run this on %s: KILL %s".formatted(source.name(), id)));
   }
 }

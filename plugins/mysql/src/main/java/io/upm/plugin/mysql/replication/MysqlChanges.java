@@ -42,7 +42,7 @@ final class MysqlChanges {
   static void makeReadOnly(MysqlSession session, MysqlServerState state, Step step)
       throws SQLException {
     if (state.isWritable() && step.arguments().containsKey(MysqlSteps.SUCCESSOR)) {
-      SourceDrain.refuseStaleXa(session, step);
+
       session.run("SET SESSION lock_wait_timeout = ?", LongWriters.SECONDS);
     }
     // This also sets read_only.

@@ -20,10 +20,10 @@ final class SourceDrain {
       "SELECT trx_mysql_thread_id AS thread FROM information_schema.innodb_trx"
           + " WHERE trx_rows_modified > 0";
 
-  private static final String PREPARED_XA_THREAD = "0";
+  static final String PREPARED_XA_THREAD = "0";
 
   /** A client that is about to commit does so within 5 seconds. */
-  private static final String STALE_PREPARED_XA =
+  static final String STALE_PREPARED_XA =
       OPEN_WRITE_TRANSACTIONS
           + " AND trx_mysql_thread_id = 0 AND trx_started < NOW() - INTERVAL 5 SECOND";
 
@@ -80,16 +80,6 @@ final class SourceDrain {
       throws SQLException {
     if (state.semiSync().waiting() > 0 || !session.rows(OPEN_WRITE_TRANSACTIONS).isEmpty()) {
       MysqlClients.disconnectAll(session, session.value("SELECT SUBSTRING_INDEX(USER(), '@', 1)"));
-    }
-  }
-
-  /**
-   * Refuses to make the source read-only for a switchover that a prepared XA transaction would
-   * block.
-   */
-  static void refuseStaleXa(MysqlSession session, Step step) throws SQLException {
-    if (!session.rows(STALE_PREPARED_XA).isEmpty()) {
-      throw preparedXaFailure(step, step.node());
     }
   }
 

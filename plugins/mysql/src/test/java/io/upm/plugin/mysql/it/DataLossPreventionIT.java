@@ -151,4 +151,29 @@ final class DataLossPreventionIT {
     }
     loop.settle();
   }
+
+  @Test
+  void aForgottenXaTransactionDelaysASwitchoverBeforeClientsAreHeld() throws SQLException {
+    try (MysqlSession session = trio.a().admin()) {
+      session.run("XA START 'old'");
+      session.run("INSERT INTO shop.orders VALUES (4, 'x')");
+      session.run("XA END 'old'");
+      session.run("XA PREPARE 'old'");
+    }
+    await()
+        .pollInterval(Duration.ofMillis(500))
+        .until(() ->
+            !trio.a()
+                .rows(
+                    "SELECT 1 FROM information_schema.innodb_trx WHERE trx_started < NOW() - INTERVAL 5 SECOND")
+                .isEmpty());
+    prefer(trio.b(), trio.a(), trio.c());
+
+    loop.settleWaiting("no XA transaction is prepared on db-0");
+
+    assertThat(loop.memory().intent()).isEmpty();
+    trio.a().run("XA ROLLBACK 'old'");
+    loop.settle();
+    assertThat(loop.memory().source()).contains("db-1");
+  }
 }

@@ -280,15 +280,16 @@ final class Statements {
   }
 
   private void handOver(SimulatedMysql source, Step step) {
+    GtidSet finalGtids = Objects.requireNonNull(last.get(step));
     SimulatedMysql successor = server(step.argument("relievedBy"));
     for (String name : NamesFact.split(step.argument("replicas"))) {
       SimulatedMysql replica = server(name);
       if (answers(replica)
           && replica.superReadOnly
           && replica.receiving.source == source
-          && replica.receiving.channel().isRunning()
-          && replica.executed.set().contains(last.get(step))
-          && last.get(step).contains(replica.received())) {
+          && Objects.requireNonNull(replica.receiving.channel()).isRunning()
+          && replica.executed.set().contains(finalGtids)
+          && finalGtids.contains(replica.received())) {
         replica.receiving.follow(successor);
         world.count("followed the successor");
       }
