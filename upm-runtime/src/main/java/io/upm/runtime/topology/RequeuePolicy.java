@@ -1,5 +1,6 @@
 package io.upm.runtime.topology;
 
+import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -103,6 +104,19 @@ final class RequeuePolicy {
   Duration afterFailure() {
     failures++;
     return backoff(failures);
+  }
+
+  /**
+   * Clients may be waiting for an intent, so a failed step backs off only after its deadline or its
+   * first minute.
+   */
+  static Duration withinIntent(Duration delay, Optional<Intent> intent, Instant now) {
+    return intent
+            .filter(one -> now.isBefore(one.deadline()))
+            .filter(one -> now.isBefore(one.began().plus(MAX_BACKOFF)))
+            .isPresent()
+        ? min(delay, INITIAL_BACKOFF)
+        : delay;
   }
 
   private static Duration backoff(int times) {

@@ -402,7 +402,8 @@ final class TopologyReconciler implements AutoCloseable {
           written,
           TopologyConditions.observed(written, result, routingProblems, Optional.of(failure)),
           List.of(TopologyConditions.note(step, Optional.of(failure.message()))));
-      return delayAfterFailure(failure);
+      return RequeuePolicy.withinIntent(
+          delayAfterFailure(failure), context.memory().intent(), now());
     }
     lastFailure = null;
     failoverRecorder.onStepAttempted(

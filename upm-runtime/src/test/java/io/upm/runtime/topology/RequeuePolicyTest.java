@@ -2,6 +2,7 @@ package io.upm.runtime.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,5 +87,14 @@ final class RequeuePolicyTest {
 
   private static Step step(String kind) {
     return new Step(kind, "demo-0", Map.of(), "why");
+  }
+
+  @Test
+  void aFailingStepDoesNotBackOffBeyondTheDeadlineOfItsIntent() {
+    var intent = Optional.of(new Intent("switchover", "b", 2, NOW, NOW.plusSeconds(20), Map.of()));
+    assertThat(RequeuePolicy.withinIntent(Duration.ofSeconds(16), intent, NOW.plusSeconds(16)))
+        .hasMillis(500);
+    assertThat(RequeuePolicy.withinIntent(Duration.ofSeconds(16), intent, NOW.plusSeconds(21)))
+        .hasSeconds(16);
   }
 }

@@ -65,6 +65,12 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
    * @throws ViewException if the node doesn't exist or is fenced
    */
   public static TopologyEdit switchover(GenericKubernetesResource object, String to) {
+    if (!to.isEmpty() && to.equals(preferredSource(object))) {
+      // The request is pending already.
+      ArrayNode unchanged = JsonNodeFactory.instance.arrayNode();
+      addOperation(unchanged, "test", "/spec/%s/name".formatted(sourceField(object)), to);
+      return new TopologyEdit("switchover", unchanged);
+    }
     Item item = requireItem(object, to);
     if (Boolean.TRUE.equals(item.fields().get("isolated"))) {
       throw new ViewException(

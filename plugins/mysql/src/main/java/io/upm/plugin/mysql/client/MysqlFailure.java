@@ -100,7 +100,13 @@ public final class MysqlFailure {
     boolean mayQuoteStatement =
         failure.getErrorCode() != 0 && !isAccessDenied(failure) && !isTooManyConnections(failure);
     return mayQuoteStatement
-        ? "it answers with error " + failure.getErrorCode()
+        ? "it answers with error "
+            + failure.getErrorCode()
+            + switch (failure.getErrorCode()) {
+              case 1205 -> ", because a statement or LOCK TABLES of another session holds a lock";
+              case 3857 -> ", because another session holds LOCK INSTANCE FOR BACKUP";
+              default -> "";
+            }
         : describe(failure);
   }
 }

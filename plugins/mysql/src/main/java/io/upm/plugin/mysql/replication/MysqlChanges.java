@@ -43,7 +43,7 @@ final class MysqlChanges {
       throws SQLException {
     if (state.isWritable() && step.arguments().containsKey(MysqlSteps.SUCCESSOR)) {
 
-      session.run("SET SESSION lock_wait_timeout = ?", LongWriters.SECONDS);
+      session.run("SET SESSION lock_wait_timeout = ?", SwitchoverObstacles.WRITE_SECONDS);
     }
     // This also sets read_only.
     session.run("SET GLOBAL super_read_only = ON");

@@ -4,9 +4,12 @@ import io.upm.plugin.kit.topology.ReplicationTrust;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlServerState;
 import io.upm.plugin.mysql.event.ReportedEvents;
+import io.upm.spi.topology.Decision.WaitFor;
 import io.upm.spi.topology.Reading;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -18,7 +21,8 @@ import java.util.Set;
  * @param heldAtStart the run ids of killed sources whose agents are holding their start, by name
  * @param longCommitWaits the servers on which a commit has waited for replicas for several seconds
  * @param trust which servers can verify each other
- * @param longWriters the id of a session that would block a switchover, by server name
+ * @param switchoverObstacle what a switchover to the preferred source has to wait for
+ * @param switchoverFailures the steps of switchovers that have kept failing
  */
 public record MysqlObservation(
     Instant at,
@@ -27,7 +31,11 @@ public record MysqlObservation(
     Map<String, String> heldAtStart,
     Set<String> longCommitWaits,
     ReplicationTrust trust,
-    Map<String, String> longWriters) {
+    Optional<WaitFor> switchoverObstacle,
+    List<StepFailure> switchoverFailures) {
+  /** The last failure of a step. */
+  public record StepFailure(Instant at, String message) {}
+
   /**
    * Evidence from Kubernetes, from agents, or from comparing servers.
    *
@@ -61,7 +69,7 @@ public record MysqlObservation(
 
   public MysqlObservation {
     servers = Map.copyOf(servers);
-    longWriters = Map.copyOf(longWriters);
+    switchoverFailures = List.copyOf(switchoverFailures);
     heldAtStart = Map.copyOf(heldAtStart);
     longCommitWaits = Set.copyOf(longCommitWaits);
   }
@@ -73,7 +81,15 @@ public record MysqlObservation(
       Evidence evidence,
       Map<String, String> heldAtStart,
       Set<String> longCommitWaits) {
-    this(at, servers, evidence, heldAtStart, longCommitWaits, ReplicationTrust.NONE, Map.of());
+    this(
+        at,
+        servers,
+        evidence,
+        heldAtStart,
+        longCommitWaits,
+        ReplicationTrust.NONE,
+        Optional.empty(),
+        List.of());
   }
 
   /** Creates an observation in which no commit has waited for long. */

@@ -13,6 +13,7 @@ import io.upm.plugin.mysql.replication.MysqlLogins.UnreadableException;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Credential;
+import io.upm.spi.topology.Decision.WaitFor;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Nodes;
 import io.upm.spi.topology.Reading;
@@ -59,7 +60,6 @@ final class MysqlObserve {
 
   private final Set<String> processEnded = ConcurrentHashMap.newKeySet();
   private final Set<String> longCommitWaits = ConcurrentHashMap.newKeySet();
-  private final Map<String, String> longWriters = new ConcurrentHashMap<>();
 
   private MysqlObserve(Nodes nodes, String preferred, ErrantFlushes flushes) {
     this.nodes = nodes;
@@ -69,11 +69,12 @@ final class MysqlObserve {
     this.replicaLostSource = nodes.all().stream().anyMatch(MysqlObserve::hasLostItsSource);
   }
 
-  static MysqlObservation observe(MysqlReplicationSpec spec, Nodes nodes, ErrantFlushes flushes) {
-    return new MysqlObserve(nodes, spec.source().name(), flushes).run();
+  static MysqlObservation observe(
+      MysqlReplicationSpec spec, Nodes nodes, ErrantFlushes flushes, SwitchoverFailures failures) {
+    return new MysqlObserve(nodes, spec.source().name(), flushes).run(failures);
   }
 
-  private MysqlObservation run() {
+  private MysqlObservation run(SwitchoverFailures failures) {
     Map<String, Reading<MysqlServerState>> first =
         new LinkedHashMap<>(nodes.readAll(READ_TIMEOUT, this::read));
     Set<String> caughtUp = findCaughtUp(first);
@@ -101,7 +102,38 @@ final class MysqlObserve {
         killedSources(),
         longCommitWaits,
         new ReplicationTrust(nodes.all()),
-        longWriters);
+        findSwitchoverObstacle(readings),
+        readings.values().stream()
+            .flatMap(reading -> reading.value().stream())
+            .flatMap(state -> failures.lasting(state.identity().uuid()).stream())
+            .toList());
+  }
+
+  /** It queries nothing unless the preferred source is a replica that could take over. */
+  private Optional<WaitFor> findSwitchoverObstacle(
+      Map<String, Reading<MysqlServerState>> readings) {
+    Optional<String> writable =
+        readings.keySet().stream()
+            .filter(name -> state(readings, name).filter(MysqlServerState::isWritable).isPresent())
+            .findFirst();
+    if (writable.isEmpty()
+        || state(readings, preferred)
+            .filter(state -> MysqlSwitchover.lagReason(state).isEmpty())
+            .isEmpty()) {
+      return Optional.empty();
+    }
+    String source = writable.get();
+    GtidSet committed = state(readings, source).orElseThrow().gtids().executed();
+    try {
+      return query(source, session -> SwitchoverObstacles.onSource(session, source))
+          .or(() ->
+              query(
+                  preferred,
+                  session -> SwitchoverObstacles.onCandidate(session, preferred, committed)));
+    } catch (PluginException e) {
+      // The steps have their own timeouts.
+      return Optional.empty();
+    }
   }
 
   private Map<String, String> killedSources() {
@@ -210,9 +242,7 @@ final class MysqlObserve {
             if (StuckCommits.hasLongWait(session, state)) {
               longCommitWaits.add(node.name());
             }
-            if (state.isWritable() && !node.name().equals(preferred)) {
-              LongWriters.findOldest(session).ifPresent(id -> longWriters.put(node.name(), id));
-            }
+
             return state;
           });
     } catch (UnreadableException e) {

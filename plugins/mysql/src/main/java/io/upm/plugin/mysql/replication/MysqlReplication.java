@@ -7,6 +7,7 @@ import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Replica;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.SecretRef;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Service;
 import io.upm.plugin.mysql.replication.MysqlReplicationSpec.Source;
+import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
@@ -18,6 +19,7 @@ import io.upm.spi.topology.TopologyDescriptor;
 import io.upm.spi.topology.TopologyDescriptor.Column;
 import io.upm.spi.topology.TopologyManager;
 import io.upm.spi.topology.TopologyReport;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +39,7 @@ public final class MysqlReplication
           List.of(new Column("MODE", ".spec.mode"), new Column("SOURCE", ".status.source")));
 
   private final ErrantFlushes flushes = new ErrantFlushes();
+  private final SwitchoverFailures failures = new SwitchoverFailures();
 
   @Override
   public TopologyDescriptor<MysqlReplicationSpec> descriptor() {
@@ -50,7 +53,7 @@ public final class MysqlReplication
 
   @Override
   public MysqlObservation observe(MysqlReplicationSpec spec, Nodes nodes) {
-    return MysqlObserve.observe(spec, nodes, flushes);
+    return MysqlObserve.observe(spec, nodes, flushes, failures);
   }
 
   @Override
@@ -60,7 +63,13 @@ public final class MysqlReplication
 
   @Override
   public void act(Step step, MysqlReplicationSpec spec, Nodes nodes) {
-    new MysqlAct(step, nodes, flushes).run();
+    Instant began = nodes.now();
+    try {
+      new MysqlAct(step, nodes, flushes).run();
+    } catch (PluginException e) {
+      failures.add(step, began, nodes.now(), String.valueOf(e.getMessage()));
+      throw e;
+    }
   }
 
   @Override

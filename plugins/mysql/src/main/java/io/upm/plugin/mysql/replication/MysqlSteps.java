@@ -105,6 +105,7 @@ final class MysqlSteps {
     Map<String, String> arguments = sourceArguments(successor);
     arguments.put(SUCCESSOR, successor.name());
     arguments.put(OLD_SOURCE, source.name());
+    arguments.put(OLD_SOURCE_UUID, source.uuid());
     arguments.put(SEMI_SYNC, String.valueOf(semiSync));
     arguments.put(REPLICAS, names(replicas));
     return SERVER.step(

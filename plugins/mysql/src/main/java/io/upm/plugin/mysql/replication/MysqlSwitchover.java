@@ -20,8 +20,8 @@ import java.util.Optional;
  * is unchanged ({@link MysqlSituation#mayStaySource}).
  *
  * <ol>
- *   <li>The switchover starts only if the candidate has little lag and can be a source, and the
- *       source has no {@link LongWriters}.
+ *   <li>The switchover starts only if the candidate has little lag and can be a source, and there
+ *       are no {@link SwitchoverObstacles}.
  *   <li>The old source is made read-only and its clients are disconnected. Its executed set then
  *       holds every acknowledged commit. A prepared XA transaction could still commit there, so it
  *       blocks the switchover.
@@ -32,8 +32,8 @@ import java.util.Optional;
  *       others. Clients are routed to it once it is writable.
  * </ol>
  *
- * <p>At the deadline, or if the candidate fails, the switchover is abandoned and the old source
- * becomes writable again, as after a restart.
+ * <p>At the deadline, or if the candidate or a step fails, the switchover is abandoned and the old
+ * source becomes writable again, as after a restart.
  */
 final class MysqlSwitchover {
   static final String KIND = "switchover";
@@ -68,7 +68,7 @@ final class MysqlSwitchover {
     return new SourceWish(situation.memory())
         .pause(target, situation.at())
         .or(() -> findBlocker(situation, source, target))
-        .or(() -> LongWriters.await(situation, source))
+        .or(() -> situation.observation().switchoverObstacle())
         .orElseGet(() -> start(situation, source, target));
   }
 
@@ -102,7 +102,7 @@ final class MysqlSwitchover {
         candidate.isEmpty()
             ? Optional.of("it is unreachable")
             : ineligibleReason(situation, source, candidate.get())
-                .or(() -> lagReason(candidate.get()));
+                .or(() -> lagReason(candidate.get().state()));
     return problem.map(reason ->
         situation.waitFor(
             "%s can take over from the source %s. The switchover is blocked: %s"
@@ -131,8 +131,8 @@ final class MysqlSwitchover {
     return Optional.empty();
   }
 
-  private static Optional<String> lagReason(ReachableServer candidate) {
-    Optional<Channel> channel = candidate.state().channel();
+  static Optional<String> lagReason(MysqlServerState candidate) {
+    Optional<Channel> channel = candidate.channel();
     boolean runs =
         channel.filter(one -> one.receiver() == Channel.Receiver.YES && one.applier()).isPresent();
     if (!runs) {
@@ -156,8 +156,16 @@ final class MysqlSwitchover {
   private Decision next() {
     Optional<ReachableServer> candidate = situation.known(intent.target());
     return reasonToAbandon(candidate)
+        .or(this::lastingFailure)
         .map(this::abandon)
         .orElseGet(() -> advance(candidate.orElseThrow()));
+  }
+
+  private Optional<String> lastingFailure() {
+    return situation.observation().switchoverFailures().stream()
+        .filter(failure -> failure.at().isAfter(intent.began()))
+        .map(MysqlObservation.StepFailure::message)
+        .findFirst();
   }
 
   private Optional<String> reasonToAbandon(Optional<ReachableServer> candidate) {
@@ -229,16 +237,12 @@ final class MysqlSwitchover {
     }
     ReachableServer oldSource = source.get();
     if (!oldSource.state().isReadOnly()) {
-      return situation.observation().longWriters().containsKey(oldSource.name())
-          ? new Remember(
-              situation.memory().withoutIntent(),
-              "the switchover is postponed, because a long write has begun on " + oldSource.name())
-          : new Perform(
-              MysqlSteps.handOver(
-                  oldSource,
-                  candidate,
-                  InitialReplicas.forSwitchover(situation, oldSource, candidate),
-                  situation.semiSync()));
+      return new Perform(
+          MysqlSteps.handOver(
+              oldSource,
+              candidate,
+              InitialReplicas.forSwitchover(situation, oldSource, candidate),
+              situation.semiSync()));
     }
     GtidSet missing = oldSource.executed().minus(candidate.executed());
     if (!missing.isEmpty()) {

@@ -20,7 +20,7 @@ final class SourceDrain {
       "SELECT trx_mysql_thread_id AS thread FROM information_schema.innodb_trx"
           + " WHERE trx_rows_modified > 0";
 
-  static final String PREPARED_XA_THREAD = "0";
+  private static final String PREPARED_XA_THREAD = "0";
 
   /** A client that is about to commit does so within 5 seconds. */
   static final String STALE_PREPARED_XA =
@@ -84,7 +84,7 @@ final class SourceDrain {
   }
 
   private static boolean hasNoWriteLock(MysqlSession session) throws SQLException {
-    return LongWriters.queryLocks(session, NO_WRITE_LOCK).equals(Optional.of("1"));
+    return SwitchoverObstacles.queryIfAllowed(session, NO_WRITE_LOCK).equals(Optional.of("1"));
   }
 
   private static PluginException preparedXaFailure(Step step, String name) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.spi.topology.Decision;
 import io.upm.testkit.DataSafety;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -17,9 +18,7 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the safeguards against behavior of real servers that could lose rows. */
 @ParameterizedClass(name = "{0}")
@@ -106,9 +105,8 @@ final class DataLossPreventionIT {
     trio.awaitRow(trio.b(), 2);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"LOCK TABLES shop.slow WRITE", "INSERT INTO shop.slow SELECT SLEEP(600)"})
-  void clientsKeepWritingWhileASwitchoverWaitsForALongWriter(String statement) throws SQLException {
+  @Test
+  void clientsKeepWritingWhileASwitchoverWaitsForALongWrite() throws SQLException {
     trio.a().run("CREATE TABLE IF NOT EXISTS shop.slow (id INT PRIMARY KEY)");
     try (MysqlSession session = trio.a().admin()) {
       session.within(Duration.ofMinutes(5));
@@ -117,7 +115,7 @@ final class DataLossPreventionIT {
               + session.value("SELECT CONNECTION_ID()");
       Thread.startVirtualThread(
           new FutureTask<>(() -> {
-            session.run(statement);
+            session.run("INSERT INTO shop.slow SELECT SLEEP(120)");
             return true;
           }));
       await().until(() -> Integer.parseInt(trio.a().value(age)) > 2);
@@ -126,12 +124,12 @@ final class DataLossPreventionIT {
       String advice = loop.settleWaiting("has ended its long write or table lock").unblock();
 
       assertThat(loop.journal()).noneMatch(line -> line.startsWith("set-read-only"));
-      trio.insert(statement.length());
+      trio.insert(5);
       trio.a().run(advice.substring(advice.indexOf("KILL")));
       loop.settle();
     }
     assertThat(loop.memory().source()).contains("db-1");
-    trio.awaitRow(trio.b(), statement.length());
+    trio.awaitRow(trio.b(), 5);
   }
 
   @Test
@@ -175,5 +173,32 @@ final class DataLossPreventionIT {
     trio.a().run("XA ROLLBACK 'old'");
     loop.settle();
     assertThat(loop.memory().source()).contains("db-1");
+  }
+
+  @Test
+  void aBlockedApplierDelaysASwitchoverBeforeClientsAreHeld() throws SQLException {
+    try (MysqlSession lock = trio.b().admin()) {
+      lock.run("LOCK TABLES shop.orders READ");
+      trio.insert(6);
+      prefer(trio.b(), trio.a(), trio.c());
+
+      loop.until(Decision.WaitFor.class::isInstance);
+
+      assertThat(loop.memory().intent()).isEmpty();
+    }
+    loop.settle();
+    assertThat(loop.memory().source()).contains("db-1");
+  }
+
+  /** These servers have no performance schema, which would show the lock beforehand. */
+  @Test
+  void aTableLockEndsASwitchoverAfterOneAttempt() throws SQLException {
+    try (MysqlSession lock = trio.a().admin()) {
+      lock.run("LOCK TABLES shop.orders WRITE");
+      prefer(trio.b(), trio.a(), trio.c());
+
+      assertThat(loop.settleWaiting("was abandoned").predicate()).contains("holds a lock");
+    }
+    trio.insert(7);
   }
 }

@@ -61,14 +61,12 @@ final class MysqlReplicationIT {
 
   @Test
   void setsUpFreshServersStepByStep() {
+    // The second replica doesn't wait while the first is still connecting.
     assertThat(trio.setUp())
-        .containsExactly(
-            "remember db-0",
-            "open-for-writes db-0",
-            "follow db-1",
-            "semi-sync-replica db-1",
-            "follow db-2",
-            "semi-sync-replica db-2");
+        .hasSize(6)
+        .startsWith("remember db-0", "open-for-writes db-0", "follow db-1")
+        .contains("semi-sync-replica db-1")
+        .containsSubsequence("follow db-2", "semi-sync-replica db-2");
   }
 
   @Test
@@ -419,9 +417,10 @@ final class MysqlReplicationIT {
   @Test
   void aSwitchoverThatDoesNotEndIsAbandonedAndWritesAreBack() throws Exception {
     try (var lock = b.admin()) {
+      loop.use(specPreferringDb1());
+      loop.until(_ -> loop.memory().intent().isPresent());
       lock.run("FLUSH TABLES WITH READ LOCK");
       trio.insert(550);
-      loop.use(specPreferringDb1());
 
       loop.settleWaiting("the switchover to db-1 can be retried. The last attempt was abandoned");
 

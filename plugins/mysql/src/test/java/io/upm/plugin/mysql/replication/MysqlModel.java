@@ -31,7 +31,7 @@ final class MysqlModel {
   final Map<String, Server> servers = new LinkedHashMap<>();
   MysqlReplicationSpec spec;
   Instant now = NOW;
-  Map<String, String> longWriters = Map.of();
+  List<MysqlObservation.StepFailure> switchoverFailures = List.of();
   Memory memory = Memory.EMPTY;
 
   /** The replicas that are connected to a source that UPM can't reach. */
@@ -132,7 +132,8 @@ final class MysqlModel {
         Map.of(),
         Set.of(),
         ReplicationTrust.NONE,
-        longWriters);
+        Optional.empty(),
+        switchoverFailures);
   }
 
   private Set<String> gone() {

@@ -14,6 +14,7 @@ import io.upm.spi.topology.Decision.Remember;
 import io.upm.spi.topology.Decision.WaitFor;
 import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -140,20 +141,6 @@ class MysqlSwitchoverTest extends DecideScene {
     model.apply(model.decide());
 
     opensWith("");
-  }
-
-  @Test
-  void releasesClientsWhileALongWriteRunsAndContinuesAfterIt() {
-    model.apply(model.decide());
-    model.longWriters = Map.of("a", "42");
-    model.apply(model.decide());
-
-    assertThat(model.memory.intent()).isEmpty();
-    waitsFor("session 42 on a has ended its long write");
-
-    model.longWriters = Map.of();
-    assertThat(model.settle(ROUNDS)).isInstanceOf(Nothing.class);
-    assertThat(model.memory.source()).contains("b");
   }
 
   private void opensWith(String replicas) {
@@ -359,5 +346,19 @@ class MysqlSwitchoverTest extends DecideScene {
     assertThat(intent.kind()).isEqualTo("switchover");
     assertThat(intent.deadline()).isEqualTo(intent.began().plus(MysqlSwitchover.TIMEOUT));
     assertThat(List.of(intent.target(), intent.notes().get("from"))).containsExactly("b", "a");
+  }
+
+  @Test
+  void isAbandonedOnceAStepHasFailedForTwoSeconds() {
+    Step step = ((Perform) until(MysqlSteps.MAKE_READ_ONLY)).step();
+    var failures = new SwitchoverFailures();
+    failures.add(step, model.now, model.now.plusSeconds(1), "a lock");
+    assertThat(failures.lasting(MysqlModel.uuid("a"))).isEmpty();
+
+    failures.add(step, model.now.plusSeconds(2), model.now.plusSeconds(2), "a lock");
+    model.switchoverFailures = failures.lasting(MysqlModel.uuid("a")).stream().toList();
+
+    abandons("a lock");
+    writesAreBackOnA();
   }
 }

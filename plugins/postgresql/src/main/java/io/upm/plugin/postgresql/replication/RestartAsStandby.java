@@ -94,11 +94,15 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Para
         PostgresSession.openLocal(context.instance(), context.accounts(), CHECKPOINT_TIMEOUT)) {
       for (int round = 0; round < MAX_CHECKPOINTS; round++) {
         long began = System.nanoTime();
-        session.run(SWITCH_WAL);
+
         session.run("CHECKPOINT");
         if (System.nanoTime() - began < SHORT_CHECKPOINT.toNanos()) {
-          return;
+          break;
         }
+      }
+      // It comes last, because commits wait for the new file, and a checkpoint saturates the disk.
+      if (!session.rows(SWITCH_WAL).isEmpty()) {
+        session.run("CHECKPOINT");
       }
     } catch (SQLException e) {
       context.log("the checkpoint before the shutdown failed: " + PostgresFailure.message(e));

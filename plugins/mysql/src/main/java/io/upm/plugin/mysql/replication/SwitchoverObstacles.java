@@ -1,0 +1,100 @@
+package io.upm.plugin.mysql.replication;
+
+import io.upm.plugin.mysql.client.GtidSet;
+import io.upm.plugin.mysql.client.MysqlSession;
+import io.upm.spi.topology.Decision.WaitFor;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds what would keep a switchover's clients waiting, before any of them is held. */
+final class SwitchoverObstacles {
+  /**
+   * All writers queue behind {@code SET GLOBAL super_read_only}, so it waits for a statement only
+   * this long.
+   */
+  static final int WRITE_SECONDS = 2;
+
+  /** A writing statement holds the global lock, but an idle transaction doesn't. */
+  private static final String WRITE_LOCK =
+      holderOf(
+          "lock_type = 'SHARED_NO_READ_WRITE' OR object_type = 'GLOBAL' AND lock_type = 'INTENTION_EXCLUSIVE' AND processlist_time >= "
+              + WRITE_SECONDS);
+
+  /** This is for servers without the performance schema. */
+  private static final String LONG_WRITE =
+      """
+      SELECT id FROM information_schema.processlist WHERE time >= %d
+        AND LEFT(info, 99) REGEXP '^[[:space:]]*(insert|update|delete|replace|load|alter|create|optimize)'
+      """
+          .formatted(WRITE_SECONDS);
+
+  /** It makes {@code STOP REPLICA} fail. */
+  private static final String BACKUP_LOCK =
+      holderOf("object_type = 'BACKUP LOCK' AND lock_type = 'SHARED'");
+
+  /** The errors for a missing table privilege and a missing PROCESS privilege. */
+  private static final Set<Integer> ACCESS_DENIED = Set.of(1142, 1227);
+
+  private SwitchoverObstacles() {}
+
+  static Optional<WaitFor> onSource(MysqlSession session, String name) throws SQLException {
+    if (queryIfAllowed(session, SourceDrain.STALE_PREPARED_XA).isPresent()) {
+      return Optional.of(
+          await(
+              "no XA transaction is prepared on " + name,
+              "list them with XA RECOVER, and commit them or roll them back"));
+    }
+    Optional<String> writer = queryIfAllowed(session, WRITE_LOCK);
+    return (writer.isPresent() ? writer : queryIfAllowed(session, LONG_WRITE))
+        .map(id -> awaitSession(id, name, "long write or table lock"));
+  }
+
+  /**
+   * @param committed what the source had executed a moment ago
+   */
+  static Optional<WaitFor> onCandidate(MysqlSession session, String name, GtidSet committed)
+      throws SQLException {
+    GtidSet before = session.executed();
+    if (!MysqlChanges.awaitExecuted(session, committed, 1) && session.executed().equals(before)) {
+      return Optional.of(
+          await(
+              name + " applies transactions again",
+              "if this persists, find the session that blocks its applier with SHOW PROCESSLIST, and end it"));
+    }
+    return queryIfAllowed(session, BACKUP_LOCK).map(id -> awaitSession(id, name, "backup lock"));
+  }
+
+  /** Returns the first value. The account of an adopted server may not see any. */
+  static Optional<String> queryIfAllowed(MysqlSession session, String sql) throws SQLException {
+    try {
+      return session.rows(sql).stream().flatMap(row -> row.values().stream()).findFirst();
+    } catch (SQLException e) {
+      if (!ACCESS_DENIED.contains(e.getErrorCode())) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private static String holderOf(String lock) {
+    return """
+    SELECT processlist_id FROM performance_schema.metadata_locks
+    JOIN performance_schema.threads ON thread_id = owner_thread_id
+    WHERE lock_status = 'GRANTED' AND processlist_id IS NOT NULL AND (%s)
+    ORDER BY processlist_time DESC LIMIT 1
+    """
+        .formatted(lock);
+  }
+
+  private static WaitFor awaitSession(String id, String server, String activity) {
+    return await(
+        "session %s on %s has ended its %s".formatted(id, server, activity),
+        "wait, or run this on %s: KILL %s".formatted(server, id));
+  }
+
+  private static WaitFor await(String state, String advice) {
+    return WaitFor.forUser(
+        state + ". The switchover starts then, and clients are served meanwhile", advice);
+  }
+}
