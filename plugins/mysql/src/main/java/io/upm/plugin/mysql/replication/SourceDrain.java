@@ -51,7 +51,6 @@ final class SourceDrain {
    */
   static GtidSet drainAndReadGtids(MysqlSession session, Step step, String upmUser)
       throws SQLException {
-
     if (hasNoWriteLock(session)) {
       return session.executed();
     }
