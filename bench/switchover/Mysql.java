@@ -136,13 +136,21 @@ final class Mysql extends Database {
       throws Exception {
     run(source, "SET GLOBAL super_read_only = ON");
     run(successor, catchUpWith(source), "SET GLOBAL rpl_semi_sync_source_enabled = ON");
-    var redirection = new FutureTask<>(() -> follow(follower, to));
+    var redirection = new FutureTask<>(() -> redirect(follower, to));
     Thread.startVirtualThread(redirection);
     run(successor, "STOP REPLICA", "RESET REPLICA ALL", "SET GLOBAL read_only = OFF");
     redirection.get();
   }
 
-  private List<String> follow(Connection replica, int source) throws Exception {
+  private List<String> redirect(Connection replica, int source) throws Exception {
+    run(
+        replica,
+        "STOP REPLICA IO_THREAD",
+        "CHANGE REPLICATION SOURCE TO SOURCE_HOST = '%s'".formatted(names.get(source)));
+    return Client.query(replica, "START REPLICA IO_THREAD");
+  }
+
+  private void follow(Connection replica, int source) throws Exception {
     run(
         replica,
         "SET GLOBAL rpl_semi_sync_source_enabled = OFF",
@@ -153,6 +161,6 @@ final class Mysql extends Database {
           SOURCE_CONNECT_RETRY = 1, SOURCE_RETRY_COUNT = 0, SOURCE_HEARTBEAT_PERIOD = 0.5
         """
             .formatted(names.get(source), replicationPassword));
-    return Client.query(replica, "START REPLICA");
+    run(replica, "START REPLICA");
   }
 }

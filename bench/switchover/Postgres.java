@@ -1,3 +1,4 @@
+import io.upm.plugin.postgresql.replication.LastWal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -142,8 +143,7 @@ final class Postgres extends Database {
     }
 
     private List<String> reloadAfterLastWal(Connection standby) throws Exception {
-      awaitTrue(
-          standby, "SELECT status IS DISTINCT FROM 'streaming' FROM pg_stat_get_wal_receiver()");
+      awaitTrue(standby, LastWal.IS_RECEIVED);
       return Client.query(standby, "SELECT pg_reload_conf()");
     }
 

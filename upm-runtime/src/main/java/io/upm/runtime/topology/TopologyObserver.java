@@ -51,6 +51,7 @@ final class TopologyObserver {
   private @Nullable LoadedPlugin sessionsPlugin;
   private long lastObservedNanos = System.nanoTime();
   private boolean followsImmediately;
+  private boolean followsStep;
   private boolean follower;
   private boolean retrySoon;
   private boolean followsChangingPrimary;
@@ -142,8 +143,7 @@ final class TopologyObserver {
         memory
             .source()
             .filter(unit ->
-                followsImmediately
-                    && memory
+                followsStep && memory
                         .intent()
                         .filter(intent -> intent.kind().equals("switchover"))
                         .isPresent()
@@ -221,6 +221,7 @@ final class TopologyObserver {
       delay = RequeuePolicy.min(planned, RequeuePolicy.FOLLOWER_INTERVAL);
     }
     retrySoon = false;
+    followsStep = delay.isZero();
     followsImmediately =
         delay.isZero()
             && System.nanoTime() - lastObservedNanos < RequeuePolicy.OPERATION_INTERVAL.toNanos();

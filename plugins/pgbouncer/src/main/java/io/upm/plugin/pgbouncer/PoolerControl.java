@@ -89,7 +89,19 @@ final class PoolerControl implements AutoCloseable {
           .filter(before::usesPrimary)
           .forEach(pooler -> state.put(STALE + pooler.label(), "true"));
     }
+    if (before.writes() == WriteRouting.HELD && after.writes() == WriteRouting.PRIMARY) {
+      releaseWriters(instance, state);
+    }
     files(instance).writeState(state);
+  }
+
+  /** Held clients don't wait for the disk. An agent that dies before it has stored the state only holds them again. */
+  private void releaseWriters(Instance instance, Map<String, String> state) {
+    try {
+      apply(instance, Pooler.READ_WRITE, state);
+    } catch (IOException e) {
+      LOG.debug("The release is repeated after the state is stored: {}", e.getMessage());
+    }
   }
 
   private void awaitDrained(Instance instance, Duration timeout)
@@ -121,30 +133,31 @@ final class PoolerControl implements AutoCloseable {
   }
 
   synchronized void reconcile(Instance instance, Pooler pooler) throws IOException {
+    Map<String, String> stored = files(instance).readState();
+    boolean stale = stored.containsKey(STALE + pooler.label());
+    apply(instance, pooler, stored);
+    if (stale) { files(instance).writeState(stored); }
+  }
+
+  /** Brings a pooler to a state, and removes the pooler's stale mark from that. */
+  private void apply(Instance instance, Pooler pooler, Map<String, String> stored) throws IOException {
     if (closed) {
       return;
     }
     PoolerFiles files = files(instance);
-    PoolerState state = files.effectiveState();
+    PoolerState state = files.effectiveState(stored);
     PoolerConsole console = console(instance, pooler);
     watch(instance, state.routing().routedPrimary());
     boolean held =
         state.routing().usesPrimary(pooler)
             && (state.routing().writes() == WriteRouting.HELD || (watch != null && watch.isDown()));
-    if (held) {
-      console.pause();
-    }
-    console.reloadIfChanged(files.writeConfiguration(pooler, state));
-    Map<String, String> stored = files.readState();
-    boolean stale = stored.remove(STALE + pooler.label()) != null;
-    if (stale) {
-      console.disconnectFromOldTarget();
+int configuration = files.writeConfiguration(pooler, state);
+    if (held) { console.pause(); }
+    console.reloadIfChanged(configuration);
+if (stored.containsKey(STALE + pooler.label())) { console.disconnectFromOldTarget(); stored.remove(STALE + pooler.label());
     }
     if (!held) {
       console.resume();
-    }
-    if (stale) {
-      files.writeState(stored);
     }
   }
 

@@ -57,7 +57,11 @@ record PoolerFiles(Instance instance, Accounts accounts) {
    * administrator.
    */
   PoolerState effectiveState() {
-    PoolerState stored = PoolerState.from(readState());
+    return effectiveState(readState());
+  }
+
+  PoolerState effectiveState(Map<String, String> values) {
+    PoolerState stored = PoolerState.from(values);
     String database = instance.settings().getOrDefault(PgbouncerConfig.SERVICE_VARIABLE, "");
     if (database.isEmpty() || !stored.authUser().isEmpty()) {
       return stored;

@@ -149,12 +149,17 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
   /** Like {@link #onEach}, but a failure only gives an unknown reading in the result. */
   protected final Map<String, Reading<Boolean>> tryEach(
       Collection<String> names, Duration timeout, Errand<C> command) {
+    return tryEachNode(names, timeout, (session, _) -> command.on(session));
+  }
+
+  /** Like {@link #tryEach}, for a command that depends on the node. */
+  protected final Map<String, Reading<Boolean>> tryEachNode(Collection<String> names, Duration timeout, Alteration<C, Node> command) {
     return nodes.readAll(
         timeout,
         node -> {
           if (names.contains(node.name())) {
             try (C session = connect(node)) {
-              command.on(session);
+command.on(session, node);
             }
           }
           return true;

@@ -37,7 +37,15 @@ public final class ServerReader {
       "SHOW GLOBAL STATUS WHERE variable_name LIKE 'Rpl\\_semi\\_sync\\_%'"
           + " OR variable_name = 'Ssl_server_not_after'";
 
-  private static final String SEMI_SYNC = "SHOW GLOBAL VARIABLES LIKE 'rpl\\_semi\\_sync\\_%'";
+
+  /** SHOW VARIABLES takes much longer, because it formats every variable before it filters them. */
+  private static final String SEMI_SYNC = """
+      SELECT IF(@@global.rpl_semi_sync_source_enabled, 'ON', 'OFF') AS rpl_semi_sync_source_enabled,
+        IF(@@global.rpl_semi_sync_replica_enabled, 'ON', 'OFF') AS rpl_semi_sync_replica_enabled,
+        IF(@@global.rpl_semi_sync_source_wait_no_replica, 'ON', 'OFF') AS rpl_semi_sync_source_wait_no_replica,
+        @@global.rpl_semi_sync_source_wait_for_replica_count AS rpl_semi_sync_source_wait_for_replica_count,
+        @@global.rpl_semi_sync_source_timeout AS rpl_semi_sync_source_timeout
+      """;
 
   /** The source's heartbeat interval, {@code SOURCE_HEARTBEAT_PERIOD}. */
   public static final Duration HEARTBEAT = Duration.ofMillis(500);
@@ -120,7 +128,8 @@ public final class ServerReader {
     Map<String, String> self = readSelf(session);
     List<Map<String, String>> channels = session.rows(CHANNELS);
     Map<String, String> status = session.pairs(STATUS);
-    Map<String, String> semiSync = session.pairs(SEMI_SYNC);
+    boolean hasPlugins = status.containsKey("rpl_semi_sync_source_status") && status.containsKey("rpl_semi_sync_replica_status");
+Map<String, String> semiSync = hasPlugins ? session.row(SEMI_SYNC).orElseThrow() : Map.of();
     Optional<Map<String, String>> receiving =
         defaultChannel(channels).filter(row -> field(row, "replica_io_running").equals("Yes"));
     boolean silent =

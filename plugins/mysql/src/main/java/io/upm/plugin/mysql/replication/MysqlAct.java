@@ -1,4 +1,5 @@
 package io.upm.plugin.mysql.replication;
+import java.util.ArrayList;
 
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.kit.topology.ReplicationTrust;
@@ -87,8 +88,7 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
             this::readState,
             others -> others.forEach(this::requireNoConflict));
     lastCheck.own().ifPresent(this::repointInitialReplicas);
-    openAfter(lastCheck, (session, state) -> MysqlChanges.makeWritable(session, state, step));
-    nodes.reportWritable(step.node());
+    openAfter(lastCheck, (session, state) -> { MysqlChanges.makeWritable(session, state, step); nodes.reportWritable(step.node()); });
   }
 
   private void requireNoConflict(String name, Reading<MysqlServerState> reading) {
@@ -148,19 +148,11 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
     }
     String successor = step.argument(MysqlSteps.SUCCESSOR);
     Optional<Credential> login = findReplicationLogin(successor);
+    var replicas = new ArrayList<>(names(MysqlSteps.REPLICAS));
+    replicas.add(successor);
     ask(step.node(), step.argument(MysqlSteps.UUID), this::stopCommits)
-        .ifPresent(finalGtids ->
-            nodes.readAll(
-                REPOINT_TIMEOUT,
-                node -> {
-                  if (node.name().equals(successor)
-                      || names(MysqlSteps.REPLICAS).contains(node.name())) {
-                    try (MysqlSession session = connect(node)) {
-                      new SourceHandover(step, nodes, finalGtids, login).run(node, session);
-                    }
-                  }
-                  return true;
-                }));
+        .map(finalGtids -> new SourceHandover(step, nodes, finalGtids, login))
+        .ifPresent(handover -> tryEachNode(replicas, REPOINT_TIMEOUT, handover::run));
   }
 
   /** Returns the final GTID set, or empty if the next step has to drain the source again. */

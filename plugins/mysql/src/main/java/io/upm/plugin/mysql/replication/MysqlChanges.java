@@ -28,7 +28,7 @@ final class MysqlChanges {
       """
       CHANGE REPLICATION SOURCE TO
         SOURCE_HOST = ?, SOURCE_PORT = ?, SOURCE_USER = ?, SOURCE_PASSWORD = ?,
-        SOURCE_AUTO_POSITION = 1, GET_SOURCE_PUBLIC_KEY = 1, SOURCE_SSL = ?,
+        GET_SOURCE_PUBLIC_KEY = 1, SOURCE_SSL = ?,
         SOURCE_CONNECT_RETRY = 1, SOURCE_RETRY_COUNT = 0, SOURCE_HEARTBEAT_PERIOD = 0.5\
       """;
 
@@ -83,19 +83,23 @@ final class MysqlChanges {
       session.run("SET GLOBAL rpl_semi_sync_replica_enabled = OFF");
     }
     stopReplica(session, state);
-    connectToSource(session, state, step, login, caFile);
+    connectToSource(session, CHANGE_SOURCE + ", SOURCE_AUTO_POSITION = 1", state, step, login, caFile);
     if (state.channel().isEmpty()) {
       // Clients connected while this server was writable, and must reconnect to the new source.
       MysqlClients.disconnectAll(session, login.user());
     }
   }
 
+  /** Changes only a stopped receiver's source. Restarting the applier and its workers takes longer than that. */
+  static void redirectReceiver(MysqlSession session, MysqlServerState state, Step step, Credential login, Optional<String> caFile) throws SQLException {
+    connectToSource(session, CHANGE_SOURCE, state, step, login, caFile);
+  }
+
   /**
    * Points a stopped replica at the step's source, and starts it. Each CHANGE statement writes new
    * relay logs, so there is only one.
    */
-  static void connectToSource(
-      MysqlSession session,
+  private static void connectToSource(MysqlSession session, String change,
       MysqlServerState state,
       Step step,
       Credential login,
@@ -110,7 +114,7 @@ final class MysqlChanges {
                 login.user(),
                 login.password().reveal(),
                 tls ? 1 : 0));
-    String statement = CHANGE_SOURCE;
+    String statement = change;
     if (caFile.isPresent() || state.channel().filter(one -> one.source().verified()).isPresent()) {
       statement += ", SOURCE_SSL_CA = ?";
       values.add(caFile.orElse(""));

@@ -25,7 +25,7 @@ import java.util.Optional;
 record SourceHandover(Step step, Nodes nodes, GtidSet finalGtids, Optional<Credential> login) {
   private static final int CATCH_UP_SECONDS = 1;
 
-  void run(Node node, MysqlSession session) throws SQLException, UnsupportedServerException {
+  void run(MysqlSession session, Node node) throws SQLException, UnsupportedServerException {
     if (!MysqlChanges.awaitExecuted(session, finalGtids, CATCH_UP_SECONDS)) {
       return;
     }
@@ -33,11 +33,11 @@ record SourceHandover(Step step, Nodes nodes, GtidSet finalGtids, Optional<Crede
     String successor = step.argument(MysqlSteps.SUCCESSOR);
     if (node.name().equals(successor)) {
       if (state.identity().uuid().equals(step.argument(MysqlSteps.SOURCE_UUID))
-          && stopReplication(session, state)) {
+          && stopReplication(session, state, "STOP REPLICA")) {
         MysqlChanges.removeChannelOfSuccessor(session, step);
       }
-    } else if (login.isPresent() && stopReplication(session, state)) {
-      MysqlChanges.connectToSource(
+    } else if (login.isPresent() && state.channel().filter(one -> one.source().autoPosition()).isPresent() && stopReplication(session, state, "STOP REPLICA IO_THREAD")) {
+      MysqlChanges.redirectReceiver(
           session,
           state,
           step,
@@ -47,7 +47,7 @@ record SourceHandover(Step step, Nodes nodes, GtidSet finalGtids, Optional<Crede
   }
 
   /** Returns whether it has stopped, and its relay log can be discarded. */
-  private boolean stopReplication(MysqlSession session, MysqlServerState state)
+  private boolean stopReplication(MysqlSession session, MysqlServerState state, String statement)
       throws SQLException, UnsupportedServerException {
     Endpoint oldSource = nodes.find(step.node()).orElseThrow().endpoint();
     // A stopped receiver may be fencing the old source for a failover.
@@ -56,7 +56,7 @@ record SourceHandover(Step step, Nodes nodes, GtidSet finalGtids, Optional<Crede
         || state.channel().filter(one -> one.isRunning() && one.pointsTo(oldSource)).isEmpty()) {
       return false;
     }
-    session.run("STOP REPLICA");
+    session.run(statement);
     return finalGtids.contains(ServerReader.readWithoutSemiSync(session).received());
   }
 }

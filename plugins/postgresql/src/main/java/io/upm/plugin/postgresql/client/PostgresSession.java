@@ -1,4 +1,6 @@
 package io.upm.plugin.postgresql.client;
+import java.util.HashMap;
+import java.util.List;
 
 import io.upm.plugin.kit.client.LoginSockets;
 import io.upm.plugin.kit.client.SqlSession;
@@ -43,6 +45,7 @@ public final class PostgresSession extends SqlSession {
   private static final Driver DRIVER = createUnregisteredDriver();
 
   private final PGConnection connection;
+ private final Map<String, List<Map<String, String>>> constantRows = new HashMap<>();
 
   private PostgresSession(Connection connection, Duration timeout) throws SQLException {
     super(connection, timeout);
@@ -180,5 +183,12 @@ public final class PostgresSession extends SqlSession {
 
   public boolean inRecovery() throws SQLException {
     return value("SELECT pg_is_in_recovery()").equals("t");
+  }
+
+  /** Runs a query once per session. It is for results that only a restart of the server changes. */
+  public List<Map<String, String>> rowsSinceStart(String sql) throws SQLException {
+    List<Map<String, String>> rows = constantRows.get(sql);
+    if (rows == null) { rows = rows(sql); constantRows.put(sql, rows); }
+    return rows;
   }
 }

@@ -55,8 +55,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
    * dead rows. These columns don't exist before PostgreSQL 17.
    */
   private static final String STALE_FAILOVER_SLOTS =
-      " FROM pg_replication_slots s WHERE current_setting('sync_replication_slots', true) = 'on'"
-          + " AND to_jsonb(s) @> '{\"failover\": true, \"synced\": false}'";
+      " FROM pg_get_replication_slots() s WHERE to_jsonb(s) @> '{\"failover\": true, \"synced\": false}'";
 
   /**
    * Replay may wait for a query without limit (max_standby_streaming_delay). The server doesn't
@@ -187,7 +186,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
           if (pollUntil(
               session,
               SHORT_WAIT_POLLS,
-              "SELECT status IS DISTINCT FROM 'streaming' FROM pg_stat_get_wal_receiver()")) {
+              LastWal.IS_RECEIVED)) {
             reload(session, inEffect);
             awaitNoReceiver(session);
           }
@@ -217,9 +216,8 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
     if (state.is(ReceiverState.PRIMARY)) {
       throw changed(name + " is a primary");
     }
-    session.run(
-        "SELECT pg_terminate_backend(active_pid, 1000)" + STALE_FAILOVER_SLOTS + " AND active");
-    session.run("SELECT pg_drop_replication_slot(slot_name)" + STALE_FAILOVER_SLOTS);
+if (session.value("SELECT current_setting('sync_replication_slots', true)").equals("on")) { session.run("SELECT pg_terminate_backend(active_pid, 1000)" + STALE_FAILOVER_SLOTS + " AND active");
+    session.run("SELECT pg_drop_replication_slot(slot_name)" + STALE_FAILOVER_SLOTS); }
     Participant primaryMember =
         spec.members().stream()
             .filter(member -> member.name().equals(primary))
@@ -285,19 +283,12 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
   }
 
   private void redirectFollowers(List<String> followers) {
-    nodes.readAll(
-        PER_SERVER_TIMEOUT,
-        node -> {
-          if (followers.contains(node.name())) {
-            try (PostgresSession session = connect(node)) {
+tryEachNode(followers, PER_SERVER_TIMEOUT, (session, node) -> {
               followPrimary(session, read(session), node.name(), step.node());
               // A standby connects to the new primary only after it has replayed its local WAL.
               if (!step.argument(PostgresSteps.SYNCHRONOUS_STANDBYS).isEmpty()) {
                 session.run(TERMINATE_CONFLICTING);
-              }
-            }
-          }
-          return true;
+}
         });
   }
 

@@ -256,13 +256,12 @@ final class PostgresReader {
         text(row, "standing"),
         wal,
         recoveryState(row),
-        detail == Detail.FOR_STEP
-            ? new PostgresState.Commits(
+        detail == Detail.FOR_STEP || isTrue(row, "standby") ? new PostgresState.Commits(
                 text(row, "awaited"), /* unsafeSetting= */ "", Map.of(), Set.of(), Map.of())
             : commits(
                 session,
                 row,
-                isTrue(row, "standby") ? 0 : wal.end(),
+                wal.end(),
                 detail == Detail.ALL ? 1 : CATCH_UP_POLLS),
         slots(session),
         Integer.parseInt(text(row, "free")),
@@ -345,7 +344,7 @@ final class PostgresReader {
         }
       }
     }
-    String unsafeSetting = isTrue(row, "standby") ? "" : session.value(DURABILITY);
+    String unsafeSetting = session.value(DURABILITY);
     return new PostgresState.Commits(text(row, "awaited"), unsafeSetting, lags, caughtUp, backlogs);
   }
 
@@ -353,7 +352,7 @@ final class PostgresReader {
       throws SQLException {
     var values = new HashMap<String, Integer>();
     var raised = new HashSet<String>();
-    for (Map<String, String> setting : session.rows(CAPACITY)) {
+    for (Map<String, String> setting : session.rowsSinceStart(CAPACITY)) {
       values.put(text(setting, "name"), Integer.valueOf(text(setting, "setting")));
       if (text(setting, "source").equals("command line")) {
         raised.add(text(setting, "name"));
