@@ -62,6 +62,8 @@ final class Switchovers {
     } else if (one == Case.FLOOR) {
       database.pause(database.topology);
     }
+    // Three servers share one disk here, and their setup would otherwise stall commits by itself.
+    new ProcessBuilder("sync").start().waitFor();
     clients.put(DIRECT, new Client(database.administrator, database.hosts, 5));
     database.clientOfProxy().ifPresent(client -> clients.put(PROXY, client));
     Database.await(

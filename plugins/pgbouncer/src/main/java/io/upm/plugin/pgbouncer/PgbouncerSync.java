@@ -154,7 +154,7 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
         node -> {
           // The route to a primary doesn't depend on the previous one, and held clients wait for
           // each request.
-          boolean routes = RoutingChange.decide(database, WriteRouting.HELD) == RoutingChange.ROUTE;
+          boolean routes = RoutingChange.hasRoute(database);
           PoolerRouting current =
               PoolerRouting.from(routes ? Map.of() : nodes.control(node, Map.of()));
           var request =

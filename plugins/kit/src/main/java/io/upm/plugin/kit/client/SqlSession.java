@@ -124,6 +124,18 @@ public class SqlSession implements AutoCloseable {
     }
   }
 
+  /** Runs several queries in one round trip and in order, and returns the rows of each. The driver must accept several statements. */
+  public final List<List<Map<String, String>>> rowsOfEach(String... queries) throws SQLException {
+    applyDeadline();
+    var results = new ArrayList<List<Map<String, String>>>();
+    try (Statement statement = connection.createStatement()) {
+      for (boolean more = statement.execute(String.join(";", queries)); more; more = statement.getMoreResults()) {
+        results.add(rows(statement.getResultSet()));
+      }
+    }
+    return results;
+  }
+
   private List<Map<String, String>> rows(ResultSet result) throws SQLException {
     ResultSetMetaData columns = result.getMetaData();
     var rows = new ArrayList<Map<String, String>>();

@@ -51,6 +51,9 @@ public enum RoutingChange {
         : KEEP;
   }
 
+  /** Whether every proxy gets {@link #ROUTE}, whatever its state is. */
+  public static boolean hasRoute(FollowedTopology database) { return decide(database, WriteRouting.HELD) == ROUTE; }
+
   /**
    * Whether a proxy is held and only waits. Its replicas aren't updated meanwhile, because that
    * would delay the new primary.

@@ -52,6 +52,8 @@ final class ArmedShutdown {
 
   private static boolean isTriggered(PostgresSession session) throws SQLException {
     session.run("SET application_name = '%s'".formatted(ARMED));
+    // The first run is the slow one, and no client waits for it yet.
+    hasTriggerSession(session.cachingPlans());
     try {
       session.run("SELECT pg_sleep(?)", EXPIRY.toSeconds());
       return false;
@@ -60,12 +62,12 @@ final class ArmedShutdown {
         throw e;
       }
       // A user may have cancelled it too.
-      return !session
-          .rows(
+return hasTriggerSession(session); } }
+
+private static boolean hasTriggerSession(PostgresSession session) throws SQLException { return !session.rows(
               "SELECT 1 FROM pg_stat_get_activity(NULL) WHERE pg_get_userbyid(usesysid) = current_user AND application_name = ?",
               TRIGGER)
-          .isEmpty();
-    }
+.isEmpty();
   }
 
   static boolean isArmed(PostgresSession session) throws SQLException {

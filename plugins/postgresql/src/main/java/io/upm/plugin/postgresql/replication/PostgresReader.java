@@ -1,4 +1,5 @@
 package io.upm.plugin.postgresql.replication;
+import java.util.List;
 
 import io.upm.plugin.kit.client.FirstPassword;
 import io.upm.plugin.kit.client.ReportedCas;
@@ -94,10 +95,11 @@ final class PostgresReader {
               ArchiveGeneration.RESTORE_ID_FILE,
               StandbyStart.REPLAY_CONFLICT);
 
-  private static final String PRIMARY_POSITIONS =
-      "SELECT pg_current_wal_flush_lsn() AS replayed, NULL AS received, 'f' AS paused";
-  private static final String STANDBY_POSITIONS =
-      "SELECT pg_last_wal_replay_lsn() AS replayed, pg_last_wal_receive_lsn() AS received, pg_is_wal_replay_paused() AS paused";
+  private static final String POSITIONS = """
+      SELECT pg_last_wal_replay_lsn() AS replayed, pg_last_wal_receive_lsn() AS received,
+        CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() END AS paused,
+        CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_flush_lsn() END AS flushed
+      """;
 
   /**
    * Must run after the positions are read, so that the server doesn't appear to have diverged: a
@@ -232,10 +234,13 @@ final class PostgresReader {
   }
 
   static PostgresState read(PostgresSession session, Detail detail) throws SQLException {
-    Map<String, String> row = new HashMap<>(session.row(ROLE).orElseThrow());
-    row.putAll(
-        session.row(isTrue(row, "standby") ? STANDBY_POSITIONS : PRIMARY_POSITIONS).orElseThrow());
-    row.putAll(session.row(WAL_FILES).orElseThrow());
+List<List<Map<String, String>>> results = session.rowsOfEach(ROLE, POSITIONS, WAL_FILES, SLOTS);
+    Map<String, String> row = new HashMap<>();
+    results.subList(0, 3).forEach(rows -> row.putAll(rows.getFirst()));
+    if (!isTrue(row, "standby")) {
+      // A primary still shows the positions of its recovery.
+      row.putAll(Map.of("replayed", text(row, "flushed"), "received", ""));
+    }
     long replayed = WalPosition.parseLsn(text(row, "replayed"));
     var wal =
         new WalPosition(
@@ -263,7 +268,7 @@ final class PostgresReader {
                 row,
                 wal.end(),
                 detail == Detail.ALL ? 1 : CATCH_UP_POLLS),
-        slots(session),
+        slots(results.getLast()),
         Integer.parseInt(text(row, "free")),
         detail == Detail.FOR_STEP
             ? new PostgresState.HotStandbyLimits(Map.of(), Set.of())
@@ -285,10 +290,9 @@ final class PostgresReader {
         Long.parseLong(text(row, "replayed_at")));
   }
 
-  private static Map<String, PostgresState.Slot> slots(PostgresSession session)
-      throws SQLException {
+  private static Map<String, PostgresState.Slot> slots(List<Map<String, String>> rows) {
     var slots = new HashMap<String, PostgresState.Slot>();
-    for (Map<String, String> slot : session.rows(SLOTS)) {
+    for (Map<String, String> slot : rows) {
       slots.put(
           text(slot, "slot_name"),
           new PostgresState.Slot(

@@ -154,14 +154,14 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
                                     ProxysqlObservation.version(database).orElseThrow()),
                                 AdminSql.LOAD_VARIABLES));
                     default ->
-                        route(admin, new ServerPlan(spec, database, ServerTable.read(node, admin)));
+                        route(node, admin, spec, database);
                   }
                   return true;
                 }));
   }
 
-  private static void route(WireSession admin, ServerPlan plan)
-      throws SQLException, InterruptedException {
+  private static void route(Node proxy, WireSession admin, ProxysqlSyncSpec spec, FollowedTopology database) throws SQLException, InterruptedException {
+ var plan = new ServerPlan(spec, database, RoutingChange.hasRoute(database) ? ServerTable.readForRoute(proxy, admin) : ServerTable.read(proxy, admin));
     if (plan.conflict().isPresent()) {
       throw PluginException.user(plan.conflict().get());
     }

@@ -51,6 +51,19 @@ record ServerTable(
   record Row(String status, boolean tls, String comment) {}
 
   static ServerTable read(Node proxy, WireSession admin) throws SQLException {
+    Set<Key> serving =
+        admin
+            .run(
+                "SELECT hostgroup, srv_host, srv_port FROM stats_mysql_connection_pool WHERE status NOT LIKE 'OFFLINE%'")
+            .stream()
+            .map(Key::of)
+            .collect(Collectors.toSet());
+return read(proxy, admin, serving); }
+
+  /** Omits the slowest query. No server then appears to serve, so a route is always loaded. */
+  static ServerTable readForRoute(Node proxy, WireSession admin) throws SQLException { return read(proxy, admin, Set.of()); }
+
+  private static ServerTable read(Node proxy, WireSession admin, Set<Key> serving) throws SQLException {
     var rows = new LinkedHashMap<Key, Row>();
     for (Map<String, String> row :
         admin.run(
@@ -62,13 +75,6 @@ record ServerTable(
               "1".equals(row.get("use_ssl")),
               row.getOrDefault("comment", "")));
     }
-    Set<Key> serving =
-        admin
-            .run(
-                "SELECT hostgroup, srv_host, srv_port FROM stats_mysql_connection_pool WHERE status NOT LIKE 'OFFLINE%'")
-            .stream()
-            .map(Key::of)
-            .collect(Collectors.toSet());
     Set<Integer> monitored =
         admin
             .run(
