@@ -245,7 +245,7 @@ final class ReportRegistry {
                   copy,
                   latest.epoch(),
                   latest.phase(),
-                  latest.unreachable()),
+                  latest.unreachable(), latest.successor()),
               clock.instant()));
     }
 

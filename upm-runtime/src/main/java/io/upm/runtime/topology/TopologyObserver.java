@@ -1,4 +1,6 @@
 package io.upm.runtime.topology;
+import io.upm.spi.topology.CredentialRef;
+import java.util.Collection;
 
 import io.upm.host.codec.Conversion;
 import io.upm.host.plugin.LoadedPlugin;
@@ -62,6 +64,9 @@ final class TopologyObserver {
   private @Nullable ParsedSpec parsed;
 
   private record ParsedSpec(Map<String, Object> tree, Record spec) {}
+
+  /** They share one call of the plugin, because each call changes threads twice. */
+  private record SpecReferences(List<Endpoint> endpoints, List<String> followed, List<CredentialRef> credentials, Collection<String> attendants) {}
 
   private record Observation(Record spec, ObservedNodes nodes, Object value) {}
 
@@ -180,24 +185,10 @@ final class TopologyObserver {
     ObservedNodes nodes = observation.nodes();
     Object observed = observation.value();
     Decision decision = decide(topology, observation, memory);
-    TopologyReport report =
-        callPlugin(
-            topology, "report", PURE_CALL_TIMEOUT, () -> topology.report(spec, observed, memory));
-    ServiceOptions services =
-        callPlugin(topology, "service-type", PURE_CALL_TIMEOUT, () -> topology.services(spec));
-    boolean switchingOver =
-        object.pauseAnnotation().isEmpty()
-            && callPlugin(
-                topology,
-                "switching-over",
-                PURE_CALL_TIMEOUT,
-                () -> topology.isSwitchingOver(decision, memory));
     follower = nodes.isFollower();
     retrySoon = !slowProxies(nodes).isEmpty();
-    List<TopologyCondition> conditions =
-        callPlugin(
-            topology, "conditions", PURE_CALL_TIMEOUT, () -> topology.conditions(spec, observed));
-    return new ReconcileResult(spec, nodes, report, decision, services, switchingOver, conditions);
+    return callPlugin(topology, "report", PURE_CALL_TIMEOUT, () -> new ReconcileResult(spec, nodes, topology.report(spec, observed, memory), decision, topology.services(spec),
+      object.pauseAnnotation().isEmpty() && topology.isSwitchingOver(decision, memory), topology.conditions(spec, observed)));
   }
 
   /**
@@ -289,11 +280,10 @@ final class TopologyObserver {
       ManagedTopology topology, ObjectKey key, Record spec, Memory memory)
       throws InterruptedException {
     String namespace = key.namespace();
-    List<Endpoint> endpoints =
-        callPlugin(topology, "endpoints", PURE_CALL_TIMEOUT, () -> topology.endpoints(spec));
+    SpecReferences references = callPlugin(topology, "endpoints", PURE_CALL_TIMEOUT, () -> new SpecReferences(topology.endpoints(spec), topology.follows(spec), topology.credentials(spec), topology.attendants(spec, memory)));
     Map<String, Reading<FollowedTopology>> followed =
         reports.apply(
-            callPlugin(topology, "follows", PURE_CALL_TIMEOUT, () -> topology.follows(spec)));
+            references.followed());
     boolean clientsWait =
         followsImmediately || followsChangingPrimary || memory.intent().isPresent();
     followsChangingPrimary = followed.values().stream().anyMatch(ReportRegistry::isPrimaryChanging);
@@ -301,16 +291,14 @@ final class TopologyObserver {
         new CredentialReader(
             dependencies.client(),
             namespace,
-            callPlugin(
-                topology, "credentials", PURE_CALL_TIMEOUT, () -> topology.credentials(spec)),
+            references.credentials(),
             credentialHistory,
             lastCredentials.filter(_ -> clientsWait));
     lastCredentials = Optional.of(credentials);
     var nodes = new ArrayList<Node>();
-    endpoints.forEach(endpoint -> nodes.add(buildNode(namespace, endpoint)));
+    references.endpoints().forEach(endpoint -> nodes.add(buildNode(namespace, endpoint)));
     for (String unit :
-        callPlugin(
-            topology, "attendants", PURE_CALL_TIMEOUT, () -> topology.attendants(spec, memory))) {
+        references.attendants()) {
       if (dependencies.caches().hasUnit(namespace, unit)
           && nodes.stream().noneMatch(node -> node.name().equals(unit))) {
         Optional<AgentView.Report> agentUpdate = agentReport(namespace, unit);

@@ -160,7 +160,7 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
           var request =
               new HashMap<>(current.following(spec.postgresReplication(), database).toMap());
           if (RoutingChange.decide(database, current.writes()) == RoutingChange.DRAIN) {
-            request.put(PoolerState.DRAIN_SECONDS, Integer.toString(spec.drainSeconds()));
+            request.put(PoolerState.DRAIN_SECONDS, Integer.toString(spec.drainSeconds())); database.successor().ifPresent(next -> request.put(PoolerState.SUCCESSOR, PoolerRouting.targetOf(next.host(), next.port())));
           }
           return nodes.control(node, request);
         });

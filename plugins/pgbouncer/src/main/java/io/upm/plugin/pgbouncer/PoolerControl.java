@@ -39,6 +39,9 @@ final class PoolerControl implements AutoCloseable {
   private @Nullable PrimaryWatch watch;
   private boolean closed;
 
+  /** The target that the drained read-write pooler has loaded for after this hold. */
+  private @Nullable String preloaded;
+
   PoolerControl(AgentContext context) {
     this.context = context;
   }
@@ -56,7 +59,8 @@ final class PoolerControl implements AutoCloseable {
       throws IOException, InterruptedException {
     var changes = new HashMap<>(request);
     String drainSeconds = changes.remove(PoolerState.DRAIN_SECONDS);
-    if (!changes.isEmpty()) {
+String successor = changes.remove(PoolerState.SUCCESSOR);
+ if (!changes.isEmpty()) {
       store(instance, changes);
       // Writers are held last, and released first.
       if (drainSeconds != null) {
@@ -70,7 +74,23 @@ final class PoolerControl implements AutoCloseable {
     if (drainSeconds != null) {
       awaitDrained(instance, Duration.ofSeconds(Long.parseLong(drainSeconds)));
     }
-    return files(instance).readState();
+    Map<String, String> stored = files(instance).readState();
+    if (successor != null) {
+      Thread.ofVirtual().name("pgbouncer-preload").start(() -> preload(instance, successor));
+    }
+    return stored;
+  }
+
+  /** Reloads while the database switches over. A connection that is still in use would be closed, even if the switchover is then abandoned. */
+  private synchronized void preload(Instance instance, String target) {
+    try {
+      if (!closed && files(instance).effectiveState().routing().writes() == WriteRouting.HELD && console(instance, Pooler.READ_WRITE).isDrained()) {
+        preloaded = target;
+        reconcile(instance, Pooler.READ_WRITE);
+      }
+    } catch (IOException | PluginException e) {
+      LOG.debug("The successor is loaded after the hold instead: {}", e.getMessage());
+    }
   }
 
   private synchronized void store(Instance instance, Map<String, String> changes) {
@@ -82,7 +102,7 @@ final class PoolerControl implements AutoCloseable {
       state.putIfAbsent(
           HELD_UNTIL, context.clock().instant().plus(WriteRouting.HOLD_TIMEOUT).toString());
     } else {
-      state.remove(HELD_UNTIL);
+state.remove(HELD_UNTIL); preloaded = null;
     }
     if (after.writes() == WriteRouting.PRIMARY && !after.primary().equals(before.primary())) {
       Stream.of(Pooler.values())
@@ -147,26 +167,28 @@ final class PoolerControl implements AutoCloseable {
     PoolerFiles files = files(instance);
     PoolerState state = files.effectiveState(stored);
     PoolerConsole console = console(instance, pooler);
-    watch(instance, state.routing().routedPrimary());
+    Optional<InetSocketAddress> primary = state.routing().routedPrimary();
+    stopWatchingUnless(primary);
     boolean held =
         state.routing().usesPrimary(pooler)
             && (state.routing().writes() == WriteRouting.HELD || (watch != null && watch.isDown()));
-int configuration = files.writeConfiguration(pooler, state);
+int configuration = files.writeConfiguration(pooler, pooler == Pooler.READ_WRITE && preloaded != null ? state.withPrimary(preloaded) : state);
     if (held) { console.pause(); }
     console.reloadIfChanged(configuration);
 if (stored.containsKey(STALE + pooler.label())) { console.disconnectFromOldTarget(); stored.remove(STALE + pooler.label());
     }
     if (!held) {
-      console.resume();
-    }
+console.resume(); } startWatching(instance, primary);
   }
 
-  private void watch(Instance instance, Optional<InetSocketAddress> primary) {
+  private void stopWatchingUnless(Optional<InetSocketAddress> primary) {
     if (watch != null && !primary.equals(Optional.of(watch.primary()))) {
       watch.close();
       watch = null;
     }
-    if (watch == null && primary.isPresent()) {
+}
+
+ private void startWatching(Instance instance, Optional<InetSocketAddress> primary) { if (watch == null && primary.isPresent()) {
       watch =
           new PrimaryWatch(
               primary.get(),

@@ -16,11 +16,18 @@ record PoolerState(PoolerRouting routing, String authUser, Password authPassword
   /** In a request: how many seconds to wait for running transactions. */
   static final String DRAIN_SECONDS = "drainSeconds";
 
+  /** In a request to drain: the target that will probably follow the hold. */
+  static final String SUCCESSOR = "successor";
+
   static PoolerState from(Map<String, String> values) {
     return new PoolerState(
         PoolerRouting.from(values),
         values.getOrDefault(AUTH_USER, ""),
         Password.of(values.getOrDefault(AUTH_PASSWORD, "")));
+  }
+
+  PoolerState withPrimary(String target) {
+    return new PoolerState(new PoolerRouting(routing.writes(), target, routing.replicas(), routing.service()), authUser, authPassword);
   }
 
   /** Returns what keeps the unit from serving, or the empty text. */

@@ -29,8 +29,12 @@ import org.jspecify.annotations.Nullable;
  * support {@link Connection#setNetworkTimeout}.
  */
 public class SqlSession implements AutoCloseable {
+  /** A cached session that has answered within this time isn't checked again. */
+  private static final Duration JUST_ANSWERED = Duration.ofMillis(50);
+
   private final Connection connection;
   private long deadline;
+  private long cachedAtNanos;
 
   /** True from the start of a statement until it has succeeded. */
   private boolean possiblyBroken;
@@ -78,7 +82,7 @@ public class SqlSession implements AutoCloseable {
   private static boolean isAlive(SqlSession session, Duration timeout) throws SQLException {
     try {
       session.within(timeout);
-      session.reset();
+if (System.nanoTime() - session.cachedAtNanos > JUST_ANSWERED.toNanos()) { session.reset(); }
       return true;
     } catch (SQLException e) {
       session.close();
@@ -235,7 +239,7 @@ public class SqlSession implements AutoCloseable {
     }
     try {
       reset();
-      return cache.test(this);
+cachedAtNanos = System.nanoTime(); return cache.test(this);
     } catch (SQLException e) {
       return false;
     }
