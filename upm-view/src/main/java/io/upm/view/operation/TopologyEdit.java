@@ -66,7 +66,7 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
    */
   public static TopologyEdit switchover(GenericKubernetesResource object, String to) {
     if (!to.isEmpty() && to.equals(preferredSource(object))) {
-      // The request is pending already.
+      requirePending(object, to);
       ArrayNode unchanged = JsonNodeFactory.instance.arrayNode();
       addOperation(unchanged, "test", "/spec/%s/name".formatted(sourceField(object)), to);
       return new TopologyEdit("switchover", unchanged);
@@ -83,6 +83,16 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
             ? setPrimaryName(object, item, to)
             : swapWithSource(object, item, to);
     return new TopologyEdit("switchover", patch);
+  }
+
+  /** Only a change of the preferred source requests a switchover, and a failover leaves a hand-written spec as it is. */
+  private static void requirePending(GenericKubernetesResource object, String to) {
+    String current = Fields.text(Fields.at(object, "status", "source"));
+    if (!to.equals(current) && to.equals(Fields.at(object, "status", "facts", "wish")) && Fields.at(object, "status", "intent") == null) {
+      throw new ViewException(ViewException.Kind.REFUSED,
+        "A failover has made %s the primary, but spec.%s still names %s. Swap the two there, and then repeat the switchover: kubectl edit %s %s -n %s"
+          .formatted(current, sourceField(object), to, object.getKind(), object.getMetadata().getName(), object.getMetadata().getNamespace()));
+    }
   }
 
   /**

@@ -1,4 +1,5 @@
 package io.upm.view.operation;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,4 +19,17 @@ class RepeatedSwitchoverTest {
     assertThat(TopologyEdit.switchover(topology, "db-1").patch().findValuesAsText("op"))
         .containsExactly("test");
   }
+
+@Test void aFailbackToThePreferredSourceIsRefusedUntilTheSpecNamesTheCurrentOne() {
+ assertThatThrownBy(() -> TopologyEdit.switchover(afterFailover("db-1", "db-0"), "db-1")).hasMessageContaining("A failover has made db-0 the primary").hasMessageEndingWith("kubectl edit Toy db -n shop");
+ assertThat(TopologyEdit.switchover(afterFailover("db-0", "db-1"), "db-1").patch().findValuesAsText("op")).contains("replace"); }
+
+private static GenericKubernetesResource afterFailover(String preferred, String other) {
+ return new KubernetesSerialization().unmarshal("""
+   apiVersion: a/v1
+   kind: Toy
+   metadata: {name: db, namespace: shop}
+   spec: {source: {name: %1$s}, replica: [{name: %2$s}]}
+   status: {source: db-0, facts: {wish: %1$s}}
+   """.formatted(preferred, other), GenericKubernetesResource.class); }
 }

@@ -116,4 +116,7 @@ class TopologyProgressTest {
   private static GenericKubernetesResource topology(String yaml) {
     return Serialization.unmarshal(yaml, GenericKubernetesResource.class);
   }
+
+@Test void aSuccessorThatIsStillReadOnlyDoesNotServeWrites() {
+ assertThat(progress(DEGRADED.replace("status: Failed", "status: Failed, readonly: true"), "db-1").servesWrites("db-1")).isFalse(); }
 }
