@@ -202,6 +202,8 @@ final class ReportRegistry {
               .anyMatch(other -> followed.contains(other.key) && other.changingAt.isAfter(since));
     }
 
+boolean hasFollowers() { return !followersOf(key).isEmpty(); }
+
     private Optional<AwaitedFollowers> currentChange() {
       return last.value()
           .flatMap(one ->
