@@ -24,7 +24,10 @@ final class ClientPriority {
    */
   private static final Duration LOGIN_HEAD_START = Duration.ofMillis(100);
 
-  /** A Service's update keeps the control plane and kube-proxy busy for longer than a proxy needs to release its clients. */
+  /**
+   * A Service's update keeps the control plane and kube-proxy busy for longer than a proxy needs to
+   * release its clients.
+   */
   private static final Duration SERVICE_DELAY_WITH_PROXIES = Duration.ofMillis(80);
 
   /** Most changes of the primary have ended by then. An Event keeps its own time. */
@@ -35,7 +38,7 @@ final class ClientPriority {
   private final String namespace;
   private final ReportRegistry.Subscription subscription;
   private boolean urgent;
- private Optional<String> servingSource = Optional.empty();
+  private Optional<String> servingSource = Optional.empty();
   private volatile boolean promoted;
 
   ClientPriority(QuietPeriods quiet, String namespace, ReportRegistry.Subscription subscription) {
@@ -54,8 +57,10 @@ final class ClientPriority {
         isRerouting()
             || (memory.source().isPresent()
                 && result.phase(memory) != FollowedTopology.Phase.STEADY);
-if (!urgent) { servingSource = memory.source(); }
- if (wasUrgent || !result.switchingOver()) {
+    if (!urgent) {
+      servingSource = memory.source();
+    }
+    if (wasUrgent || !result.switchingOver()) {
       return false;
     }
     quiet.beginWhenIdle(namespace);
@@ -81,7 +86,9 @@ if (!urgent) { servingSource = memory.source(); }
 
   /** Returns how long the Service's update lags behind the step that promotes a server. */
   Duration serviceDelay(Memory memory) {
-    return subscription.hasFollowers() && !memory.source().equals(servingSource) ? SERVICE_DELAY_WITH_PROXIES : Duration.ZERO;
+    return subscription.hasFollowers() && !memory.source().equals(servingSource)
+        ? SERVICE_DELAY_WITH_PROXIES
+        : Duration.ZERO;
   }
 
   /** Whether clients wait for this topology's steps, so that nothing else should use the CPU. */

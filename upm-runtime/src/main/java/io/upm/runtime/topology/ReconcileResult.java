@@ -47,7 +47,17 @@ record ReconcileResult(
 
   FollowedTopology forFollowers(String kind, Memory memory) {
     return new FollowedTopology(
-        kind, endpoints(), report, memory.epoch(), phase(memory), unreachableNodeNames(), memory.intent().filter(_ -> switchingOver).flatMap(intent -> nodes.find(intent.target())).map(Node::endpoint));
+        kind,
+        endpoints(),
+        report,
+        memory.epoch(),
+        phase(memory),
+        unreachableNodeNames(),
+        memory
+            .intent()
+            .filter(_ -> switchingOver)
+            .flatMap(intent -> nodes.find(intent.target()))
+            .map(Node::endpoint));
   }
 
   FollowedTopology.Phase phase(Memory memory) {

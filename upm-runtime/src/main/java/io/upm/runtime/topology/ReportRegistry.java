@@ -202,7 +202,9 @@ final class ReportRegistry {
               .anyMatch(other -> followed.contains(other.key) && other.changingAt.isAfter(since));
     }
 
-boolean hasFollowers() { return !followersOf(key).isEmpty(); }
+    boolean hasFollowers() {
+      return !followersOf(key).isEmpty();
+    }
 
     private Optional<AwaitedFollowers> currentChange() {
       return last.value()
@@ -247,7 +249,8 @@ boolean hasFollowers() { return !followersOf(key).isEmpty(); }
                   copy,
                   latest.epoch(),
                   latest.phase(),
-                  latest.unreachable(), latest.successor()),
+                  latest.unreachable(),
+                  latest.successor()),
               clock.instant()));
     }
 

@@ -1,6 +1,4 @@
 package io.upm.runtime.topology;
-import io.upm.spi.topology.CredentialRef;
-import java.util.Collection;
 
 import io.upm.host.codec.Conversion;
 import io.upm.host.plugin.LoadedPlugin;
@@ -10,11 +8,11 @@ import io.upm.runtime.agent.UnitKey;
 import io.upm.runtime.lease.LeaderTerm;
 import io.upm.runtime.topology.catalog.ManagedTopology;
 import io.upm.runtime.topology.catalog.ObjectKey;
-import io.upm.runtime.topology.catalog.ServiceOptions;
 import io.upm.spi.Password;
 import io.upm.spi.Problem;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Credential;
+import io.upm.spi.topology.CredentialRef;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Endpoint;
 import io.upm.spi.topology.FollowedTopology;
@@ -22,10 +20,9 @@ import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.Step;
-import io.upm.spi.topology.TopologyCondition;
-import io.upm.spi.topology.TopologyReport;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +63,11 @@ final class TopologyObserver {
   private record ParsedSpec(Map<String, Object> tree, Record spec) {}
 
   /** They share one call of the plugin, because each call changes threads twice. */
-  private record SpecReferences(List<Endpoint> endpoints, List<String> followed, List<CredentialRef> credentials, Collection<String> attendants) {}
+  private record SpecReferences(
+      List<Endpoint> endpoints,
+      List<String> followed,
+      List<CredentialRef> credentials,
+      Collection<String> attendants) {}
 
   private record Observation(Record spec, ObservedNodes nodes, Object value) {}
 
@@ -148,7 +149,8 @@ final class TopologyObserver {
         memory
             .source()
             .filter(unit ->
-                followsStep && memory
+                followsStep
+                    && memory
                         .intent()
                         .filter(intent -> intent.kind().equals("switchover"))
                         .isPresent()
@@ -187,8 +189,19 @@ final class TopologyObserver {
     Decision decision = decide(topology, observation, memory);
     follower = nodes.isFollower();
     retrySoon = !slowProxies(nodes).isEmpty();
-    return callPlugin(topology, "report", PURE_CALL_TIMEOUT, () -> new ReconcileResult(spec, nodes, topology.report(spec, observed, memory), decision, topology.services(spec),
-      object.pauseAnnotation().isEmpty() && topology.isSwitchingOver(decision, memory), topology.conditions(spec, observed)));
+    return callPlugin(
+        topology,
+        "report",
+        PURE_CALL_TIMEOUT,
+        () ->
+            new ReconcileResult(
+                spec,
+                nodes,
+                topology.report(spec, observed, memory),
+                decision,
+                topology.services(spec),
+                object.pauseAnnotation().isEmpty() && topology.isSwitchingOver(decision, memory),
+                topology.conditions(spec, observed)));
   }
 
   /**
@@ -280,10 +293,18 @@ final class TopologyObserver {
       ManagedTopology topology, ObjectKey key, Record spec, Memory memory)
       throws InterruptedException {
     String namespace = key.namespace();
-    SpecReferences references = callPlugin(topology, "endpoints", PURE_CALL_TIMEOUT, () -> new SpecReferences(topology.endpoints(spec), topology.follows(spec), topology.credentials(spec), topology.attendants(spec, memory)));
-    Map<String, Reading<FollowedTopology>> followed =
-        reports.apply(
-            references.followed());
+    SpecReferences references =
+        callPlugin(
+            topology,
+            "endpoints",
+            PURE_CALL_TIMEOUT,
+            () ->
+                new SpecReferences(
+                    topology.endpoints(spec),
+                    topology.follows(spec),
+                    topology.credentials(spec),
+                    topology.attendants(spec, memory)));
+    Map<String, Reading<FollowedTopology>> followed = reports.apply(references.followed());
     boolean clientsWait =
         followsImmediately || followsChangingPrimary || memory.intent().isPresent();
     followsChangingPrimary = followed.values().stream().anyMatch(ReportRegistry::isPrimaryChanging);
@@ -297,8 +318,7 @@ final class TopologyObserver {
     lastCredentials = Optional.of(credentials);
     var nodes = new ArrayList<Node>();
     references.endpoints().forEach(endpoint -> nodes.add(buildNode(namespace, endpoint)));
-    for (String unit :
-        references.attendants()) {
+    for (String unit : references.attendants()) {
       if (dependencies.caches().hasUnit(namespace, unit)
           && nodes.stream().noneMatch(node -> node.name().equals(unit))) {
         Optional<AgentView.Report> agentUpdate = agentReport(namespace, unit);

@@ -294,7 +294,12 @@ final class TopologyReconciler implements AutoCloseable {
     // No step can rely on the Service, which kube-proxy applies later anyway. The next
     // reconciliation repeats and reports a failed update.
     try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
-      Duration delay = priority.serviceDelay(context.memory()); var _ = executor.submit(() -> { Thread.sleep(delay); return dependencies.router().updateRouting(request); });
+      Duration delay = priority.serviceDelay(context.memory());
+      var _ =
+          executor.submit(() -> {
+            Thread.sleep(delay);
+            return dependencies.router().updateRouting(request);
+          });
       return actUnlessPaused(context, result, List.of());
     }
   }

@@ -17,7 +17,8 @@ import java.util.Set;
  * @param epoch the epoch at which it was reported
  * @param phase whether its primary is changing
  * @param unreachable the names of the nodes that could not be read
- * @param successor the node that a switchover is meant to promote. A proxy may prepare for it, but another one may become the primary
+ * @param successor the node that a switchover is meant to promote. A proxy may prepare for it, but
+ *     another one may become the primary
  * @see TopologyManager#follows
  */
 public record FollowedTopology(
@@ -26,7 +27,8 @@ public record FollowedTopology(
     TopologyReport report,
     long epoch,
     Phase phase,
-    Set<String> unreachable, Optional<Endpoint> successor) {
+    Set<String> unreachable,
+    Optional<Endpoint> successor) {
 
   /** Whether the primary is changing. */
   public enum Phase {
@@ -49,11 +51,18 @@ public record FollowedTopology(
     endpoints = List.copyOf(endpoints);
     Objects.requireNonNull(report, "report");
     Objects.requireNonNull(phase, "phase");
-    unreachable = Set.copyOf(unreachable); Objects.requireNonNull(successor, "successor");
+    unreachable = Set.copyOf(unreachable);
+    Objects.requireNonNull(successor, "successor");
   }
 
   /** Creates a topology without a successor. */
-  public FollowedTopology(String kind, List<Endpoint> endpoints, TopologyReport report, long epoch, Phase phase, Set<String> unreachable) {
+  public FollowedTopology(
+      String kind,
+      List<Endpoint> endpoints,
+      TopologyReport report,
+      long epoch,
+      Phase phase,
+      Set<String> unreachable) {
     this(kind, endpoints, report, epoch, phase, unreachable, Optional.empty());
   }
 

@@ -85,13 +85,25 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
     return new TopologyEdit("switchover", patch);
   }
 
-  /** Only a change of the preferred source requests a switchover, and a failover leaves a hand-written spec as it is. */
+  /**
+   * Only a change of the preferred source requests a switchover, and a failover leaves a
+   * hand-written spec as it is.
+   */
   private static void requirePending(GenericKubernetesResource object, String to) {
     String current = Fields.text(Fields.at(object, "status", "source"));
-    if (!to.equals(current) && to.equals(Fields.at(object, "status", "facts", "wish")) && Fields.at(object, "status", "intent") == null) {
-      throw new ViewException(ViewException.Kind.REFUSED,
-        "A failover has made %s the primary, but spec.%s still names %s. Swap the two there, and then repeat the switchover: kubectl edit %s %s -n %s"
-          .formatted(current, sourceField(object), to, object.getKind(), object.getMetadata().getName(), object.getMetadata().getNamespace()));
+    if (!to.equals(current)
+        && to.equals(Fields.at(object, "status", "facts", "wish"))
+        && Fields.at(object, "status", "intent") == null) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "A failover has made %s the primary, but spec.%s still names %s. Swap the two there, and then repeat the switchover: kubectl edit %s %s -n %s"
+              .formatted(
+                  current,
+                  sourceField(object),
+                  to,
+                  object.getKind(),
+                  object.getMetadata().getName(),
+                  object.getMetadata().getNamespace()));
     }
   }
 

@@ -37,9 +37,12 @@ public record TopologyProgress(
   /** Whether a node is the source, answers the runtime, and gets the clients' writes. */
   boolean servesWrites(String name) {
     return isReadySource(name)
-        || (isSettledSource(name) && isObserved() && isReachable(name) && isAmong(writers, name)
- // The Service selects a successor before that is writable.
- && !Boolean.TRUE.equals(node(name).get("readonly")));
+        || (isSettledSource(name)
+            && isObserved()
+            && isReachable(name)
+            && isAmong(writers, name)
+            // The Service selects a successor before that is writable.
+            && !Boolean.TRUE.equals(node(name).get("readonly")));
   }
 
   /**

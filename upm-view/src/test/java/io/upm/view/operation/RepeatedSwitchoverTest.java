@@ -1,7 +1,7 @@
 package io.upm.view.operation;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -20,16 +20,29 @@ class RepeatedSwitchoverTest {
         .containsExactly("test");
   }
 
-@Test void aFailbackToThePreferredSourceIsRefusedUntilTheSpecNamesTheCurrentOne() {
- assertThatThrownBy(() -> TopologyEdit.switchover(afterFailover("db-1", "db-0"), "db-1")).hasMessageContaining("A failover has made db-0 the primary").hasMessageEndingWith("kubectl edit Toy db -n shop");
- assertThat(TopologyEdit.switchover(afterFailover("db-0", "db-1"), "db-1").patch().findValuesAsText("op")).contains("replace"); }
+  @Test
+  void aFailbackToThePreferredSourceIsRefusedUntilTheSpecNamesTheCurrentOne() {
+    assertThatThrownBy(() -> TopologyEdit.switchover(afterFailover("db-1", "db-0"), "db-1"))
+        .hasMessageContaining("A failover has made db-0 the primary")
+        .hasMessageEndingWith("kubectl edit Toy db -n shop");
+    assertThat(
+            TopologyEdit.switchover(afterFailover("db-0", "db-1"), "db-1")
+                .patch()
+                .findValuesAsText("op"))
+        .contains("replace");
+  }
 
-private static GenericKubernetesResource afterFailover(String preferred, String other) {
- return new KubernetesSerialization().unmarshal("""
-   apiVersion: a/v1
-   kind: Toy
-   metadata: {name: db, namespace: shop}
-   spec: {source: {name: %1$s}, replica: [{name: %2$s}]}
-   status: {source: db-0, facts: {wish: %1$s}}
-   """.formatted(preferred, other), GenericKubernetesResource.class); }
+  private static GenericKubernetesResource afterFailover(String preferred, String other) {
+    return new KubernetesSerialization()
+        .unmarshal(
+            """
+            apiVersion: a/v1
+            kind: Toy
+            metadata: {name: db, namespace: shop}
+            spec: {source: {name: %1$s}, replica: [{name: %2$s}]}
+            status: {source: db-0, facts: {wish: %1$s}}
+            """
+                .formatted(preferred, other),
+            GenericKubernetesResource.class);
+  }
 }

@@ -117,6 +117,11 @@ class TopologyProgressTest {
     return Serialization.unmarshal(yaml, GenericKubernetesResource.class);
   }
 
-@Test void aSuccessorThatIsStillReadOnlyDoesNotServeWrites() {
- assertThat(progress(DEGRADED.replace("status: Failed", "status: Failed, readonly: true"), "db-1").servesWrites("db-1")).isFalse(); }
+  @Test
+  void aSuccessorThatIsStillReadOnlyDoesNotServeWrites() {
+    assertThat(
+            progress(DEGRADED.replace("status: Failed", "status: Failed, readonly: true"), "db-1")
+                .servesWrites("db-1"))
+        .isFalse();
+  }
 }

@@ -4,7 +4,6 @@ import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.proxy.ProxyReports;
 import io.upm.plugin.kit.proxy.ProxySteps;
 import io.upm.plugin.kit.proxy.RoutingChange;
-import io.upm.plugin.kit.proxy.WriteRouting;
 import io.upm.plugin.kit.topology.AesKeyRef;
 import io.upm.plugin.kit.topology.ListedServer;
 import io.upm.plugin.kit.topology.SpecProblems;
@@ -160,7 +159,12 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
           var request =
               new HashMap<>(current.following(spec.postgresReplication(), database).toMap());
           if (RoutingChange.decide(database, current.writes()) == RoutingChange.DRAIN) {
-            request.put(PoolerState.DRAIN_SECONDS, Integer.toString(spec.drainSeconds())); database.successor().ifPresent(next -> request.put(PoolerState.SUCCESSOR, PoolerRouting.targetOf(next.host(), next.port())));
+            request.put(PoolerState.DRAIN_SECONDS, Integer.toString(spec.drainSeconds()));
+            database
+                .successor()
+                .ifPresent(next ->
+                    request.put(
+                        PoolerState.SUCCESSOR, PoolerRouting.targetOf(next.host(), next.port())));
           }
           return nodes.control(node, request);
         });

@@ -59,8 +59,8 @@ final class PoolerControl implements AutoCloseable {
       throws IOException, InterruptedException {
     var changes = new HashMap<>(request);
     String drainSeconds = changes.remove(PoolerState.DRAIN_SECONDS);
-String successor = changes.remove(PoolerState.SUCCESSOR);
- if (!changes.isEmpty()) {
+    String successor = changes.remove(PoolerState.SUCCESSOR);
+    if (!changes.isEmpty()) {
       store(instance, changes);
       // Writers are held last, and released first.
       if (drainSeconds != null) {
@@ -81,10 +81,15 @@ String successor = changes.remove(PoolerState.SUCCESSOR);
     return stored;
   }
 
-  /** Reloads while the database switches over. A connection that is still in use would be closed, even if the switchover is then abandoned. */
+  /**
+   * Reloads while the database switches over. A connection that is still in use would be closed,
+   * even if the switchover is then abandoned.
+   */
   private synchronized void preload(Instance instance, String target) {
     try {
-      if (!closed && files(instance).effectiveState().routing().writes() == WriteRouting.HELD && console(instance, Pooler.READ_WRITE).isDrained()) {
+      if (!closed
+          && files(instance).effectiveState().routing().writes() == WriteRouting.HELD
+          && console(instance, Pooler.READ_WRITE).isDrained()) {
         preloaded = target;
         reconcile(instance, Pooler.READ_WRITE);
       }
@@ -102,7 +107,8 @@ String successor = changes.remove(PoolerState.SUCCESSOR);
       state.putIfAbsent(
           HELD_UNTIL, context.clock().instant().plus(WriteRouting.HOLD_TIMEOUT).toString());
     } else {
-state.remove(HELD_UNTIL); preloaded = null;
+      state.remove(HELD_UNTIL);
+      preloaded = null;
     }
     if (after.writes() == WriteRouting.PRIMARY && !after.primary().equals(before.primary())) {
       Stream.of(Pooler.values())
@@ -115,7 +121,10 @@ state.remove(HELD_UNTIL); preloaded = null;
     files(instance).writeState(state);
   }
 
-  /** Held clients don't wait for the disk. An agent that dies before it has stored the state only holds them again. */
+  /**
+   * Held clients don't wait for the disk. An agent that dies before it has stored the state only
+   * holds them again.
+   */
   private void releaseWriters(Instance instance, Map<String, String> state) {
     try {
       apply(instance, Pooler.READ_WRITE, state);
@@ -156,11 +165,14 @@ state.remove(HELD_UNTIL); preloaded = null;
     Map<String, String> stored = files(instance).readState();
     boolean stale = stored.containsKey(STALE + pooler.label());
     apply(instance, pooler, stored);
-    if (stale) { files(instance).writeState(stored); }
+    if (stale) {
+      files(instance).writeState(stored);
+    }
   }
 
   /** Brings a pooler to a state, and removes the pooler's stale mark from that. */
-  private void apply(Instance instance, Pooler pooler, Map<String, String> stored) throws IOException {
+  private void apply(Instance instance, Pooler pooler, Map<String, String> stored)
+      throws IOException {
     if (closed) {
       return;
     }
@@ -172,13 +184,24 @@ state.remove(HELD_UNTIL); preloaded = null;
     boolean held =
         state.routing().usesPrimary(pooler)
             && (state.routing().writes() == WriteRouting.HELD || (watch != null && watch.isDown()));
-int configuration = files.writeConfiguration(pooler, pooler == Pooler.READ_WRITE && preloaded != null ? state.withPrimary(preloaded) : state);
-    if (held) { console.pause(); }
+    int configuration =
+        files.writeConfiguration(
+            pooler,
+            pooler == Pooler.READ_WRITE && preloaded != null
+                ? state.withPrimary(preloaded)
+                : state);
+    if (held) {
+      console.pause();
+    }
     console.reloadIfChanged(configuration);
-if (stored.containsKey(STALE + pooler.label())) { console.disconnectFromOldTarget(); stored.remove(STALE + pooler.label());
+    if (stored.containsKey(STALE + pooler.label())) {
+      console.disconnectFromOldTarget();
+      stored.remove(STALE + pooler.label());
     }
     if (!held) {
-console.resume(); } startWatching(instance, primary);
+      console.resume();
+    }
+    startWatching(instance, primary);
   }
 
   private void stopWatchingUnless(Optional<InetSocketAddress> primary) {
@@ -186,9 +209,10 @@ console.resume(); } startWatching(instance, primary);
       watch.close();
       watch = null;
     }
-}
+  }
 
- private void startWatching(Instance instance, Optional<InetSocketAddress> primary) { if (watch == null && primary.isPresent()) {
+  private void startWatching(Instance instance, Optional<InetSocketAddress> primary) {
+    if (watch == null && primary.isPresent()) {
       watch =
           new PrimaryWatch(
               primary.get(),

@@ -27,7 +27,10 @@ record PoolerState(PoolerRouting routing, String authUser, Password authPassword
   }
 
   PoolerState withPrimary(String target) {
-    return new PoolerState(new PoolerRouting(routing.writes(), target, routing.replicas(), routing.service()), authUser, authPassword);
+    return new PoolerState(
+        new PoolerRouting(routing.writes(), target, routing.replicas(), routing.service()),
+        authUser,
+        authPassword);
   }
 
   /** Returns what keeps the unit from serving, or the empty text. */

@@ -82,7 +82,9 @@ public class SqlSession implements AutoCloseable {
   private static boolean isAlive(SqlSession session, Duration timeout) throws SQLException {
     try {
       session.within(timeout);
-if (System.nanoTime() - session.cachedAtNanos > JUST_ANSWERED.toNanos()) { session.reset(); }
+      if (System.nanoTime() - session.cachedAtNanos > JUST_ANSWERED.toNanos()) {
+        session.reset();
+      }
       return true;
     } catch (SQLException e) {
       session.close();
@@ -128,12 +130,17 @@ if (System.nanoTime() - session.cachedAtNanos > JUST_ANSWERED.toNanos()) { sessi
     }
   }
 
-  /** Runs several queries in one round trip and in order, and returns the rows of each. The driver must accept several statements. */
+  /**
+   * Runs several queries in one round trip and in order, and returns the rows of each. The driver
+   * must accept several statements.
+   */
   public final List<List<Map<String, String>>> rowsOfEach(String... queries) throws SQLException {
     applyDeadline();
     var results = new ArrayList<List<Map<String, String>>>();
     try (Statement statement = connection.createStatement()) {
-      for (boolean more = statement.execute(String.join(";", queries)); more; more = statement.getMoreResults()) {
+      for (boolean more = statement.execute(String.join(";", queries));
+          more;
+          more = statement.getMoreResults()) {
         results.add(rows(statement.getResultSet()));
       }
     }
@@ -239,7 +246,8 @@ if (System.nanoTime() - session.cachedAtNanos > JUST_ANSWERED.toNanos()) { sessi
     }
     try {
       reset();
-cachedAtNanos = System.nanoTime(); return cache.test(this);
+      cachedAtNanos = System.nanoTime();
+      return cache.test(this);
     } catch (SQLException e) {
       return false;
     }

@@ -52,7 +52,9 @@ public enum RoutingChange {
   }
 
   /** Whether every proxy gets {@link #ROUTE}, whatever its state is. */
-  public static boolean hasRoute(FollowedTopology database) { return decide(database, WriteRouting.HELD) == ROUTE; }
+  public static boolean hasRoute(FollowedTopology database) {
+    return decide(database, WriteRouting.HELD) == ROUTE;
+  }
 
   /**
    * Whether a proxy is held and only waits. Its replicas aren't updated meanwhile, because that

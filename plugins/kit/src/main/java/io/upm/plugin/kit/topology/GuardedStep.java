@@ -153,13 +153,14 @@ public abstract class GuardedStep<C extends AutoCloseable, S> {
   }
 
   /** Like {@link #tryEach}, for a command that depends on the node. */
-  protected final Map<String, Reading<Boolean>> tryEachNode(Collection<String> names, Duration timeout, Alteration<C, Node> command) {
+  protected final Map<String, Reading<Boolean>> tryEachNode(
+      Collection<String> names, Duration timeout, Alteration<C, Node> command) {
     return nodes.readAll(
         timeout,
         node -> {
           if (names.contains(node.name())) {
             try (C session = connect(node)) {
-command.on(session, node);
+              command.on(session, node);
             }
           }
           return true;

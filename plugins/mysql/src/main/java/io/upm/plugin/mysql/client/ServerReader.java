@@ -37,9 +37,9 @@ public final class ServerReader {
       "SHOW GLOBAL STATUS WHERE variable_name LIKE 'Rpl\\_semi\\_sync\\_%'"
           + " OR variable_name = 'Ssl_server_not_after'";
 
-
   /** SHOW VARIABLES takes much longer, because it formats every variable before it filters them. */
-  private static final String SEMI_SYNC = """
+  private static final String SEMI_SYNC =
+      """
       SELECT IF(@@global.rpl_semi_sync_source_enabled, 'ON', 'OFF') AS rpl_semi_sync_source_enabled,
         IF(@@global.rpl_semi_sync_replica_enabled, 'ON', 'OFF') AS rpl_semi_sync_replica_enabled,
         IF(@@global.rpl_semi_sync_source_wait_no_replica, 'ON', 'OFF') AS rpl_semi_sync_source_wait_no_replica,
@@ -128,8 +128,10 @@ public final class ServerReader {
     Map<String, String> self = readSelf(session);
     List<Map<String, String>> channels = session.rows(CHANNELS);
     Map<String, String> status = session.pairs(STATUS);
-    boolean hasPlugins = status.containsKey("rpl_semi_sync_source_status") && status.containsKey("rpl_semi_sync_replica_status");
-Map<String, String> semiSync = hasPlugins ? session.row(SEMI_SYNC).orElseThrow() : Map.of();
+    boolean hasPlugins =
+        status.containsKey("rpl_semi_sync_source_status")
+            && status.containsKey("rpl_semi_sync_replica_status");
+    Map<String, String> semiSync = hasPlugins ? session.row(SEMI_SYNC).orElseThrow() : Map.of();
     Optional<Map<String, String>> receiving =
         defaultChannel(channels).filter(row -> field(row, "replica_io_running").equals("Yes"));
     boolean silent =

@@ -1,5 +1,4 @@
 package io.upm.plugin.mysql.replication;
-import java.util.ArrayList;
 
 import io.upm.plugin.kit.topology.GuardedStep;
 import io.upm.plugin.kit.topology.ReplicationTrust;
@@ -21,6 +20,7 @@ import io.upm.spi.topology.Reading;
 import io.upm.spi.topology.Step;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -88,7 +88,12 @@ final class MysqlAct extends GuardedStep<MysqlSession, MysqlServerState> {
             this::readState,
             others -> others.forEach(this::requireNoConflict));
     lastCheck.own().ifPresent(this::repointInitialReplicas);
-    openAfter(lastCheck, (session, state) -> { MysqlChanges.makeWritable(session, state, step); nodes.reportWritable(step.node()); });
+    openAfter(
+        lastCheck,
+        (session, state) -> {
+          MysqlChanges.makeWritable(session, state, step);
+          nodes.reportWritable(step.node());
+        });
   }
 
   private void requireNoConflict(String name, Reading<MysqlServerState> reading) {

@@ -83,15 +83,25 @@ final class MysqlChanges {
       session.run("SET GLOBAL rpl_semi_sync_replica_enabled = OFF");
     }
     stopReplica(session, state);
-    connectToSource(session, CHANGE_SOURCE + ", SOURCE_AUTO_POSITION = 1", state, step, login, caFile);
+    connectToSource(
+        session, CHANGE_SOURCE + ", SOURCE_AUTO_POSITION = 1", state, step, login, caFile);
     if (state.channel().isEmpty()) {
       // Clients connected while this server was writable, and must reconnect to the new source.
       MysqlClients.disconnectAll(session, login.user());
     }
   }
 
-  /** Changes only a stopped receiver's source. Restarting the applier and its workers takes longer than that. */
-  static void redirectReceiver(MysqlSession session, MysqlServerState state, Step step, Credential login, Optional<String> caFile) throws SQLException {
+  /**
+   * Changes only a stopped receiver's source. Restarting the applier and its workers takes longer
+   * than that.
+   */
+  static void redirectReceiver(
+      MysqlSession session,
+      MysqlServerState state,
+      Step step,
+      Credential login,
+      Optional<String> caFile)
+      throws SQLException {
     connectToSource(session, CHANGE_SOURCE, state, step, login, caFile);
   }
 
@@ -99,7 +109,9 @@ final class MysqlChanges {
    * Points a stopped replica at the step's source, and starts it. Each CHANGE statement writes new
    * relay logs, so there is only one.
    */
-  private static void connectToSource(MysqlSession session, String change,
+  private static void connectToSource(
+      MysqlSession session,
+      String change,
       MysqlServerState state,
       Step step,
       Credential login,

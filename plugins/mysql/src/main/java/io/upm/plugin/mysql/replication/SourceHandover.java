@@ -36,7 +36,9 @@ record SourceHandover(Step step, Nodes nodes, GtidSet finalGtids, Optional<Crede
           && stopReplication(session, state, "STOP REPLICA")) {
         MysqlChanges.removeChannelOfSuccessor(session, step);
       }
-    } else if (login.isPresent() && state.channel().filter(one -> one.source().autoPosition()).isPresent() && stopReplication(session, state, "STOP REPLICA IO_THREAD")) {
+    } else if (login.isPresent()
+        && state.channel().filter(one -> one.source().autoPosition()).isPresent()
+        && stopReplication(session, state, "STOP REPLICA IO_THREAD")) {
       MysqlChanges.redirectReceiver(
           session,
           state,

@@ -1,6 +1,4 @@
 package io.upm.plugin.postgresql.client;
-import java.util.HashMap;
-import java.util.List;
 
 import io.upm.plugin.kit.client.LoginSockets;
 import io.upm.plugin.kit.client.SqlSession;
@@ -11,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.locks.LockSupport;
@@ -45,7 +45,7 @@ public final class PostgresSession extends SqlSession {
   private static final Driver DRIVER = createUnregisteredDriver();
 
   private final PGConnection connection;
- private final Map<String, List<Map<String, String>>> constantRows = new HashMap<>();
+  private final Map<String, List<Map<String, String>>> constantRows = new HashMap<>();
 
   private PostgresSession(Connection connection, Duration timeout) throws SQLException {
     super(connection, timeout);
@@ -188,7 +188,10 @@ public final class PostgresSession extends SqlSession {
   /** Runs a query once per session. It is for results that only a restart of the server changes. */
   public List<Map<String, String>> rowsSinceStart(String sql) throws SQLException {
     List<Map<String, String>> rows = constantRows.get(sql);
-    if (rows == null) { rows = rows(sql); constantRows.put(sql, rows); }
+    if (rows == null) {
+      rows = rows(sql);
+      constantRows.put(sql, rows);
+    }
     return rows;
   }
 }

@@ -62,12 +62,16 @@ final class ArmedShutdown {
         throw e;
       }
       // A user may have cancelled it too.
-return hasTriggerSession(session); } }
+      return hasTriggerSession(session);
+    }
+  }
 
-private static boolean hasTriggerSession(PostgresSession session) throws SQLException { return !session.rows(
-              "SELECT 1 FROM pg_stat_get_activity(NULL) WHERE pg_get_userbyid(usesysid) = current_user AND application_name = ?",
-              TRIGGER)
-.isEmpty();
+  private static boolean hasTriggerSession(PostgresSession session) throws SQLException {
+    return !session
+        .rows(
+            "SELECT 1 FROM pg_stat_get_activity(NULL) WHERE pg_get_userbyid(usesysid) = current_user AND application_name = ?",
+            TRIGGER)
+        .isEmpty();
   }
 
   static boolean isArmed(PostgresSession session) throws SQLException {

@@ -183,10 +183,7 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
           read(session);
           // Every election detaches the standbys, so this is right whenever it is reloaded.
           String inEffect = writeSettings(session, Map.of(PRIMARY_CONNINFO, ""));
-          if (pollUntil(
-              session,
-              SHORT_WAIT_POLLS,
-              LastWal.IS_RECEIVED)) {
+          if (pollUntil(session, SHORT_WAIT_POLLS, LastWal.IS_RECEIVED)) {
             reload(session, inEffect);
             awaitNoReceiver(session);
           }
@@ -216,8 +213,11 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
     if (state.is(ReceiverState.PRIMARY)) {
       throw changed(name + " is a primary");
     }
-if (session.value("SELECT current_setting('sync_replication_slots', true)").equals("on")) { session.run("SELECT pg_terminate_backend(active_pid, 1000)" + STALE_FAILOVER_SLOTS + " AND active");
-    session.run("SELECT pg_drop_replication_slot(slot_name)" + STALE_FAILOVER_SLOTS); }
+    if (session.value("SELECT current_setting('sync_replication_slots', true)").equals("on")) {
+      session.run(
+          "SELECT pg_terminate_backend(active_pid, 1000)" + STALE_FAILOVER_SLOTS + " AND active");
+      session.run("SELECT pg_drop_replication_slot(slot_name)" + STALE_FAILOVER_SLOTS);
+    }
     Participant primaryMember =
         spec.members().stream()
             .filter(member -> member.name().equals(primary))
@@ -283,12 +283,15 @@ if (session.value("SELECT current_setting('sync_replication_slots', true)").equa
   }
 
   private void redirectFollowers(List<String> followers) {
-tryEachNode(followers, PER_SERVER_TIMEOUT, (session, node) -> {
-              followPrimary(session, read(session), node.name(), step.node());
-              // A standby connects to the new primary only after it has replayed its local WAL.
-              if (!step.argument(PostgresSteps.SYNCHRONOUS_STANDBYS).isEmpty()) {
-                session.run(TERMINATE_CONFLICTING);
-}
+    tryEachNode(
+        followers,
+        PER_SERVER_TIMEOUT,
+        (session, node) -> {
+          followPrimary(session, read(session), node.name(), step.node());
+          // A standby connects to the new primary only after it has replayed its local WAL.
+          if (!step.argument(PostgresSteps.SYNCHRONOUS_STANDBYS).isEmpty()) {
+            session.run(TERMINATE_CONFLICTING);
+          }
         });
   }
 

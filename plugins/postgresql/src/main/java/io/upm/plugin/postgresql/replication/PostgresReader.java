@@ -1,5 +1,4 @@
 package io.upm.plugin.postgresql.replication;
-import java.util.List;
 
 import io.upm.plugin.kit.client.FirstPassword;
 import io.upm.plugin.kit.client.ReportedCas;
@@ -23,6 +22,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -95,7 +95,8 @@ final class PostgresReader {
               ArchiveGeneration.RESTORE_ID_FILE,
               StandbyStart.REPLAY_CONFLICT);
 
-  private static final String POSITIONS = """
+  private static final String POSITIONS =
+      """
       SELECT pg_last_wal_replay_lsn() AS replayed, pg_last_wal_receive_lsn() AS received,
         CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() END AS paused,
         CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_flush_lsn() END AS flushed
@@ -234,7 +235,7 @@ final class PostgresReader {
   }
 
   static PostgresState read(PostgresSession session, Detail detail) throws SQLException {
-List<List<Map<String, String>>> results = session.rowsOfEach(ROLE, POSITIONS, WAL_FILES, SLOTS);
+    List<List<Map<String, String>>> results = session.rowsOfEach(ROLE, POSITIONS, WAL_FILES, SLOTS);
     Map<String, String> row = new HashMap<>();
     results.subList(0, 3).forEach(rows -> row.putAll(rows.getFirst()));
     if (!isTrue(row, "standby")) {
@@ -261,13 +262,10 @@ List<List<Map<String, String>>> results = session.rowsOfEach(ROLE, POSITIONS, WA
         text(row, "standing"),
         wal,
         recoveryState(row),
-        detail == Detail.FOR_STEP || isTrue(row, "standby") ? new PostgresState.Commits(
+        detail == Detail.FOR_STEP || isTrue(row, "standby")
+            ? new PostgresState.Commits(
                 text(row, "awaited"), /* unsafeSetting= */ "", Map.of(), Set.of(), Map.of())
-            : commits(
-                session,
-                row,
-                wal.end(),
-                detail == Detail.ALL ? 1 : CATCH_UP_POLLS),
+            : commits(session, row, wal.end(), detail == Detail.ALL ? 1 : CATCH_UP_POLLS),
         slots(results.getLast()),
         Integer.parseInt(text(row, "free")),
         detail == Detail.FOR_STEP

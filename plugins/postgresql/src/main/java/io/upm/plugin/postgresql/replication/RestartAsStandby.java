@@ -30,8 +30,8 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Para
   private static final Duration CHECKPOINT_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration SHORT_CHECKPOINT = Duration.ofMillis(200);
   private static final int MAX_CHECKPOINTS = 3;
- private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
- private static final int MAX_POLLS = 100;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+  private static final int MAX_POLLS = 100;
 
   /**
    * A standby fetches the current WAL file again from its new primary, before it acknowledges a
@@ -44,9 +44,11 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Para
       """;
 
   /** A commit that has only an ID is asynchronous, so it needs no standby. */
-  private static final String WRITE_WAL = "SELECT pg_current_wal_insert_lsn(), pg_current_xact_id()";
+  private static final String WRITE_WAL =
+      "SELECT pg_current_wal_insert_lsn(), pg_current_xact_id()";
 
-  private static final String STANDBYS_BEFORE = "SELECT 1 FROM pg_stat_replication WHERE starts_with(application_name, 'upm_') AND flush_lsn < ?::pg_lsn";
+  private static final String STANDBYS_BEFORE =
+      "SELECT 1 FROM pg_stat_replication WHERE starts_with(application_name, 'upm_') AND flush_lsn < ?::pg_lsn";
 
   /** Parameters of the action. */
   public record Parameters(
@@ -112,11 +114,18 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Para
     }
   }
 
-  /** Commits wait while the servers create the new file, so that must end before a checkpoint saturates the disk. */
+  /**
+   * Commits wait while the servers create the new file, so that must end before a checkpoint
+   * saturates the disk.
+   */
   private static void switchWal(PostgresSession session) throws SQLException {
-    if (session.rows(SWITCH_WAL).isEmpty()) { return; }
+    if (session.rows(SWITCH_WAL).isEmpty()) {
+      return;
+    }
     String position = session.value(WRITE_WAL);
-    for (int poll = 0; poll < MAX_POLLS && !session.rows(STANDBYS_BEFORE, position).isEmpty(); poll++) {
+    for (int poll = 0;
+        poll < MAX_POLLS && !session.rows(STANDBYS_BEFORE, position).isEmpty();
+        poll++) {
       session.pause(POLL_INTERVAL);
     }
   }

@@ -1,11 +1,11 @@
 package io.upm.plugin.postgresql.assumption;
-import io.upm.plugin.postgresql.replication.LastWal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.it.PostgresUnit;
+import io.upm.plugin.postgresql.replication.LastWal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,17 +98,24 @@ class StandbyAssumptionsIT {
     assertThat(unit.value("SELECT pg_walfile_name(pg_current_wal_lsn())")).startsWith("00000003");
   }
 
-/** LastWal relies on this. See XLogRecord in xlogrecord.h, and CheckPoint in pg_control.h. */
-@ParameterizedTest @MethodSource("images")
-void onlyAShutdownCheckpointCountsAsTheLastWal(String image) {
- try (var unit = new PostgresUnit(image).start()) {
-  unit.sql("SELECT pg_switch_wal()", "CHECKPOINT");
-  assertThat(endsTheWal(unit, "(pg_control_checkpoint()).checkpoint_lsn + 120")).isEqualTo("f");
-  unit.stop();
-  StandbyStart.createStandbySignal(unit.layout().data());
-  assertThat(endsTheWal(unit.start(), "pg_last_wal_replay_lsn()")).isEqualTo("t");
- }}
+  /** LastWal relies on this. See XLogRecord in xlogrecord.h, and CheckPoint in pg_control.h. */
+  @ParameterizedTest
+  @MethodSource("images")
+  void onlyAShutdownCheckpointCountsAsTheLastWal(String image) {
+    try (var unit = new PostgresUnit(image).start()) {
+      unit.sql("SELECT pg_switch_wal()", "CHECKPOINT");
+      assertThat(endsTheWal(unit, "(pg_control_checkpoint()).checkpoint_lsn + 120")).isEqualTo("f");
+      unit.stop();
+      StandbyStart.createStandbySignal(unit.layout().data());
+      assertThat(endsTheWal(unit.start(), "pg_last_wal_replay_lsn()")).isEqualTo("t");
+    }
+  }
 
-private static String endsTheWal(PostgresUnit unit, String position) {
- return unit.value(LastWal.IS_RECEIVED.replace("pg_stat_get_wal_receiver()", "(SELECT 'streaming' AS status, 1 AS received_tli, %s AS flushed_lsn) receiver".formatted(position))); }
+  private static String endsTheWal(PostgresUnit unit, String position) {
+    return unit.value(
+        LastWal.IS_RECEIVED.replace(
+            "pg_stat_get_wal_receiver()",
+            "(SELECT 'streaming' AS status, 1 AS received_tli, %s AS flushed_lsn) receiver"
+                .formatted(position)));
+  }
 }

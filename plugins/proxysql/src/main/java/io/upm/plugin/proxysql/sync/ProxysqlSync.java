@@ -153,15 +153,22 @@ public final class ProxysqlSync implements TopologyManager<ProxysqlSyncSpec, Pro
                                     "mysql-server_version",
                                     ProxysqlObservation.version(database).orElseThrow()),
                                 AdminSql.LOAD_VARIABLES));
-                    default ->
-                        route(node, admin, spec, database);
+                    default -> route(node, admin, spec, database);
                   }
                   return true;
                 }));
   }
 
-  private static void route(Node proxy, WireSession admin, ProxysqlSyncSpec spec, FollowedTopology database) throws SQLException, InterruptedException {
- var plan = new ServerPlan(spec, database, RoutingChange.hasRoute(database) ? ServerTable.readForRoute(proxy, admin) : ServerTable.read(proxy, admin));
+  private static void route(
+      Node proxy, WireSession admin, ProxysqlSyncSpec spec, FollowedTopology database)
+      throws SQLException, InterruptedException {
+    var plan =
+        new ServerPlan(
+            spec,
+            database,
+            RoutingChange.hasRoute(database)
+                ? ServerTable.readForRoute(proxy, admin)
+                : ServerTable.read(proxy, admin));
     if (plan.conflict().isPresent()) {
       throw PluginException.user(plan.conflict().get());
     }

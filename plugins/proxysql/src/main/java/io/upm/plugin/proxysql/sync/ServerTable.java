@@ -58,12 +58,16 @@ record ServerTable(
             .stream()
             .map(Key::of)
             .collect(Collectors.toSet());
-return read(proxy, admin, serving); }
+    return read(proxy, admin, serving);
+  }
 
   /** Omits the slowest query. No server then appears to serve, so a route is always loaded. */
-  static ServerTable readForRoute(Node proxy, WireSession admin) throws SQLException { return read(proxy, admin, Set.of()); }
+  static ServerTable readForRoute(Node proxy, WireSession admin) throws SQLException {
+    return read(proxy, admin, Set.of());
+  }
 
-  private static ServerTable read(Node proxy, WireSession admin, Set<Key> serving) throws SQLException {
+  private static ServerTable read(Node proxy, WireSession admin, Set<Key> serving)
+      throws SQLException {
     var rows = new LinkedHashMap<Key, Row>();
     for (Map<String, String> row :
         admin.run(
