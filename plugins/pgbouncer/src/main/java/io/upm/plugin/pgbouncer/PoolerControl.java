@@ -184,15 +184,16 @@ final class PoolerControl implements AutoCloseable {
     boolean held =
         state.routing().usesPrimary(pooler)
             && (state.routing().writes() == WriteRouting.HELD || (watch != null && watch.isDown()));
+    if (held) {
+      console.pause();
+    }
     int configuration =
         files.writeConfiguration(
             pooler,
             pooler == Pooler.READ_WRITE && preloaded != null
                 ? state.withPrimary(preloaded)
                 : state);
-    if (held) {
-      console.pause();
-    }
+
     console.reloadIfChanged(configuration);
     if (stored.containsKey(STALE + pooler.label())) {
       console.disconnectFromOldTarget();
