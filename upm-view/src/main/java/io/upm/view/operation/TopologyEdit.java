@@ -94,6 +94,14 @@ public record TopologyEdit(String purpose, ArrayNode patch) {
     if (!to.equals(current)
         && to.equals(Fields.at(object, "status", "facts", "wish"))
         && Fields.at(object, "status", "intent") == null) {
+      if (object.getMetadata().getOwnerReferences().stream()
+          .anyMatch(owner -> "UnitSet".equals(owner.getKind()))) {
+        throw new ViewException(
+            ViewException.Kind.REFUSED,
+            "A failover has just made %s the primary. Repeat the switchover after: upm status %s -n %s --wait 5m"
+                .formatted(
+                    current, object.getMetadata().getName(), object.getMetadata().getNamespace()));
+      }
       throw new ViewException(
           ViewException.Kind.REFUSED,
           "A failover has made %s the primary, but spec.%s still names %s. Swap the two there, and then repeat the switchover: kubectl edit %s %s -n %s"

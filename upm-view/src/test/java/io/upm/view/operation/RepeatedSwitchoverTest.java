@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,18 @@ class RepeatedSwitchoverTest {
                 .patch()
                 .findValuesAsText("op"))
         .contains("replace");
+  }
+
+  @Test
+  void aUnitSetsFailbackNeedsNoEdit() {
+    var topology = afterFailover("db-1", "db-0");
+    topology
+        .getMetadata()
+        .getOwnerReferences()
+        .add(new OwnerReferenceBuilder().withKind("UnitSet").build());
+
+    assertThatThrownBy(() -> TopologyEdit.switchover(topology, "db-1"))
+        .hasMessageEndingWith("upm status db -n shop --wait 5m");
   }
 
   private static GenericKubernetesResource afterFailover(String preferred, String other) {
