@@ -84,7 +84,7 @@ final class ClientPriority {
     }
   }
 
-  /** Returns how long the Service's update lags behind the step that promotes a server. */
+  /** Returns how long the Service's update may lag behind the step that promotes a server. */
   Duration serviceDelay(Memory memory) {
     return subscription.hasFollowers() && !memory.source().equals(servingSource)
         ? SERVICE_DELAY_WITH_PROXIES

@@ -24,6 +24,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -295,12 +296,17 @@ final class TopologyReconciler implements AutoCloseable {
     // reconciliation repeats and reports a failed update.
     try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
       Duration delay = priority.serviceDelay(context.memory());
+      var stepEnded = new CountDownLatch(1);
       var _ =
           executor.submit(() -> {
-            Thread.sleep(delay);
+            var _ = stepEnded.await(delay.toNanos(), TimeUnit.NANOSECONDS);
             return dependencies.router().updateRouting(request);
           });
-      return actUnlessPaused(context, result, List.of());
+      try {
+        return actUnlessPaused(context, result, List.of());
+      } finally {
+        stepEnded.countDown();
+      }
     }
   }
 
