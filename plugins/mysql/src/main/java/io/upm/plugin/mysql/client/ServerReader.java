@@ -256,8 +256,7 @@ public final class ServerReader {
 
   private static MysqlServerState.SemiSync semiSync(
       Map<String, String> variables, Map<String, String> status, boolean replicaEnabled) {
-    if (!variables.containsKey("rpl_semi_sync_source_enabled")
-        || !variables.containsKey("rpl_semi_sync_replica_enabled")) {
+    if (variables.isEmpty()) {
       return MysqlServerState.SemiSync.NONE;
     }
     return new MysqlServerState.SemiSync(
