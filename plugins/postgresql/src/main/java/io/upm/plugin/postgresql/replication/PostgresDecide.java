@@ -278,6 +278,9 @@ record PostgresDecide(PostgresSituation situation) {
     return preference
         .pause(preferred, situation.at())
         .or(() ->
+            Optional.ofNullable(situation.observation().longWrites().get(primary.name()))
+                .map(write -> write.awaitEnd(primary.name())))
+        .or(() ->
             Optional.of(
                 new Remember(
                     situation.memory().withIntent(intent),

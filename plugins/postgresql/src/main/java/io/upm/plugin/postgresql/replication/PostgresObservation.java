@@ -16,6 +16,7 @@ import java.util.Set;
  * @param trust which servers can verify each other
  * @param archivedTimeline the highest timeline in the WAL archive; empty while it is being read
  * @param armed the primaries that have prepared their shutdown
+ * @param longWrites the oldest one on each primary that is not the preferred one
  */
 record PostgresObservation(
     Instant at,
@@ -25,7 +26,8 @@ record PostgresObservation(
     Map<String, LoginRefusal> refusals,
     ReplicationTrust trust,
     OptionalInt archivedTimeline,
-    Set<String> armed) {
+    Set<String> armed,
+    Map<String, LongWrite> longWrites) {
 
   /** Creates an observation of servers that don't verify each other. */
   PostgresObservation(
@@ -42,6 +44,7 @@ record PostgresObservation(
         refusals,
         ReplicationTrust.NONE,
         OptionalInt.of(0),
-        /* armed= */ Set.of());
+        /* armed= */ Set.of(),
+        /* longWrites= */ Map.of());
   }
 }

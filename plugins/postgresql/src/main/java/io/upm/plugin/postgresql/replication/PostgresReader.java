@@ -135,13 +135,14 @@ final class PostgresReader {
 
   private PostgresReader() {}
 
-  static PostgresObservation observe(Nodes nodes) {
+  static PostgresObservation observe(Nodes nodes, String preferredPrimary) {
     Credential credential = nodes.credential(PostgresReplicationSpec.MANAGEMENT);
     boolean primaryMissed =
         nodes.all().stream()
             .anyMatch(node -> node.fact(StandbyStart.PRIMARY_UNREACHABLE).isPresent());
     var refusals = new ConcurrentHashMap<String, LoginRefusal>();
     Set<String> armed = ConcurrentHashMap.newKeySet();
+    var longWrites = new ConcurrentHashMap<String, LongWrite>();
     var readings =
         nodes.readAll(
             READ_TIMEOUT,
@@ -161,6 +162,9 @@ final class PostgresReader {
                     read(session, wasStandby ? Detail.ALL : Detail.ALL_AFTER_CATCH_UP);
                 if (state.is(ReceiverState.PRIMARY) && ArmedShutdown.isArmed(session)) {
                   armed.add(node.name());
+                } else if (state.is(ReceiverState.PRIMARY)
+                    && !node.name().equals(preferredPrimary)) {
+                  LongWrite.find(session).ifPresent(write -> longWrites.put(node.name(), write));
                 }
                 return state;
               } catch (SQLException e) {
@@ -176,7 +180,8 @@ final class PostgresReader {
         Map.copyOf(refusals),
         new ReplicationTrust(nodes.all()),
         ArchivedTimeline.reportedBy(nodes.all()),
-        Set.copyOf(armed));
+        Set.copyOf(armed),
+        Map.copyOf(longWrites));
   }
 
   private static void checkMajorVersion(PostgresSession session) throws SQLException {

@@ -68,7 +68,7 @@ public final class PostgresReplication
 
   @Override
   public PostgresObservation observe(PostgresReplicationSpec spec, Nodes nodes) {
-    return PostgresReader.observe(nodes);
+    return PostgresReader.observe(nodes, spec.primary().name());
   }
 
   @Override

@@ -56,7 +56,7 @@ class PostgresReplicationIT {
       loop.primary().sql("CREATE TABLE t (id int)");
       isWell("new");
       findsItsPrimaryOnTheVolumesOfADeletedSet();
-      switchesOver();
+      switchesOverAfterALongWrite();
       rewindsAPrimaryThatWasKilledWithACommitOfItsOwn();
       skipsATimelineThatALostPrimaryMayHaveHad();
       lowersASettingOnThePrimaryFirst();
@@ -101,8 +101,26 @@ class PostgresReplicationIT {
     isWell("without memory");
   }
 
-  private void switchesOver() {
+  private void switchesOverAfterALongWrite() {
+    PostgresUnit old = loop.primary();
+    var write =
+        CompletableFuture.runAsync(
+            () -> old.sql("INSERT INTO t VALUES (-3) RETURNING pg_sleep(600)"));
+    String pid =
+        await()
+            .atMost(PostgresUnit.PATIENCE)
+            .until(
+                () ->
+                    old.value(
+                        "SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep' AND query_start < now() - interval '2 s'"),
+                found -> !found.isEmpty());
     loop.follow(PostgresLoop.set(units).withRestarting("pg-0"));
+    String advice =
+        loop.settleWaiting("session %s on pg-0 has ended its long write".formatted(pid)).unblock();
+    assertThat(loop.memory().intent()).isEmpty();
+
+    old.sql(advice.substring(advice.indexOf("SELECT")));
+    assertThat(write).failsWithin(PostgresUnit.PATIENCE);
     loop.settle();
     loop.follow(PostgresLoop.set(units));
 

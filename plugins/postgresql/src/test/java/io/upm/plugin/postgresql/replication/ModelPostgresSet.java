@@ -163,7 +163,8 @@ final class ModelPostgresSet
         servers.values().stream()
             .filter(server -> server.armed)
             .map(server -> server.name)
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet()),
+        Map.of());
   }
 
   @Override

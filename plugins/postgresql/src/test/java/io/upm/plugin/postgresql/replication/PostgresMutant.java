@@ -60,7 +60,8 @@ enum PostgresMutant {
             seen.refusals(),
             seen.trust(),
             seen.archivedTimeline(),
-            seen.armed());
+            seen.armed(),
+            seen.longWrites());
     Decision decision = new PostgresReplication().decide(spec, observed, misremember(memory, seen));
     return switch (decision) {
       case Perform(Step step) -> misdo(step);

@@ -104,7 +104,8 @@ class PostgresOutageTest {
             refusals,
             ReplicationTrust.NONE,
             OptionalInt.of(0),
-            a.armed ? Set.of("a") : Set.of());
+            a.armed ? Set.of("a") : Set.of(),
+            Map.of());
     Decision next = new PostgresReplication().decide(spec(), seen, memory);
     if (next instanceof Remember remember) {
       memory = remember.memory();
