@@ -10,12 +10,14 @@ import io.upm.api.BackupStoreSpec;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
+import io.upm.api.Owners;
 import io.upm.api.UnitSet;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.Applier;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.view.backup.LogFlush;
 import io.upm.view.backup.RestoreChoice;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -47,6 +49,8 @@ record TestRestoreLogs(KubernetesClient client, Applier applier) {
         .isPresent()) {
       GrpcCall flush = LogFlush.flushCall(set);
       flush.getMetadata().setName(TestRestoreObjects.setName(backup) + "-flush");
+      // Without an owner, it would be deleted as a restored call.
+      flush.getMetadata().setOwnerReferences(List.of(Owners.controller(backup)));
       return findOrCreate(flush)
           .map(GrpcCall::getStatus)
           .filter(GrpcCallStatus::ended)
