@@ -157,13 +157,14 @@ final class PostgresAct extends GuardedStep<PostgresSession, PostgresState> {
     awaitReplay(session, SHORT_WAIT_POLLS, REPLAY_CAUGHT_UP);
   }
 
-  /** Waits for a condition that needs replay, and terminates the queries that block it. */
+  /** Waits for a condition that needs replay, and ends what blocks it. */
   private static boolean awaitReplay(PostgresSession session, int maxPolls, String condition)
       throws SQLException {
     for (int poll = 0; poll < maxPolls; poll += POLLS_PER_CONFLICT_CHECK) {
       if (pollUntil(session, POLLS_PER_CONFLICT_CHECK, condition)) {
         return true;
       }
+      WalSummarizer.wakeForPromotion(session);
       session.run(TERMINATE_CONFLICTING);
     }
     return false;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.postgresql.engine.ServerStart;
+import io.upm.plugin.postgresql.replication.WalSummarizer;
 import io.upm.testkit.engine.LocalImages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,13 +26,7 @@ class RepeatedPromotionIT {
       unit.sql("ALTER SYSTEM SET archive_mode = always", "ALTER SYSTEM SET wal_keep_size = '1GB'");
       for (int round = 1; round <= 4; round++) {
         unit.sql("CREATE TABLE t%d ()".formatted(round), "SELECT pg_switch_wal()", "CHECKPOINT");
-        unit.stop();
-        Files.createFile(unit.layout().data().resolve("standby.signal"));
-        unit.box().start(ServerStart.prepare(unit.instance(), unit.agent().accounts()));
-        await()
-            .atMost(PostgresUnit.PATIENCE)
-            .ignoreExceptions()
-            .until(() -> unit.value("SELECT pg_is_in_recovery()").equals("t"));
+        restartAsStandby(unit);
 
         assertThat(unit.value("SELECT pg_promote(true, 30)"))
             .as("promotion %d", round)
@@ -39,5 +34,42 @@ class RepeatedPromotionIT {
       }
       assertThat(unit.box().log()).doesNotContain("has already been removed");
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void findsAPromotionThatWaitsForTheSummarizer(String image) throws Exception {
+    try (var unit = new PostgresUnit(image).start()) {
+      unit.sql("ALTER SYSTEM SET archive_mode = always");
+      restartAsStandby(unit);
+      String pid =
+          await()
+              .atMost(PostgresUnit.PATIENCE)
+              .until(
+                  () ->
+                      unit.value(
+                          "SELECT pid FROM pg_stat_activity WHERE wait_event = 'WalSummarizerWal'"),
+                  found -> !found.isEmpty());
+      String signal = "COPY (SELECT WHERE false) TO PROGRAM 'kill -%s %s'";
+      try (var session = unit.session("postgres")) {
+        assertThat(WalSummarizer.wakeForPromotion(session)).isFalse();
+
+        unit.sql(signal.formatted("STOP", pid), "SELECT pg_promote(false)");
+        await().atMost(PostgresUnit.PATIENCE).until(() -> WalSummarizer.wakeForPromotion(session));
+
+        unit.sql(signal.formatted("CONT", pid));
+        await().atMost(PostgresUnit.PATIENCE).until(() -> !session.inRecovery());
+      }
+    }
+  }
+
+  private static void restartAsStandby(PostgresUnit unit) throws IOException {
+    unit.stop();
+    Files.createFile(unit.layout().data().resolve("standby.signal"));
+    unit.box().start(ServerStart.prepare(unit.instance(), unit.agent().accounts()));
+    await()
+        .atMost(PostgresUnit.PATIENCE)
+        .ignoreExceptions()
+        .until(() -> unit.value("SELECT pg_is_in_recovery()").equals("t"));
   }
 }
