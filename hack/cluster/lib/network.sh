@@ -32,6 +32,9 @@ refuse_used_range() {
     if [[ $range == "$CLUSTER_RANGE" ]]; then used=$(ip -4 route show match "$range" | grep -v '^default ' || true); fi
     [[ -z $used ]] || die "$range is in use on this machine ($used): set UPM_OCTET"
   done
+  # A name server behind the default route has no route of its own, and the guard route would cut it off.
+  used=$(grep -soP "^nameserver\s+\K10\.$UPM_OCTET\.\S+" /etc/resolv.conf | grep -Fxv -m1 -e "$SERVICE_DNS" -e "$HOST_ADDRESS") || true
+  [[ -z $used ]] || die "$CLUSTER_RANGE contains this machine's name server $used. Set UPM_OCTET, or for tests another UPM_CLUSTER."
 }
 
 make_node_network() {
