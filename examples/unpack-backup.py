@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Decrypts, decompresses and verifies a downloaded UPM backup or WAL archive, without UPM.
 
-Needs the program zstd and, for encrypted objects, the Python package cryptography.
+Needs the programs zstd and xxh128sum and, for encrypted objects, the Python package cryptography.
 """
 
 import argparse
@@ -55,6 +55,18 @@ def decrypted(file, key):
         segment, number = following, number + 1
 
 
+def has_checksum(file: Path, expected: str) -> bool:
+    """A manifest's checksum is SHA-256, unless its prefix names XXH128."""
+    if expected.startswith("xxh128:"):
+        with file.open("rb") as stream:
+            output = subprocess.run(["xxh128sum"], stdin=stream, stdout=subprocess.PIPE, text=True, check=False).stdout
+        return "xxh128:" + output[:32] == expected
+    digest = hashlib.sha256()
+    for data in segments(file, SEGMENT_BYTES):
+        digest.update(data)
+    return digest.hexdigest() == expected
+
+
 def unpack(manifest, entry, folder, target, keys):
     """Writes one object of a manifest to the target, which appears only if it is intact."""
     file, key_id = folder / Path(entry["key"]).name, manifest["keyId"]
@@ -66,11 +78,8 @@ def unpack(manifest, entry, folder, target, keys):
         with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=output) as decompressor:
             for data in decrypted(file, keys[key_id]) if key_id else segments(file, SEGMENT_BYTES):
                 decompressor.stdin.write(data)
-    digest = hashlib.sha256()
-    for data in segments(partial, SEGMENT_BYTES):
-        digest.update(data)
-    if digest.hexdigest() != entry["sha256"]:
-        sys.exit(f"{file} is damaged: its SHA-256 is not that of its manifest.")
+    if not has_checksum(partial, entry["sha256"]):
+        sys.exit(f"{file} is damaged: its checksum is not that of its manifest.")
     partial.rename(target)
     print(target)
 

@@ -266,6 +266,7 @@ do_servers() {
   "$REPO/hack/cluster/cluster" build registry
   "$REPO/hack/cluster/cluster" build s3
   install_azurite
+  if is_due nodes/PostgresDisasterRecoveryIT; then debian_packages xxhash; fi
 }
 
 do_containers() {

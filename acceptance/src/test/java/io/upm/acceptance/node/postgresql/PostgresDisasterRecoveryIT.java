@@ -80,9 +80,9 @@ class PostgresDisasterRecoveryIT extends DisasterRecovery {
   void standardToolsRestoreWithoutUpm() throws IOException {
     assumeTrue(
         shell(
-                "aws --version && zstd --version && python3 -c 'import cryptography' && echo found || true")
+                "aws --version && zstd --version && xxh128sum --version && python3 -c 'import cryptography' && echo found || true")
             .contains("\nfound"),
-        "the recipe needs aws, zstd and Python's cryptography");
+        "the recipe needs aws, zstd, xxh128sum and Python's cryptography");
     List<String> steps =
         SCRIPT
             .matcher(Files.readString(Path.of("..", "docs", PAGE)))
