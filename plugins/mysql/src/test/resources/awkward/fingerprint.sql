@@ -3,9 +3,9 @@ SET NAMES utf8mb4;
 SET time_zone = '+00:00', information_schema_stats_expiry = 0, sql_mode = '';
 USE awkward;
 CHECKSUM TABLE plain, standard, Keyless, këyless, signed_zero, blank_member, loose, keyless, empty_table, asian, votes, expressions, parts, history;
-SELECT id, da, ts, HEX(vc), MD5(tx), MD5(bl), hidden FROM plain ORDER BY id;
+SELECT id, da, ts, HEX(vc), SHA2(tx, 256), SHA2(bl, 256), hidden FROM plain ORDER BY id;
 -- This table's CHECKSUM differs between release series.
-SELECT id, ti, si, mi, bi, de, db, HEX(b1), HEX(b64), da, tm, dt, ts, yr, HEX(ch), HEX(vc), MD5(tx), HEX(l1), HEX(u16), HEX(bn), MD5(bl), en + 0, st, HEX(ge), hidden,
+SELECT id, ti, si, mi, bi, de, db, HEX(b1), HEX(b64), da, tm, dt, ts, yr, HEX(ch), HEX(vc), SHA2(tx, 256), HEX(l1), HEX(u16), HEX(bn), SHA2(bl, 256), en + 0, st, HEX(ge), hidden,
   doubled, size, f * 1e0, `f 2` * 1e0 FROM `odd ``name``. 表?` ORDER BY id;
 SELECT f * 1e0 FROM keyless ORDER BY 1;
 SELECT id, j, JSON_TYPE(j->'$[0]'), JSON_TYPE(j->'$[1]'), JSON_TYPE(j->'$[2]'), JSON_TYPE(j->'$.price'), JSON_TYPE(j->'$."a \\"b\\".*"[1].""') FROM documents ORDER BY id;

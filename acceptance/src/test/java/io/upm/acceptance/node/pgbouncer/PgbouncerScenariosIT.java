@@ -141,11 +141,14 @@ class PgbouncerScenariosIT extends ProxyScenarios {
     set.administer(
         "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename LIKE 'upm_pooler%'");
     cluster.await("logins work again", () -> answers(set::connect));
-    assertThat(
+    // Another unit's pool may still have the failed login in its cache.
+    cluster.await(
+        "the lookup is denied to a client",
+        () ->
             ask(
-                () -> set.connect(set.address(), 6432, USER, PASSWORD, "&PGDBNAME=postgres"),
-                "SELECT upm_pgbouncer.lookup('postgres')"))
-        .contains("permission denied");
+                    () -> set.connect(set.address(), 6432, USER, PASSWORD, "&PGDBNAME=postgres"),
+                    "SELECT upm_pgbouncer.lookup('postgres')")
+                .contains("permission denied"));
   }
 
   @Test

@@ -44,9 +44,9 @@ class CheckDataIT {
           .containsEntry("gtidExecuted", executed);
       assertThat(told)
           .containsExactly(
-              "0/3 checks odd `name.t",
-              "1/3 checks shop.kept",
-              "2/3 checks shop.orders",
+              "0/3 checking odd `name.t",
+              "1/3 checking shop.kept",
+              "2/3 checking shop.orders",
               "3/3 all tables are checked");
       assertThat(run(unit, null, told).message()).isEqualTo(sound.message());
       assertThatThrownBy(() -> run(unit, OTHER, told))
