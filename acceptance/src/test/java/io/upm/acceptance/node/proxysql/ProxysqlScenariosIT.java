@@ -114,17 +114,17 @@ class ProxysqlScenariosIT extends ProxyScenarios {
 
   @Test
   void anUndeclaredUserLogsInOverTlsAndARotationKeepsBothPasswords() throws Exception {
-    set.administer("CREATE USER manual IDENTIFIED WITH caching_sha2_password BY 'old'");
-    set.administer("GRANT SELECT ON shop.* TO manual");
+    set.administer("CREATE USER 'manual' IDENTIFIED WITH caching_sha2_password BY 'old'");
+    set.administer("GRANT SELECT ON shop.* TO 'manual'");
     cluster.await("the user is copied", () -> acceptsOverTls("old"));
-    set.administer("ALTER USER manual IDENTIFIED BY 'new' RETAIN CURRENT PASSWORD");
+    set.administer("ALTER USER 'manual' IDENTIFIED BY 'new' RETAIN CURRENT PASSWORD");
     cluster.await("the new password works", () -> acceptsOverTls("new"));
     assertThat(acceptsOverTls("old"))
         .as("only ProxySQL 3 has a second password")
         .isEqualTo(admin("SELECT @@version").startsWith("3"));
-    set.administer("ALTER USER manual DISCARD OLD PASSWORD");
+    set.administer("ALTER USER 'manual' DISCARD OLD PASSWORD");
     cluster.await("the old password is refused", () -> !acceptsOverTls("old"));
-    set.administer("ALTER USER manual ACCOUNT LOCK");
+    set.administer("ALTER USER 'manual' ACCOUNT LOCK");
     cluster.await("a locked user is refused", () -> !acceptsOverTls("new"));
   }
 
@@ -158,7 +158,9 @@ class ProxysqlScenariosIT extends ProxyScenarios {
                   && !admin(
                           "SELECT 1 FROM monitor.mysql_server_ping_log WHERE ping_error LIKE 'Access denied%' GROUP BY hostname HAVING count(*) > 3")
                       .isEmpty());
-      assertThat(set.tool.status(set.name).out()).contains("MySQL refuses the monitor's login");
+      cluster.await(
+          "the warning",
+          () -> set.tool.status(set.name).out().contains("MySQL refuses the monitor's login"));
       set.switchOver();
       assertThat(clients.awaitWrites().errors()).isEmpty();
     } finally {
