@@ -55,14 +55,24 @@ final class SwitchoverObstacles {
    */
   static Optional<WaitFor> onCandidate(MysqlSession session, String name, GtidSet committed)
       throws SQLException {
-    GtidSet before = session.executed();
-    if (!MysqlChanges.awaitExecuted(session, committed, 1) && session.executed().equals(before)) {
+    if (isApplierBlocked(session, committed)) {
       return Optional.of(
           await(
               name + " applies transactions again",
               "if this persists, find the session that blocks its applier with SHOW PROCESSLIST, and end it"));
     }
     return queryIfAllowed(session, BACKUP_LOCK).map(id -> awaitSession(id, name, "backup lock"));
+  }
+
+  /** Progress during the first wait proves nothing, because it may have ended at a lock. */
+  private static boolean isApplierBlocked(MysqlSession session, GtidSet committed)
+      throws SQLException {
+    session.within(MysqlObserve.SESSION_TIMEOUT);
+    if (MysqlChanges.awaitExecuted(session, committed, 1)) {
+      return false;
+    }
+    GtidSet before = session.executed();
+    return !MysqlChanges.awaitExecuted(session, committed, 1) && session.executed().equals(before);
   }
 
   /** Returns the first value. The account of an adopted server may not see any. */
