@@ -28,6 +28,7 @@ public final class SettingsTable {
       require_tls | BOOLEAN |  | - | off | DYNAMIC | - | Refuses logins without TLS from other hosts.
       superuser_networks | STRING |  | - | all | DYNAMIC | - | The networks that the superuser may log in from, besides its own Pod and UPM: all, none, or a comma-separated list.
       pg_hba | STRING | lines | - |  | DYNAMIC | - | Your own rules for pg_hba.conf. They come after those for UPM's accounts, and before those for client_networks.
+      custom_metrics | STRING | lines | - | | DYNAMIC | - | Queries whose results become metrics, each after a line such as "-- metric: open_orders".
       init_sql | STRING | lines | - |  | DYNAMIC | - | A psql script that the superuser runs once, when the set's data is created. Later changes have no effect.
       * | STRING |  | - |  | RESTART | - | Any other setting of the server or of an extension. If the server can reload it, it applies at once.
       encoding | STRING |  | - | UTF8 | IMMUTABLE | - | Encoding of new databases. It must match the locale.
@@ -56,7 +57,8 @@ public final class SettingsTable {
   public void add(int major, PostgresSession session) throws SQLException {
     for (Map<String, String> row : session.rows(QUERY)) {
       String name = cell(row, "name");
-      if (!PostgresParameters.isReserved(name)) {
+      // Only Debian's build has extension_destdir.
+      if (!PostgresParameters.isReserved(name) && !name.equals("extension_destdir")) {
         String about = cell(row, "short_desc").replace('|', '/').replaceFirst("\\.?$", ".");
         lines
             .computeIfAbsent(name, _ -> new LinkedHashMap<>())
