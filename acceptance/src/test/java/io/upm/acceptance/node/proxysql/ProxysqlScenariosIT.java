@@ -158,15 +158,22 @@ class ProxysqlScenariosIT extends ProxyScenarios {
                   && !admin(
                           "SELECT 1 FROM monitor.mysql_server_ping_log WHERE ping_error LIKE 'Access denied%' GROUP BY hostname HAVING count(*) > 3")
                       .isEmpty());
-      cluster.await(
-          "the warning",
-          () -> set.tool.status(set.name).out().contains("MySQL refuses the monitor's login"));
+      cluster.await("the warning", this::warnsAboutMonitor);
       set.switchOver();
       assertThat(clients.awaitWrites().errors()).isEmpty();
     } finally {
       set.administer("CREATE USER monitor IDENTIFIED BY 'not in MySQL'");
     }
-    cluster.await("the warning ends", () -> set.tool.status(set.name).code() == 0);
+    cluster.await("the warning ends", () -> !warnsAboutMonitor());
+    // A supplied ProxySQL 2 keeps a warning about its version.
+    if (admin("SELECT @@version").startsWith("3")) {
+      cluster.await("a healthy status", () -> set.tool.status(set.name).code() == 0);
+    }
+  }
+
+  private boolean warnsAboutMonitor() {
+    String unwrapped = set.tool.status(set.name).out().replaceAll("\\s+", " ");
+    return unwrapped.contains("MySQL refuses the monitor's login");
   }
 
   @Test
