@@ -85,5 +85,8 @@ public final class ConditionTypes {
    */
   public static final String SHARED_POD_TEMPLATES = "SharedPodTemplates";
 
+  /** True on a standby of another set, false on a source of standbys, and otherwise absent. */
+  public static final String STANDBY = "Standby";
+
   private ConditionTypes() {}
 }

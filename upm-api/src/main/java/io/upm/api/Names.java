@@ -103,6 +103,15 @@ public final class Names {
   /** On a Unit: its set's {@code spec.storagePolicy}, as JSON. */
   public static final String ANNOTATION_STORAGE_POLICY = "upm.io/storage-policy";
 
+  /** On a Unit: its set's {@code spec.standbyOf}, as JSON. */
+  public static final String ANNOTATION_STANDBY_OF = "upm.io/standby-of";
+
+  /**
+   * On a standby's topology object: promotes it without its source. It applies only while its value
+   * is the units' {@code standbyEpoch}.
+   */
+  public static final String ANNOTATION_PROMOTE_STANDBY = "upm.io/promote-standby";
+
   /** On a Backup: the scheduled time that it was created for. */
   public static final String ANNOTATION_SCHEDULED = "upm.io/scheduled-at";
 

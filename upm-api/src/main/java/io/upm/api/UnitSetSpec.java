@@ -216,6 +216,9 @@ public record UnitSetSpec(
     @JsonPropertyDescription(
             "If true, the set's deletion waits for a last backup to the store of spec.backup.")
         @Nullable Boolean finalBackup,
+    @JsonPropertyDescription(
+            "Makes the set a read-only standby of another set. For a switchover, remove it from the standby and add it to the source, in any order. One of these changes alone has no effect.")
+        @Nullable StandbyOfSpec standbyOf,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         @JsonPropertyDescription(
             "Shuts the database down and deletes its Pods, the primary last. Volumes, Secrets and Services are kept.")

@@ -55,6 +55,7 @@ public final class UnitSetSpecBuilder {
   private @Nullable MaintenanceWindowSpec maintenanceWindow;
   private @Nullable Boolean deletionProtection;
   private @Nullable Boolean finalBackup;
+  private @Nullable StandbyOfSpec standbyOf;
   private boolean hibernate;
   private boolean pause;
 
@@ -106,6 +107,7 @@ public final class UnitSetSpecBuilder {
     maintenanceWindow = spec.maintenanceWindow();
     deletionProtection = spec.deletionProtection();
     finalBackup = spec.finalBackup();
+    standbyOf = spec.standbyOf();
     hibernate = spec.hibernate();
     pause = spec.pause();
   }
@@ -373,6 +375,7 @@ public final class UnitSetSpecBuilder {
         maintenanceWindow,
         deletionProtection,
         finalBackup,
+        standbyOf,
         hibernate,
         pause);
   }

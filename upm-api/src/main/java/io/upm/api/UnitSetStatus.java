@@ -39,7 +39,7 @@ public record UnitSetStatus(
     @JsonPropertyDescription("The Services of the units.") @Nullable UnitServices unitService,
     @JsonPropertyDescription("Id of the plugin that manages the set.") @Nullable String pluginId,
     @JsonPropertyDescription(
-            "Summary for people: Ready, Updating, Starting, NotReady, Degraded, Invalid, Paused, Stopped, Hibernating, Hibernated or Deleting. Programs should read the conditions.")
+            "Summary for people: Ready, Standby, Updating, Starting, NotReady, Degraded, Invalid, Paused, Stopped, Hibernating, Hibernated or Deleting. Programs should read the conditions.")
         @Nullable String state,
     @JsonPropertyDescription(
             "Version that the servers report, or several during an upgrade. While none reports one, the desired version of the units.")
@@ -54,6 +54,7 @@ public record UnitSetStatus(
                 + " being rolled out. Degraded: the set needs your attention. Valid: the spec"
                 + " can be applied. IndependentUnits: only present while several units run"
                 + " without a topology. EndOfLife: only present while the version gets no more fixes."
+                + " Standby: only present for a standby of another set, and for its source."
                 + " SingleFailureDomain: only present while one node or zone has all units. SharedPodTemplates: only present while the set has or awaits some.")
         List<Condition> conditions) {
 

@@ -268,4 +268,9 @@ public interface EnginePlugin {
   default String databaseTerm() {
     return "database";
   }
+
+  /** Whether sets in this mode implement the {@link io.upm.spi.topology.StandbyProtocol}. Pure. */
+  default boolean supportsStandby(String mode) {
+    return false;
+  }
 }

@@ -1,0 +1,37 @@
+package io.upm.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import org.jspecify.annotations.Nullable;
+
+/** The UnitSet, usually in another cluster, that a set is a standby of. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record StandbyOfSpec(
+    @Required
+        @Size(min = 1, max = 800)
+        @JsonPropertyDescription(
+            "Folder of the source's backups: s3://BUCKET/PREFIX/NAMESPACE/NAME. It is accessed with the endpoint and the Secret of spec.backup.store.")
+        String source,
+    @Size(min = 1, max = 260)
+        @JsonPropertyDescription(
+            "HOST or HOST:PORT of the source's read-write Service. With it, the units stream from the source, and use the bucket only while that fails.")
+        @Nullable String address,
+    @Size(min = 1, max = 16)
+        @JsonPropertyDescription(
+            "How far the standby stays behind, such as 30m or 1d, and at most 7d. It can't be combined with address.")
+        @Nullable String delay) {
+
+  /** Returns the source without blanks and repeated slashes, and with a final slash. */
+  public String sourceFolder() {
+    return (source.strip() + "/").replaceAll("/+", "/").replaceFirst("(?i)^s3:/", "s3://");
+  }
+
+  /** Returns the {@link #sourceFolder} that names a set with this store. */
+  public static String folderOf(BackupStoreSpec store, UnitSet set) {
+    return "%s%s/%s/"
+        .formatted(
+            store.destination(), set.getMetadata().getNamespace(), set.getMetadata().getName());
+  }
+}
