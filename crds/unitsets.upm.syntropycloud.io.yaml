@@ -2585,6 +2585,27 @@ spec:
               sharedConfigName:
                 description: "ConfigMap in the same namespace with settings shared by several sets. Its key <type>_ports is a JSON list of {name, containerPort} that overrides the engine's port numbers. If the ConfigMap doesn't exist, the engine's default ports are used."
                 type: string
+              standbyOf:
+                description: "Makes the set a read-only standby of another set. For a switchover, remove it from the standby and add it to the source, in any order. One of these changes alone has no effect."
+                properties:
+                  address:
+                    description: "HOST or HOST:PORT of the source's read-write Service. With it, the units stream from the source, and use the bucket only while that fails."
+                    maxLength: 260
+                    minLength: 1
+                    type: string
+                  delay:
+                    description: "How far the standby stays behind, such as 30m or 1d, and at most 7d. It can't be combined with address."
+                    maxLength: 16
+                    minLength: 1
+                    type: string
+                  source:
+                    description: "Folder of the source's backups: s3://BUCKET/PREFIX/NAMESPACE/NAME. It is accessed with the endpoint and the Secret of spec.backup.store."
+                    maxLength: 800
+                    minLength: 1
+                    type: string
+                required:
+                - source
+                type: object
               storageClassName:
                 description: Storage class of the volume that storageSize stands for. Defaults to the cluster's default class.
                 maxLength: 253
@@ -2961,7 +2982,7 @@ spec:
                     type: string
                 type: object
               conditions:
-                description: "Ready: all units and their topology are ready. Progressing: changes are being rolled out. Degraded: the set needs your attention. Valid: the spec can be applied. IndependentUnits: only present while several units run without a topology. EndOfLife: only present while the version gets no more fixes. SingleFailureDomain: only present while one node or zone has all units. SharedPodTemplates: only present while the set has or awaits some."
+                description: "Ready: all units and their topology are ready. Progressing: changes are being rolled out. Degraded: the set needs your attention. Valid: the spec can be applied. IndependentUnits: only present while several units run without a topology. EndOfLife: only present while the version gets no more fixes. Standby: only present for a standby of another set, and for its source. SingleFailureDomain: only present while one node or zone has all units. SharedPodTemplates: only present while the set has or awaits some."
                 items:
                   properties:
                     lastTransitionTime:
@@ -3052,7 +3073,7 @@ spec:
                 description: "Label selector of the Pods, for the scale subresource."
                 type: string
               state:
-                description: "Summary for people: Ready, Updating, Starting, NotReady, Degraded, Invalid, Paused, Stopped, Hibernating, Hibernated or Deleting. Programs should read the conditions."
+                description: "Summary for people: Ready, Standby, Updating, Starting, NotReady, Degraded, Invalid, Paused, Stopped, Hibernating, Hibernated or Deleting. Programs should read the conditions."
                 type: string
               unitImageSynced:
                 description: Whether all units run the desired version.
