@@ -82,10 +82,14 @@ public record LogArchiveSettings(Map<String, String> variables, Instance instanc
   }
 
   public ObjectStore store(AgentContext agent) {
+    return store(agent, backupLocation());
+  }
+
+  /** Returns the bucket of another location, with this set's endpoint and Secret. */
+  public ObjectStore store(AgentContext agent, Place place) {
     try {
       return agent.store(
-          backupLocation()
-              .location(value(ENDPOINT), value(REGION), new MountedSecretContext(this, agent)));
+          place.location(value(ENDPOINT), value(REGION), new MountedSecretContext(this, agent)));
     } catch (NoSuchMethodError agentTooOld) {
       throw PluginException.user("this unit's agent is too old; see its condition AgentCurrent");
     }

@@ -27,7 +27,7 @@ import java.util.function.LongConsumer;
  * An in-memory object store of keys and manifests, which is also the action's context. The plugins
  * test the data transfer itself with real programs.
  */
-final class MemoryBucket implements ObjectStore, ActionContext {
+public final class MemoryBucket implements ObjectStore, ActionContext {
   final SortedSet<String> keys = new TreeSet<>();
   final SortedSet<String> uploads = new TreeSet<>();
   final Map<String, String> secrets = new HashMap<>();

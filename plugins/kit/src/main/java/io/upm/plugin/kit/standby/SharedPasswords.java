@@ -1,0 +1,147 @@
+package io.upm.plugin.kit.standby;
+
+import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.OwnerOnly;
+import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.backup.StoredFiles;
+import io.upm.spi.Password;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.store.BackupManifest;
+import io.upm.spi.store.Encoding;
+import io.upm.spi.store.EncryptionKey;
+import io.upm.spi.store.StoredObject;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+
+/**
+ * Passes the passwords of UPM's accounts from a source to its standbys, whose data has them too.
+ * They are encrypted with the key in the store's Secret, and aren't shared without one.
+ */
+final class SharedPasswords {
+  private static final String OBJECT = "passwords";
+
+  /** Keeps the checksum in the manifest from confirming a guess. No user has this name. */
+  private static final String SALT = "/salt";
+
+  private Map<String, String> passwords = Map.of();
+  private List<StoredObject> objects = List.of();
+  private String keyId = "";
+
+  /** Returns a report with the unit's passwords, which it uploads if they have changed. */
+  SourceReport attachTo(StandbyUnit unit, Instant time, Map<String, String> values) {
+    Optional<EncryptionKey> key = Place.encryptionKey(unit.context());
+    Map<String, String> current = inUse(unit);
+    if (key.isEmpty()) {
+      objects = List.of();
+    } else if (!current.equals(passwords) || !key.get().id().equals(keyId)) {
+      StandbyRecords records = unit.ownRecords();
+      var salted = new HashMap<>(current);
+      salted.put(SALT, UUID.randomUUID().toString());
+      objects =
+          withPrivateFile(
+              unit,
+              file -> {
+                PropertyFiles.write(file, salted);
+                return List.of(
+                    records
+                        .bounded(() ->
+                            StoredFiles.put(
+                                records.store(),
+                                records.reportFolder().prefix() + OBJECT,
+                                new Encoding(Encoding.Compression.NONE, key, OBJECT),
+                                file,
+                                _ -> {}))
+                        .at(OBJECT));
+              });
+    }
+    passwords = current;
+    keyId = key.map(EncryptionKey::id).orElse("");
+    return new SourceReport(unit.manifest(time, values, keyId, objects));
+  }
+
+  /** Whether a source's passwords have changed since its last report. */
+  boolean areOutdated(StandbyUnit unit) {
+    return !inUse(unit).equals(passwords);
+  }
+
+  /** Downloads a report's passwords if they have changed, and this unit has their key. */
+  void read(StandbyUnit unit, StandbyRecords source, SourceReport report) {
+    BackupManifest manifest = report.manifest();
+    if (manifest.objects().isEmpty()
+        || Place.decryptionKey(manifest.keyId(), unit.context()).isEmpty()) {
+      passwords = Map.of();
+      objects = List.of();
+    } else if (!manifest.objects().equals(objects)) {
+      passwords =
+          withPrivateFile(
+              unit,
+              file ->
+                  source.bounded(() -> {
+                    FoundBackup.of(source.reportFolder(), manifest, source.store(), unit.context())
+                        .getFile(OBJECT, file, _ -> {});
+                    return PropertyFiles.read(file);
+                  }));
+      objects = manifest.objects();
+    }
+  }
+
+  /** Returns the source's passwords, and then this unit's. */
+  List<Accounts> candidates(StandbyUnit unit) {
+    Map<String, String> shared = passwords;
+    Accounts own = unit.agent().accounts();
+    return List.of(
+        user ->
+            Optional.ofNullable(shared.get(user)).map(Password::of).or(() -> own.password(user)),
+        own,
+        own::desired);
+  }
+
+  /** Returns the source's passwords that differ from these, by user. */
+  Map<String, String> differingFrom(Accounts accounts) {
+    var differing = new HashMap<>(passwords);
+    differing.remove(SALT);
+    differing
+        .entrySet()
+        .removeIf(entry ->
+            accounts
+                .password(entry.getKey())
+                .filter(own -> !own.reveal().equals(entry.getValue()))
+                .isEmpty());
+    return differing;
+  }
+
+  private static Map<String, String> inUse(StandbyUnit unit) {
+    var current = new HashMap<String, String>();
+    unit.engine().sharedAccounts().stream()
+        .map(unit.instance()::user)
+        .filter(user -> !user.isEmpty())
+        .forEach(user ->
+            unit.agent()
+                .accounts()
+                .password(user)
+                .ifPresent(password -> current.put(user, password.reveal())));
+    return current;
+  }
+
+  private static <T> T withPrivateFile(StandbyUnit unit, Function<Path, T> use) {
+    return FileWork.get(
+        "the passwords can't be transferred",
+        () -> {
+          Path folder = unit.instance().layout().run().resolve("passwords-" + UUID.randomUUID());
+          OwnerOnly.directory(folder);
+          try {
+            return use.apply(folder.resolve(OBJECT));
+          } finally {
+            Directories.delete(folder);
+          }
+        });
+  }
+}

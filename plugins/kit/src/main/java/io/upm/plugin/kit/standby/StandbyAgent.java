@@ -1,0 +1,235 @@
+package io.upm.plugin.kit.standby;
+
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.topology.StandbyProtocol;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements the {@link StandbyProtocol} in an agent, on a thread of its own. A lifecycle passes it
+ * each probe and control request, lets it {@link #initialize} an empty volume, and closes it.
+ */
+public final class StandbyAgent implements AutoCloseable {
+  /** For this long after its start, a source that can't read the bucket stays read-only. */
+  private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(30);
+
+  /**
+   * The runtime polls a standby every few seconds, and the agent probes a running engine more
+   * often.
+   */
+  private static final Duration MAX_INPUT_AGE = Duration.ofSeconds(12);
+
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(3);
+  private static final List<String> FACTS =
+      List.of(
+          StandbyProtocol.ROLE,
+          StandbyProtocol.EPOCH,
+          StandbyProtocol.PEER,
+          StandbyProtocol.NOTICE,
+          StandbyProtocol.NEXT_EPOCH);
+
+  private final AgentContext agent;
+  private final StandbyEngine engine;
+  private final StandbyStateFile file = new StandbyStateFile();
+  private final StandbyRounds rounds = new StandbyRounds(file);
+  private final Semaphore wakeUps = new Semaphore(0);
+  private final Thread thread = Thread.ofVirtual().name("standby").unstarted(this::run);
+  private volatile @Nullable Probe probe;
+  private volatile RuntimePoll poll = RuntimePoll.NONE;
+  private volatile Instant polledAt = Instant.EPOCH;
+  private volatile Instant startedAt = Instant.EPOCH;
+  private volatile Map<String, String> roundStatus = Map.of();
+  private volatile boolean closed;
+
+  private record Probe(StandbyUnit unit, Health health, Instant at) {}
+
+  public StandbyAgent(AgentContext agent, StandbyEngine engine) {
+    this.agent = agent;
+    this.engine = engine;
+  }
+
+  /** Seeds an empty volume if the set is a standby, and returns whether it is. */
+  public boolean initialize(Instance instance) {
+    var unit = new StandbyUnit(instance, agent, engine);
+    try {
+      Optional<StandbySeeder> seeder =
+          unit.desired()
+              .map(peer -> new StandbySeeder(unit, peer))
+              .filter(one -> !one.isSetServing());
+      seeder.ifPresent(one -> seed(one, unit.context()));
+      if (seeder.isEmpty()) {
+        // An abandoned seeding must not make the new, empty database a standby.
+        file.read(instance)
+            .ifPresent(state -> file.write(instance, StandbyState.source(state.epoch())));
+      }
+      return seeder.isPresent();
+    } catch (PluginException e) {
+      throw e.kind() == PluginException.Kind.USER
+          ? PluginException.user(StandbyUnit.messageOf(e), e)
+          : e;
+    }
+  }
+
+  /** Returns the seeder for a unit that has data. */
+  StandbySeeder reseeder(Instance instance) {
+    var unit = new StandbyUnit(instance, agent, engine);
+    return unit.desired()
+        .map(peer -> new StandbySeeder(unit, peer))
+        .filter(one -> !one.isSetServing())
+        .orElseThrow(() ->
+            PluginException.user(
+                "%s is not a standby with spec.standbyOf, so its data is not replaced."
+                    .formatted(instance.identity().set())));
+  }
+
+  /** The role is stored before the data, so that a copy is never taken for a primary's. */
+  ActionResult seed(StandbySeeder seeder, ActionContext context) {
+    StandbySeeder.Prepared prepared = seeder.prepare();
+    synchronized (rounds) {
+      file.write(context.instance(), prepared.state());
+      roundStatus = Map.of();
+      ActionResult result = prepared.seed().restore(context);
+      engine.reset();
+      return result;
+    }
+  }
+
+  /** Records a probe's result, and adds the protocol's facts to it. */
+  public synchronized Health onProbe(Instance instance, Health health) {
+    if (closed
+        || !(engine.archive(instance).isEnabled()
+            || file.read(instance).filter(state -> !state.isSource()).isPresent())) {
+      return health;
+    }
+    var unit = new StandbyUnit(instance, agent, engine);
+    Probe last = probe;
+    probe = new Probe(unit, health, unit.now());
+    if (last == null) {
+      startedAt = unit.now();
+      thread.start();
+    } else if (!last.health().role().equals(health.role())
+        || last.health().alive() != health.alive()
+        || !last.unit().desired().equals(unit.desired())) {
+      wakeUps.release();
+    }
+    Health reported = health;
+    for (Map.Entry<String, String> value : status(unit).entrySet()) {
+      reported =
+          FACTS.contains(value.getKey())
+              ? reported.withFact(value.getKey(), value.getValue())
+              : reported;
+    }
+    return reported;
+  }
+
+  /** Answers the runtime's poll without waiting; returns empty for any other request. */
+  public Optional<Map<String, String>> control(Instance instance, Map<String, String> request) {
+    if (!request.containsKey(StandbyProtocol.POLL)) {
+      return Optional.empty();
+    }
+    boolean hasChanged = !poll.values().equals(request);
+    polledAt = agent.clock().instant();
+    poll = new RuntimePoll(Map.copyOf(request));
+    if (hasChanged) {
+      wakeUps.release();
+    }
+    return Optional.of(status(new StandbyUnit(instance, agent, engine)));
+  }
+
+  private Map<String, String> status(StandbyUnit unit) {
+    // The rounds store a new role before they set this.
+    boolean isChecked = rounds.hasReadClaims() || unit.hasElapsed(CHECK_TIMEOUT, startedAt);
+    Optional<StandbyState> stored = file.read(unit.instance());
+    StandbyState state = stored.orElse(StandbyState.source(0));
+    var status = new HashMap<>(roundStatus);
+    status.putAll(state.release());
+    status.put(StandbyProtocol.EPOCH, Long.toString(state.epoch()));
+    status.put(StandbyProtocol.ROLE, state.role());
+    if (!state.isSource()) {
+      status.put(StandbyProtocol.PEER, state.peer().orElseThrow().source());
+    } else if (stored.isPresent() && !isChecked) {
+      status.put(StandbyProtocol.ROLE, StandbyProtocol.CHECKING);
+    } else if (unit.desired().isPresent()) {
+      status.put(StandbyProtocol.ROLE, StandbyProtocol.LEAVING);
+      // A round's finding is about the successor that it has checked.
+      if (!unit.desired()
+          .get()
+          .source()
+          .equals(status.put(StandbyProtocol.PEER, unit.desired().get().source()))) {
+        status.remove(StandbyProtocol.NEXT_EPOCH);
+      }
+    } else if (!rounds.hasStandbys() && state.epoch() == 0) {
+      return Map.of();
+    }
+    if (state.unpublished().isPresent()) {
+      status.put(
+          StandbyProtocol.NOTICE,
+          "The change of the primary is not in the bucket yet, so the other set doesn't know of it. If that lasts, check the BackupStore's status.");
+    }
+    return status;
+  }
+
+  private void run() {
+    try {
+      while (!closed) {
+        if (wakeUps.tryAcquire(runRound().toMillis(), TimeUnit.MILLISECONDS)) {
+          wakeUps.drainPermits();
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      engine.reset();
+    }
+  }
+
+  private Duration runRound() {
+    synchronized (rounds) {
+      Probe last = Objects.requireNonNull(probe);
+      if (last.unit().hasElapsed(MAX_INPUT_AGE, last.at())) {
+        return RETRY_INTERVAL;
+      }
+      try {
+        StandbyFollower.Round round =
+            rounds.run(
+                last.unit(),
+                last.health(),
+                last.unit().hasElapsed(MAX_INPUT_AGE, polledAt) ? RuntimePoll.NONE : poll);
+        roundStatus = round.status();
+        return round.pause();
+      } catch (RuntimeException | LinkageError | OutOfMemoryError e) {
+        roundStatus =
+            Map.of(
+                StandbyProtocol.PROBLEM,
+                StandbyUnit.messageOf(e),
+                StandbyProtocol.NOTICE,
+                StandbyUnit.messageOf(e));
+        return RETRY_INTERVAL;
+      }
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    thread.interrupt();
+    try {
+      thread.join(RETRY_INTERVAL.toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,336 @@
+package io.upm.plugin.kit.standby;
+
+import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.OwnerOnly;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.standby.StandbyProgress.Phase;
+import io.upm.spi.PluginException;
+import io.upm.spi.store.ObjectStore;
+import io.upm.spi.topology.StandbyProtocol;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Makes a unit follow one source, until a claim names the unit's set as the primary. After a
+ * handover it then applies the logs up to the final position. In a forced promotion it applies all
+ * that it can get. Only then is the unit released to its topology.
+ */
+final class StandbyFollower {
+  private static final Duration IDLE_INTERVAL = Duration.ofSeconds(3);
+  private static final Duration SWITCHOVER_INTERVAL = Duration.ofMillis(300);
+  private static final Duration BUSY_INTERVAL = Duration.ofMillis(100);
+  private static final Duration MAX_HANDOVER_LAG = Duration.ofSeconds(6);
+
+  /** A source that still runs has fenced itself this long after a claim was published. */
+  private static final Duration FENCING_TIME = Duration.ofSeconds(8);
+
+  /** A forced promotion gives up the archive after it has failed for this long. */
+  private static final Duration ARCHIVE_TIMEOUT = Duration.ofSeconds(30);
+
+  /** Ranks any unit that has the source's history above the diverged ones. */
+  private static final long NOT_DIVERGED = 1L << 62;
+
+  private final StandbyStateFile file;
+  private final SourceWatch source;
+  private Optional<PrimaryClaim> promotion = Optional.empty();
+  private Instant fencingSince = Instant.EPOCH;
+  private Instant lastArchiveRead = Instant.EPOCH;
+  private Instant dataUntil = Instant.EPOCH;
+
+  /** The values for the runtime, and the pause until the next round. */
+  record Round(Map<String, String> status, Duration pause) {}
+
+  StandbyFollower(StandbyStateFile file, Place source) {
+    this.file = file;
+    this.source = new SourceWatch(source);
+  }
+
+  boolean follows(Place folder) {
+    return source.folder().equals(folder);
+  }
+
+  /**
+   * Runs one round.
+   *
+   * @param primaryEpoch the epoch at which the rest of this set is known to have been promoted, or
+   *     0
+   */
+  Round run(StandbyUnit unit, StandbyState before, RuntimePoll poll, long primaryEpoch) {
+    if (primaryEpoch > before.epoch()) {
+      Upstream nothing =
+          upstream(
+              unit, StandbySettings.throughBucket(source.folder().toString()), Optional.empty());
+      return release(unit, before, primaryEpoch, nothing, unit.engine().follow(nothing));
+    }
+    source.refreshIfOlder(
+        promotion.isEmpty() && isSuccessor(unit) ? SWITCHOVER_INTERVAL : IDLE_INTERVAL, unit);
+    StandbyState state = file.write(unit.instance(), advance(unit, before, poll));
+    var status = new HashMap<String, String>();
+    try {
+      return promotion.isPresent()
+          ? finish(unit, state, promotion.get(), status)
+          : follow(unit, state, poll, status);
+    } catch (PluginException e) {
+      status.put(StandbyProtocol.PROBLEM, StandbyUnit.messageOf(e));
+      putDataUntil(unit, status);
+      return new Round(status, promotion.isPresent() ? SWITCHOVER_INTERVAL : IDLE_INTERVAL);
+    }
+  }
+
+  /** Finds out whether a promotion has begun, and begins a forced one. */
+  private StandbyState advance(StandbyUnit unit, StandbyState state, RuntimePoll poll) {
+    Place own = unit.folder();
+    boolean isForced = poll.forcesPromotionAt(state.epoch());
+    if (promotion.isEmpty()) {
+      promotion =
+          Stream.concat(Stream.of(source.claim()), state.unpublished().stream())
+              .filter(claim -> claim.names(own) && claim.epoch() > state.epoch())
+              .findFirst();
+      fencingSince = unit.now();
+      lastArchiveRead = unit.now();
+    }
+    if (promotion.isPresent()) {
+      // The user may give up the last logs of a handover too.
+      promotion =
+          promotion.map(
+              claim -> isForced ? PrimaryClaim.withoutHandover(claim.epoch(), own) : claim);
+      return state;
+    }
+    if (!isForced) {
+      return state.withEpoch(source.report().map(SourceReport::epoch).orElse(0L));
+    }
+    // The claim would not fence a third set that the source has handed over to.
+    if (source.claim().names(source.folder()) || source.claim().names(own)) {
+      promotion =
+          Optional.of(
+              PrimaryClaim.withoutHandover(
+                  Math.max(state.epoch(), source.claim().epoch()) + 1, own));
+      return state.withUnpublished(promotion);
+    }
+    return state;
+  }
+
+  private boolean isSuccessor(StandbyUnit unit) {
+    return unit.desired().isEmpty()
+        && source
+            .report()
+            .filter(report -> report.value(SourceReport.SUCCESSOR).equals(unit.folder().toString()))
+            .isPresent();
+  }
+
+  private Round follow(
+      StandbyUnit unit, StandbyState state, RuntimePoll poll, Map<String, String> status) {
+    StandbySettings peer = state.peer().orElseThrow();
+    Optional<String> obstacle = source.obstacle(unit);
+    boolean isCompatible =
+        source
+            .report()
+            .flatMap(report -> unit.incompatibility(source.folder(), report.manifest()))
+            .isEmpty();
+    Upstream upstream =
+        upstream(
+            unit,
+            new StandbySettings(
+                peer.source(),
+                isCompatible ? peer.address() : "",
+                isSuccessor(unit) ? Duration.ZERO : peer.delay()),
+            reachableStore(unit).filter(_ -> isCompatible));
+    status.put(StandbyProtocol.DELAY_SETTING, Long.toString(peer.delay().toSeconds()));
+    if (unit.desired().isEmpty()) {
+      status.put(StandbyProtocol.PROMOTION, "requested");
+    }
+    StandbyProgress progress = apply(unit, upstream, status);
+    obstacle.ifPresent(problem -> status.put(StandbyProtocol.PROBLEM, problem));
+    if (progress.phase() == Phase.DIVERGED && obstacle.isEmpty()) {
+      status.put(
+          StandbyProtocol.PROBLEM,
+          "It has commits that %s lacks. It is reseeded as soon as that set has a new backup, and its current data stays on its volume."
+              .formatted(source.folder()));
+      status.put(
+          StandbyProtocol.DIVERGED,
+          Boolean.toString(
+              unit.engine().findSeed(upstream, upstream.store().orElseThrow()).isPresent()));
+    }
+    if (!status.containsKey(StandbyProtocol.PROBLEM)) {
+      noteMissingStream(upstream, progress, status);
+      reportPasswords(unit, status);
+    }
+    if (source.failure().isEmpty()) {
+      long requestedAt =
+          source
+              .report()
+              .filter(_ -> unit.desired().isEmpty() && poll.isSetReady())
+              .map(SourceReport::epoch)
+              .orElse(StandbyHeartbeat.NO_REQUEST);
+      source.send(
+          new StandbyHeartbeat(
+              unit.folder().toString(),
+              unit.now(),
+              progress.position(),
+              dataUntil,
+              state.epoch(),
+              requestedAt,
+              requestedAt == StandbyHeartbeat.NO_REQUEST ? "" : handoverObstacle(unit, status)),
+          unit);
+    }
+    boolean isBusy = progress.phase() == Phase.APPLYING && progress.problem().isEmpty();
+    return new Round(
+        status, isBusy ? BUSY_INTERVAL : isSuccessor(unit) ? SWITCHOVER_INTERVAL : IDLE_INTERVAL);
+  }
+
+  private void reportPasswords(StandbyUnit unit, Map<String, String> status) {
+
+    source
+        .passwords()
+        .differingFrom(unit.agent().accounts()::desired)
+        .forEach((user, password) -> {
+          status.put(StandbyProtocol.PASSWORD + user, password);
+          status.put(
+              StandbyProtocol.NOTICE,
+              "The source has other passwords. UPM updates a Secret that it has generated; copy the source's values into your own.");
+        });
+  }
+
+  private static void noteMissingStream(
+      Upstream upstream, StandbyProgress progress, Map<String, String> status) {
+    upstream
+        .address()
+        .filter(_ -> progress.phase() != Phase.STREAMING)
+        .ifPresent(address ->
+            status.put(
+                StandbyProtocol.NOTICE,
+                "It is not streaming from %s. If that lasts, check spec.standbyOf.address and the network."
+                    .formatted(address.host())));
+  }
+
+  private String handoverObstacle(StandbyUnit unit, Map<String, String> status) {
+    if (!source.passwords().differingFrom(unit.agent().accounts()).isEmpty()) {
+      return "That set doesn't use this set's current passwords yet.";
+    }
+    boolean isCaughtUp =
+        isSuccessor(unit)
+            && source
+                .report()
+                .filter(report -> dataUntil.plus(MAX_HANDOVER_LAG).isAfter(report.time()))
+                .isPresent();
+    return status.getOrDefault(
+        StandbyProtocol.PROBLEM, isCaughtUp ? "" : "That set is catching up.");
+  }
+
+  private Round finish(
+      StandbyUnit unit, StandbyState state, PrimaryClaim claim, Map<String, String> status) {
+    status.put(StandbyProtocol.PROMOTION, claim.isHandover() ? "planned" : "forced");
+    boolean givesUpArchive =
+        !claim.isHandover() && unit.hasElapsed(ARCHIVE_TIMEOUT, lastArchiveRead);
+    Upstream upstream =
+        upstream(
+            unit,
+            StandbySettings.throughBucket(source.folder().toString()),
+            reachableStore(unit).filter(_ -> !givesUpArchive));
+    StandbyProgress progress = apply(unit, upstream, status);
+    if (upstream.store().isPresent()) {
+      lastArchiveRead = unit.now();
+    } else if (!source.failure().isEmpty()) {
+      status.put(StandbyProtocol.PROBLEM, source.failure());
+    }
+    if (progress.problem().isEmpty()) {
+      reportPasswords(unit, status);
+    }
+    boolean hasFenced =
+        state.unpublished().isEmpty()
+            ? unit.hasElapsed(FENCING_TIME, fencingSince)
+            : unit.hasElapsed(ARCHIVE_TIMEOUT, fencingSince);
+    boolean isDrained =
+        (progress.phase() == Phase.WAITING || progress.phase() == Phase.DIVERGED)
+            && (upstream.store().isPresent() || givesUpArchive);
+    if (claim.isHandover() ? progress.hasFinalPosition() : isDrained && hasFenced) {
+      return release(unit, state, claim.epoch(), upstream, progress);
+    }
+    return new Round(
+        status,
+        claim.isHandover() && progress.problem().isEmpty() ? BUSY_INTERVAL : SWITCHOVER_INTERVAL);
+  }
+
+  private Round release(
+      StandbyUnit unit,
+      StandbyState state,
+      long epoch,
+      Upstream upstream,
+      StandbyProgress progress) {
+    var report = new HashMap<String, String>();
+    unit.engine()
+        .release(upstream)
+        .forEach((name, value) -> report.put(StandbyProtocol.MEMORY + name, value));
+    report.put(
+        StandbyProtocol.RANK,
+        Long.toString(progress.rank() + (progress.phase() == Phase.DIVERGED ? 0 : NOT_DIVERGED)));
+    report.put(StandbyProtocol.POSITION, progress.position());
+    report.put(
+        StandbyProtocol.PROMOTION, upstream.finalPosition().isPresent() ? "planned" : "forced");
+    report.put(StandbyProtocol.RELEASED_AT, unit.now().toString());
+    putDataUntil(unit, report);
+    file.write(unit.instance(), state.released(epoch, report));
+    return new Round(Map.of(), IDLE_INTERVAL);
+  }
+
+  private StandbyProgress apply(StandbyUnit unit, Upstream upstream, Map<String, String> status) {
+    StandbyProgress progress = unit.engine().follow(upstream);
+    dataUntil = progress.dataUntil().isAfter(dataUntil) ? progress.dataUntil() : dataUntil;
+    status.put(StandbyProtocol.POSITION, progress.position());
+    putDataUntil(unit, status);
+    if (progress.phase() == Phase.STREAMING) {
+      status.put(StandbyProtocol.STREAMING, "true");
+    }
+    if (!progress.problem().isEmpty()) {
+      status.put(StandbyProtocol.PROBLEM, progress.problem());
+    }
+    return progress;
+  }
+
+  private void putDataUntil(StandbyUnit unit, Map<String, String> status) {
+    if (dataUntil.isAfter(Instant.EPOCH)) {
+      status.put(StandbyProtocol.DATA_UNTIL, Long.toString(dataUntil.getEpochSecond()));
+      status.put(
+          StandbyProtocol.LAG,
+          Long.toString(Math.max(0, Duration.between(dataUntil, unit.now()).toSeconds())));
+    }
+  }
+
+  private Optional<ObjectStore> reachableStore(StandbyUnit unit) {
+    return source.failure().isEmpty()
+        ? Optional.of(unit.records(source.folder()).store())
+        : Optional.empty();
+  }
+
+  private Upstream upstream(StandbyUnit unit, StandbySettings how, Optional<ObjectStore> store) {
+    return new Upstream(
+        unit.context(),
+        source.folder(),
+        store,
+        source.lastReport(),
+        source
+            .report()
+            .filter(_ -> !how.address().isEmpty())
+            .map(report -> Upstream.Address.parse(how.address(), saveCa(unit, report))),
+        how.delay(),
+        source.passwords().candidates(unit),
+        promotion.flatMap(PrimaryClaim::finalPosition),
+        promotion.filter(claim -> !claim.isHandover()).isPresent());
+  }
+
+  private static Optional<Path> saveCa(StandbyUnit unit, SourceReport report) {
+    return Optional.of(report.value(SourceReport.CA))
+        .filter(pem -> !pem.isEmpty())
+        .map(pem ->
+            FileWork.get(
+                "the source's CA can't be saved",
+                () ->
+                    OwnerOnly.update(
+                        unit.instance().layout().data().resolve("standby-source-ca.crt"), pem)));
+  }
+}

@@ -1,0 +1,54 @@
+package io.upm.plugin.kit.standby;
+
+import io.upm.spi.store.BackupManifest;
+import java.time.Instant;
+import java.util.Map;
+
+/**
+ * What a standby's unit publishes for its source.
+ *
+ * @param set the folder of the unit's set
+ * @param position empty while the unit is being seeded
+ * @param dataUntil the time up to which it has every commit, or when its seeding began
+ * @param requestedAt the source's epoch at which the unit asks for a handover; otherwise {@link
+ *     #NO_REQUEST}
+ * @param obstacle why it can't take over now; empty if it can
+ */
+public record StandbyHeartbeat(
+    String set,
+    Instant time,
+    String position,
+    Instant dataUntil,
+    long epoch,
+    long requestedAt,
+    String obstacle) {
+  static final long NO_REQUEST = -1;
+
+  static StandbyHeartbeat from(BackupManifest manifest) {
+    Map<String, String> values = manifest.position();
+    return new StandbyHeartbeat(
+        values.getOrDefault("set", ""),
+        Instant.parse(manifest.began()),
+        values.getOrDefault("position", ""),
+        Instant.parse(values.get("dataUntil")),
+        Long.parseLong(values.get("epoch")),
+        Long.parseLong(values.get("requestedAt")),
+        values.getOrDefault("obstacle", ""));
+  }
+
+  Map<String, String> values() {
+    return Map.of(
+        "set",
+        set,
+        "position",
+        position,
+        "dataUntil",
+        dataUntil.toString(),
+        "epoch",
+        Long.toString(epoch),
+        "requestedAt",
+        Long.toString(requestedAt),
+        "obstacle",
+        obstacle);
+  }
+}

@@ -1,0 +1,106 @@
+package io.upm.plugin.kit.standby;
+
+import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.backup.Place;
+import io.upm.spi.PluginException;
+import io.upm.spi.store.BackupManifest;
+import io.upm.spi.store.ObjectStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Fills a unit from its source's newest backup. The unit first registers with the source, so that
+ * retention keeps the logs after that backup, and waits until the source has answered.
+ */
+record StandbySeeder(StandbyUnit unit, StandbySettings peer) {
+  /** A primary without standbys checks for new ones twice in this time. */
+  private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(1);
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration MAX_REPORT_AGE = Duration.ofSeconds(30);
+
+  /** A backup, and the state of a unit that has restored it. */
+  record Prepared(StandbyEngine.Seed seed, StandbyState state) {}
+
+  /** Whether this unit's own set accepts writes, as it does until a switchover begins. */
+  boolean isSetServing() {
+    StandbyRecords own = unit.ownRecords();
+    return own.report(own.list().claim())
+        .filter(report -> !unit.hasElapsed(MAX_REPORT_AGE, report.time()))
+        .isPresent();
+  }
+
+  Prepared prepare() {
+    Place folder = peer.folder();
+    ObjectStore store = unit.records(folder).store();
+    requireCompatibleBackup(folder, store);
+    long ownEpoch = unit.ownRecords().list().claim().epoch();
+    var source = new SourceWatch(folder);
+    Instant began = unit.now();
+    source.send(
+        new StandbyHeartbeat(
+            unit.folder().toString(),
+            began,
+            /* position= */ "",
+            began,
+            ownEpoch,
+            StandbyHeartbeat.NO_REQUEST,
+            /* obstacle= */ ""),
+        unit);
+    while (true) {
+      source.refreshIfOlder(Duration.ZERO, unit);
+      Optional<String> obstacle = source.obstacle(unit);
+      Optional<StandbyEngine.Seed> seed =
+          obstacle.isPresent()
+              ? Optional.empty()
+              : unit.engine()
+                  .findSeed(
+                      new Upstream(
+                          unit.context(),
+                          folder,
+                          Optional.of(store),
+                          source.report(),
+                          Optional.empty(),
+                          peer.delay(),
+                          source.passwords().candidates(unit),
+                          Optional.empty(),
+                          /* isForced= */ false),
+                      store);
+      if (seed.isPresent()) {
+        return new Prepared(
+            seed.get(), StandbyState.following(Math.max(ownEpoch, source.claim().epoch()), peer));
+      }
+      if (unit.hasElapsed(ANSWER_TIMEOUT, began) || Thread.currentThread().isInterrupted()) {
+        throw PluginException.user(
+            obstacle.orElse(
+                "The archive of %s doesn't lead from its newest backup to its current state. Take a backup of the source."
+                    .formatted(folder)));
+      }
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    }
+  }
+
+  private void requireCompatibleBackup(Place folder, ObjectStore store) {
+    Place newest =
+        store.list(folder.prefix()).reversed().stream()
+            .map(key -> key.substring(folder.prefix().length()).split("/", 2))
+            .filter(parts -> parts.length == 2 && parts[1].equals(BackupManifest.NAME))
+            .map(parts -> folder.below(parts[0]))
+            .findFirst()
+            .orElseThrow(() ->
+                PluginException.user(
+                    "spec.standbyOf.source: %s has no backup. Check that it is s3://BUCKET/PREFIX/NAMESPACE/NAME of the source, or take a backup of the source."
+                        .formatted(folder)));
+    store
+        .manifest(newest.prefix())
+        .ifPresent(manifest -> {
+          unit.incompatibility(folder, manifest)
+              .ifPresent(problem -> {
+                throw PluginException.user(problem);
+              });
+          var _ = FoundBackup.of(newest, manifest, store, unit.context());
+        });
+  }
+}

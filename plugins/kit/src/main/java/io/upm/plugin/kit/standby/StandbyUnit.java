@@ -1,0 +1,98 @@
+package io.upm.plugin.kit.standby;
+
+import io.upm.plugin.kit.backup.Place;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.store.BackupManifest;
+import io.upm.spi.store.Encoding;
+import io.upm.spi.store.StoredObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A unit with its current instance, and its access to the bucket. */
+record StandbyUnit(Instance instance, AgentContext agent, StandbyEngine engine) {
+  Instant now() {
+    return agent.clock().instant();
+  }
+
+  /** A clock that was set back must not suspend periodic work. */
+  boolean hasElapsed(Duration interval, Instant since) {
+    return Duration.between(since, now()).abs().compareTo(interval) >= 0;
+  }
+
+  Optional<StandbySettings> desired() {
+    return StandbySettings.from(instance.settings());
+  }
+
+  Place folder() {
+    if (!engine.archive(instance).isEnabled()) {
+      throw PluginException.user(
+          "This unit doesn't archive its logs, which a standby and its source need. Set spec.backup.");
+    }
+    return engine.archive(instance).backupLocation();
+  }
+
+  StandbyRecords records(Place set) {
+    return new StandbyRecords(set, engine.archive(instance).store(agent, set));
+  }
+
+  StandbyRecords ownRecords() {
+    return records(folder());
+  }
+
+  ActionContext context() {
+    return engine.archive(instance).mountedSecret(agent);
+  }
+
+  /** Returns why this unit can't follow the set that wrote a manifest. */
+  Optional<String> incompatibility(Place source, BackupManifest manifest) {
+    if (!manifest.engine().equals(engine.engine())) {
+      return Optional.of(
+          "spec.standbyOf.source: %s is a set of %s, but this set runs %s. Name a source of the same engine."
+              .formatted(source, manifest.engine(), engine.engine()));
+    }
+    return engine.canFollow(instance, EngineVersion.parse(manifest.version()))
+        ? Optional.empty()
+        : Optional.of(
+            "spec.version: the source %s runs version %s, which version %s can't follow. Create the standby with the source's version."
+                .formatted(source, manifest.version(), instance.version()));
+  }
+
+  BackupManifest manifest(Map<String, String> values) {
+    return manifest(now(), values, /* keyId= */ "", List.of());
+  }
+
+  BackupManifest manifest(
+      Instant time, Map<String, String> values, String keyId, List<StoredObject> objects) {
+    Instance.Identity identity = instance.identity();
+    return new BackupManifest(
+        BackupManifest.FORMAT,
+        engine.engine(),
+        instance.version().toString(),
+        "standby",
+        identity.namespace(),
+        identity.set(),
+        identity.unit(),
+        time.toString(),
+        time.toString(),
+        values,
+        Encoding.Compression.NONE,
+        keyId,
+        objects);
+  }
+
+  /** The kit's messages name the fields of a GrpcCall, so those are replaced. */
+  static String messageOf(Throwable failure) {
+    return failure instanceof PluginException
+        ? String.valueOf(failure.getMessage())
+            .replace("spec.secretRef", "spec.backup.store")
+            .replace("spec.parameters.source", "spec.standbyOf.source")
+        : failure.toString();
+  }
+}

@@ -1,0 +1,183 @@
+package io.upm.plugin.kit.standby;
+
+import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.kit.standby.StandbyProgress.Phase;
+import io.upm.spi.PluginException;
+import io.upm.spi.engine.Account;
+import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Limits;
+import io.upm.spi.instance.Accounts;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Layout;
+import io.upm.spi.instance.ProcessRunner;
+import io.upm.spi.store.ObjectStore;
+import io.upm.spi.store.StoreLocation;
+import io.upm.spi.topology.StandbyProtocol;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The only unit of a set, whose engine's log is a number. The test moves its clock and runs its
+ * rounds.
+ */
+final class SimulatedUnit implements StandbyEngine, AgentContext {
+  private static final Map<String, String> VARIABLES =
+      Stream.of("destination", "endpoint", "region", "compression", "encryption", "secretMount")
+          .collect(Collectors.toMap(name -> name, name -> name));
+
+  final Map<String, String> settings = new HashMap<>(Map.of("destination", "s3://bucket/"));
+  final Map<String, String> poll = new HashMap<>(Map.of(StandbyProtocol.POLL, "true"));
+  Map<String, String> status = Map.of();
+  Instant now = Instant.parse("2027-01-01T00:00:00Z");
+  String engine = "acme";
+  String version = "1.0";
+  boolean writable;
+  boolean reachesBucket = true;
+  long applied;
+
+  private final Path volume;
+  private final ObjectStore bucket;
+  private StandbyStateFile file = new StandbyStateFile();
+  private StandbyRounds rounds = new StandbyRounds(file);
+
+  SimulatedUnit(Path volume, ObjectStore bucket) {
+    this.volume = volume;
+    this.bucket = bucket;
+  }
+
+  StandbyUnit unit() {
+    return new StandbyUnit(
+        new Instance(
+            new Instance.Identity(volume.getFileName().toString(), "db", "db-0", 0, "db-0"),
+            EngineVersion.parse(version),
+            "",
+            Limits.NONE,
+            new Layout(volume, volume, volume, Map.of()),
+            settings,
+            Map.of(),
+            List.of()),
+        this,
+        this);
+  }
+
+  String folder() {
+    return unit().folder().toString();
+  }
+
+  StandbyState state() {
+    return file.read(unit().instance()).orElseThrow();
+  }
+
+  void seedFrom(SimulatedUnit source) {
+    settings.put(StandbyProtocol.SOURCE_SETTING, source.folder());
+    file.write(unit().instance(), StandbyState.following(0, unit().desired().orElseThrow()));
+  }
+
+  void restartAgent() {
+    file = new StandbyStateFile();
+    rounds = new StandbyRounds(file);
+  }
+
+  void runRound() {
+    try {
+      status = rounds.run(unit(), Health.down(""), new RuntimePoll(poll)).status();
+    } catch (PluginException e) {
+      status = Map.of(StandbyProtocol.PROBLEM, e.getMessage());
+    }
+  }
+
+  @Override
+  public String engine() {
+    return engine;
+  }
+
+  @Override
+  public List<Account> sharedAccounts() {
+    return List.of();
+  }
+
+  @Override
+  public LogArchiveSettings archive(Instance instance) {
+    return new LogArchiveSettings(VARIABLES, instance);
+  }
+
+  @Override
+  public boolean isWritable(Health health) {
+    return writable;
+  }
+
+  @Override
+  public Optional<Seed> findSeed(Upstream source, ObjectStore store) {
+    return Optional.empty();
+  }
+
+  @Override
+  public boolean canFollow(Instance instance, EngineVersion source) {
+    return instance.version().equals(source);
+  }
+
+  @Override
+  public Map<String, String> describePrimary(Instance instance, Health health) {
+    return Map.of();
+  }
+
+  @Override
+  public void flush(Instance instance) {}
+
+  @Override
+  public void fence(Instance instance) {
+    writable = false;
+  }
+
+  @Override
+  public StandbyProgress follow(Upstream source) {
+    return new StandbyProgress(
+        Phase.WAITING,
+        Long.toString(applied),
+        applied,
+        source.report().map(SourceReport::time).orElse(Instant.EPOCH),
+        source.finalPosition().filter(end -> applied >= Long.parseLong(end)).isPresent(),
+        "");
+  }
+
+  @Override
+  public Map<String, String> release(Upstream source) {
+    return Map.of();
+  }
+
+  @Override
+  public void reset() {}
+
+  @Override
+  public ProcessRunner processes() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Accounts accounts() {
+    return _ -> Optional.empty();
+  }
+
+  @Override
+  public Clock clock() {
+    return Clock.fixed(now, ZoneOffset.UTC);
+  }
+
+  @Override
+  public ObjectStore store(StoreLocation location) {
+    if (!reachesBucket) {
+      throw PluginException.retryable("The bucket is unreachable.", null);
+    }
+    return bucket;
+  }
+}

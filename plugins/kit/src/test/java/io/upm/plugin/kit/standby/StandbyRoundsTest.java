@@ -1,0 +1,196 @@
+package io.upm.plugin.kit.standby;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.upm.plugin.kit.backup.MemoryBucket;
+import io.upm.spi.topology.StandbyProtocol;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StandbyRoundsTest {
+  private final MemoryBucket bucket = new MemoryBucket();
+  private SimulatedUnit east;
+  private SimulatedUnit west;
+  @TempDir Path volumes;
+
+  @BeforeEach
+  void pair() {
+    east = new SimulatedUnit(volumes.resolve("east"), bucket);
+    west = new SimulatedUnit(volumes.resolve("west"), bucket);
+    east.writable = true;
+    west.seedFrom(east);
+    run(10, east, west);
+  }
+
+  @Test
+  void aStandbyIsNeverPromotedWithoutAHandoverOrTheUser() {
+    west.settings.remove(StandbyProtocol.SOURCE_SETTING);
+    run(60, east, west);
+    assertThat(east.status).doesNotContainKey(StandbyProtocol.NEXT_EPOCH);
+
+    run(120, west);
+    assertThat(west.state().isSource()).isFalse();
+  }
+
+  @Test
+  void aSourceDoesNotHandOverToASetThatHasGoneSilent() {
+    requestSwitchover(east, west);
+    assertThat(east.status).containsEntry(StandbyProtocol.NEXT_EPOCH, "1");
+
+    run(30, east);
+    assertThat(east.status).doesNotContainKey(StandbyProtocol.NEXT_EPOCH);
+  }
+
+  @Test
+  void aSuccessorWaitsForTheFinalPosition() {
+    east.applied = 7;
+    handOver(east, west);
+    run(120, east, west);
+    assertThat(west.state().isSource()).isFalse();
+
+    west.applied = 7;
+    run(1, west);
+    assertThat(west.state().isSource()).isTrue();
+  }
+
+  @Test
+  void oldClaimsPromoteNobodyWhileAgentsRestartAndTheBucketFails() {
+    var random = new Random(1);
+    for (int epoch = 1; epoch <= 6; epoch++) {
+      SimulatedUnit from = epoch % 2 == 1 ? east : west;
+      SimulatedUnit to = epoch % 2 == 1 ? west : east;
+      handOver(from, to);
+      for (int step = 0; step < 60; step++) {
+        SimulatedUnit one = random.nextBoolean() ? from : to;
+        if (random.nextInt(3) == 0) {
+          one.restartAgent();
+        }
+        one.reachesBucket = random.nextBoolean();
+        run(1, one);
+        one.reachesBucket = true;
+        assertThat(from.state().isSource() && to.state().isSource()).isFalse();
+      }
+      assertThat(to.state().isSource()).isTrue();
+      assertThat(to.state().epoch()).isEqualTo(epoch);
+      to.writable = true;
+    }
+  }
+
+  @Test
+  void aRunningSourceIsFencedBeforeAForcedPromotionEnds() {
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(5, west, east);
+    assertThat(east.writable).isFalse();
+    assertThat(west.state().isSource()).isFalse();
+
+    run(10, west, east);
+    assertThat(west.state().isSource()).isTrue();
+    assertThat(east.state().role()).isEqualTo(StandbyProtocol.FENCED);
+  }
+
+  @Test
+  void aPromotionWithoutTheBucketFencesTheSourceLater() {
+    west.reachesBucket = false;
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(25, west);
+    assertThat(west.state().isSource()).isFalse();
+    run(15, west);
+    assertThat(west.state().isSource()).isTrue();
+
+    west.restartAgent();
+    west.reachesBucket = true;
+    run(3, west, east);
+    assertThat(east.writable).isFalse();
+  }
+
+  @Test
+  void aForcedPromotionAppliesOnlyOnce() {
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(15, west, east);
+    west.writable = true;
+    east.poll.put(StandbyProtocol.FORCED_EPOCH, "1");
+    run(60, west, east);
+
+    assertThat(east.state().isSource()).isTrue();
+    assertThat(west.state().isSource()).isFalse();
+    assertThat(west.writable).isFalse();
+  }
+
+  @Test
+  void aNewSetIsNotFencedByTheClaimsAboutADeletedOne() {
+    handOver(east, west);
+    run(5, east, west);
+    east = new SimulatedUnit(volumes.resolve("new/east"), bucket);
+    east.writable = true;
+
+    run(5, east);
+    assertThat(east.writable).isTrue();
+  }
+
+  @Test
+  void retentionKeepsAStandbysLogsUpToALimit() {
+    west.applied = 5;
+    run(40, east, west);
+    StandbyRecords records = east.unit().ownRecords();
+
+    assertThat(records.retainedStandbys(east.now.plus(Duration.ofDays(13))))
+        .extracting(StandbyHeartbeat::position)
+        .containsExactly("5");
+    assertThat(records.retainedStandbys(east.now.plus(Duration.ofDays(14)))).isEmpty();
+  }
+
+  @Test
+  void aWrongFolderEngineVersionOrKeyGetsOneMessage() {
+    assertThatThrownBy(this::prepareSeed)
+        .hasMessageContaining("s3://bucket/east/db/ has no backup");
+
+    bucket.publish("east/db/backup/", east.unit().manifest(east.now, Map.of(), "k1", List.of()));
+    assertThatThrownBy(this::prepareSeed).hasMessageContaining("is encrypted with the key k1");
+    west.version = "2.0";
+    assertThatThrownBy(this::prepareSeed)
+        .hasMessageContaining("runs version 1.0, which version 2.0 can't follow");
+    west.engine = "other";
+    assertThatThrownBy(this::prepareSeed)
+        .hasMessageContaining("is a set of acme, but this set runs other");
+  }
+
+  private void prepareSeed() {
+    var _ = new StandbySeeder(west.unit(), west.unit().desired().orElseThrow()).prepare();
+  }
+
+  private void requestSwitchover(SimulatedUnit from, SimulatedUnit to) {
+    from.settings.put(StandbyProtocol.SOURCE_SETTING, to.folder());
+    to.settings.remove(StandbyProtocol.SOURCE_SETTING);
+    run(15, from, to);
+  }
+
+  /** Does what the source's runtime does. */
+  private void handOver(SimulatedUnit from, SimulatedUnit to) {
+    requestSwitchover(from, to);
+    from.writable = false;
+    from.poll.putAll(
+        Map.of(
+            StandbyProtocol.HANDOVER_EPOCH,
+            from.status.get(StandbyProtocol.NEXT_EPOCH),
+            StandbyProtocol.PEER,
+            to.folder(),
+            StandbyProtocol.POSITION,
+            Long.toString(from.applied)));
+  }
+
+  private void run(int seconds, SimulatedUnit... running) {
+    for (int second = 0; second < seconds; second++) {
+      west.now = west.now.plusSeconds(1);
+      east.now = west.now;
+      Stream.of(running).forEach(SimulatedUnit::runRound);
+    }
+  }
+}
