@@ -77,6 +77,11 @@ public record PostgresLayout(Layout layout) {
     return layout.run().resolve("slots.conf");
   }
 
+  /** The settings of a unit that follows another cluster. The file exists only while it does. */
+  public Path standbySettings() {
+    return settings().resolve("upm-standby.conf");
+  }
+
   public Path hba() {
     return layout.run().resolve("pg_hba.conf");
   }

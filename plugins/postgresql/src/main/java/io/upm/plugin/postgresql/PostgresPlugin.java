@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql;
 
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.importing.ImportActions;
+import io.upm.plugin.kit.standby.ReseedStandby;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.postgresql.activity.PostgresSessionSignals;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
@@ -28,6 +29,7 @@ import io.upm.plugin.postgresql.provision.DropPostgresUser;
 import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.plugin.postgresql.replication.PostgresReplication;
 import io.upm.plugin.postgresql.replication.RestartAsStandby;
+import io.upm.plugin.postgresql.standby.PostgresDemote;
 import io.upm.plugin.postgresql.upgrade.DataCompatibility;
 import io.upm.plugin.postgresql.upgrade.PrepareUpgrade;
 import io.upm.plugin.postgresql.upgrade.RebuildIndexes;
@@ -59,6 +61,8 @@ import java.util.Optional;
 
 /** PostgreSQL 15 to 18. */
 public final class PostgresPlugin implements EnginePlugin {
+  private volatile Optional<PostgresLifecycle> lifecycle = Optional.empty();
+
   @Override
   public EngineDescriptor descriptor() {
     return PostgresEngine.DESCRIPTOR;
@@ -146,7 +150,14 @@ public final class PostgresPlugin implements EnginePlugin {
 
   @Override
   public EngineLifecycle lifecycle(AgentContext context) {
-    return new PostgresLifecycle(context);
+    var created = new PostgresLifecycle(context);
+    lifecycle = Optional.of(created);
+    return created;
+  }
+
+  @Override
+  public boolean supportsStandby(String mode) {
+    return PostgresEngine.isReplicated(mode);
   }
 
   @Override
@@ -170,6 +181,8 @@ public final class PostgresPlugin implements EnginePlugin {
             new VerifyBase(),
             new FlushWal(),
             new FinishWalArchive(context),
+            new PostgresDemote(() -> lifecycle.orElseThrow().archiver()),
+            new ReseedStandby(() -> lifecycle.orElseThrow().standby()),
             new CheckRelations(),
             new DiscardBase(context.clock()),
             new ApplyPostgresDatabase(),
@@ -183,8 +196,8 @@ public final class PostgresPlugin implements EnginePlugin {
   }
 
   private void initialize(Instance instance, AgentContext context) {
-    try (EngineLifecycle lifecycle = lifecycle(context)) {
-      lifecycle.initialize(instance);
+    try (var temporary = new PostgresLifecycle(context)) {
+      temporary.initialize(instance);
     }
   }
 }

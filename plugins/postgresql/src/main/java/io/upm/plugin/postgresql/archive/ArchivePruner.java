@@ -1,19 +1,22 @@
 package io.upm.plugin.postgresql.archive;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.standby.StandbyRecords;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.ObjectStore;
+import java.time.Instant;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * Removes the archived WAL of a set that no base backup needs. An archive that may still be in use
- * is never removed as a whole. It is listed as having no backup, and checked again on later calls.
+ * Removes the archived WAL of a set that no base backup and no standby needs. An archive that may
+ * still be in use is never removed as a whole. It is listed as having no backup, and checked again
+ * on later calls.
  *
  * @param set the location of the set's backups
  * @param inUse whether a server or a running backup may still use the archive of a generation
  */
-public record ArchivePruner(Place set, ObjectStore store, Predicate<String> inUse) {
+public record ArchivePruner(Place set, ObjectStore store, Predicate<String> inUse, Instant now) {
   private static final String GENERATION_PATTERN = "\\d+(-\\p{XDigit}+)?";
 
   /**
@@ -45,7 +48,12 @@ public record ArchivePruner(Place set, ObjectStore store, Predicate<String> inUs
     var archive = new WalArchive(set, generation, store);
     OptionalLong oldest = oldestBackup(generation);
     if (oldest.isPresent()) {
-      archive.removeBefore(oldest.getAsLong());
+      archive.removeBefore(
+          new StandbyRecords(set, store)
+              .retainedStandbys(now).stream()
+                  .mapToLong(standby ->
+                      standby.position().isEmpty() ? 0 : BasePoint.lsn(standby.position()))
+                  .reduce(oldest.getAsLong(), Math::min));
       return true;
     }
     // A running backup may have been published since the first listing.

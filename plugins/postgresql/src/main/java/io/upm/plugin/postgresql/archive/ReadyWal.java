@@ -155,6 +155,11 @@ public record ReadyWal(Path data) {
     }
   }
 
+  /** Has a file archived although the server has not completed it. */
+  void markReady(String name) throws IOException {
+    Files.writeString(statusFile(name, READY), "");
+  }
+
   boolean isStandby() {
     return Files.exists(data.resolve(STANDBY_SIGNAL));
   }

@@ -78,6 +78,22 @@ public record TimelineHistory(long timeline, String text) {
         .max();
   }
 
+  /** Returns the history of an earlier timeline, or empty if that is not an ancestor. */
+  Optional<TimelineHistory> ofAncestor(long ancestor) {
+    return forkFrom(ancestor)
+        .map(_ ->
+            new TimelineHistory(
+                ancestor,
+                entries().stream()
+                    .takeWhile(entry -> entry.fork().parent() != ancestor)
+                    .map(Entry::line)
+                    .collect(Collectors.joining())));
+  }
+
+  Optional<Fork> forkFrom(long ancestor) {
+    return forks().stream().filter(fork -> fork.parent() == ancestor).findFirst();
+  }
+
   private record Entry(Fork fork, String reason) {
     String line() {
       return fork.parent() + "\t" + BasePoint.formatLsn(fork.lsn()) + "\t" + reason + "\n";

@@ -82,12 +82,7 @@ public final class WalArchive {
    */
   public WalReplayPath replayPath(BasePoint base) {
     // Read this first, so that files archived in the meantime don't appear to be beyond a gap.
-    String newest =
-        published(place.below(INDEX), "").reversed().stream()
-            .flatMap(group -> published(place.below(group), "").reversed().stream().limit(1))
-            .map(folder -> folder.substring(0, folder.indexOf('-')))
-            .findFirst()
-            .orElse("");
+    String newest = newestFile();
     long highest = highestTimeline(TIMELINES);
     long primaryTimeline = highestTimeline(PRIMARY_TIMELINES);
     listedGroup = null;
@@ -128,7 +123,37 @@ public final class WalArchive {
     return path;
   }
 
-  long highestTimeline() {
+  /** Returns the highest name of the WAL files, or an empty string. */
+  String newestFile() {
+    return published(place.below(INDEX), "").reversed().stream()
+        .flatMap(group -> published(place.below(group), "").reversed().stream().limit(1))
+        .map(folder -> folder.substring(0, folder.indexOf('-')))
+        .findFirst()
+        .orElse("");
+  }
+
+  /**
+   * Returns the history of the newest timeline that a primary has started, if that is after this
+   * one.
+   */
+  Optional<TimelineHistory> primaryHistoryAfter(long timeline) {
+    long newest = highestTimeline(PRIMARY_TIMELINES);
+    String name = new TimelineHistory(newest, "").name();
+    return newest <= timeline
+        ? Optional.empty()
+        : Optional.of(
+            new TimelineHistory(
+                newest,
+                Objects.requireNonNull(
+                    manifest(place.below(PRIMARY_TIMELINES).below(name)).position().get(HISTORY))));
+  }
+
+  /** Whether the archive has exactly one version of a file. It lists each group only once. */
+  boolean hasOne(String name) {
+    return variants(name).size() == 1;
+  }
+
+  public long highestTimeline() {
     return highestTimeline(TIMELINES);
   }
 

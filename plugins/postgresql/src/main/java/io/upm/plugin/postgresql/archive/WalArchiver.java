@@ -6,6 +6,7 @@ import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.archive.LogArchiver;
 import io.upm.plugin.kit.backup.ParallelTransfers;
 import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Health;
@@ -286,6 +287,29 @@ public final class WalArchiver implements AutoCloseable {
     archiver.close();
     auditor.shutdownNow();
     auditor.close();
+  }
+
+  /**
+   * Archives all WAL of a cleanly stopped primary, including the incomplete file with its shutdown
+   * checkpoint. A successor that forks after that record can be followed without a rewind.
+   *
+   * @return the position of that record
+   */
+  public String finishWithShutdownCheckpoint(Instance stopped, Duration timeout) {
+    ReadyWal ready = ReadyWal.of(stopped);
+    Map<String, String> control =
+        PostgresPrograms.of(stopped).controlData(agent.processes(), ready.data());
+    ShutdownPoint.requireCleanShutdown(control);
+    FileWork.run(
+        UNREADABLE,
+        () ->
+            ready.markReady(
+                Objects.requireNonNull(control.get("Latest checkpoint's REDO WAL file"))));
+    update(stopped);
+    if (!archiver.runBetweenRounds(settings -> uploadAll(settings, ready), timeout)) {
+      throw PluginException.retryable("the last WAL files were not archived", null);
+    }
+    return Objects.requireNonNull(control.get(ShutdownPoint.CHECKPOINT));
   }
 
   private void uploadAfterShutdown(Instance stopped) {

@@ -73,6 +73,7 @@ final class WalUploader {
     boolean isNeeded =
         name.matches("\\p{XDigit}{24}|\\p{XDigit}{8}\\.history")
             && Files.exists(ready.file(name))
+            && !isFromOtherCluster(name)
             && (!ready.isStandby() || (isOfOwnGeneration(name) && !archive.has(name)));
     if (isNeeded
         && ready.isStandby()
@@ -103,6 +104,15 @@ final class WalUploader {
             !(name.equals(history.name()) && history.forks().isEmpty())
                 && history.restoredGeneration().orElse(generation).equals(generation))
         .orElse(true);
+  }
+
+  /** The source archives what this unit has received since it began to follow. */
+  private boolean isFromOtherCluster(String name) throws IOException {
+    Path following = PostgresLayout.of(instance).standbySettings();
+    return Files.exists(following)
+        && Files.getLastModifiedTime(ready.file(name))
+                .compareTo(Files.getLastModifiedTime(following))
+            > 0;
   }
 
   private StoredObject storeFile(String name) throws IOException {

@@ -31,7 +31,7 @@ import java.util.function.LongConsumer;
  *
  * @param full the full backup that an incremental one depends on
  */
-record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
+public record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
   /**
    * Options for GNU tar. BusyBox's tar would refuse them as arguments, and ignores the variable.
    */
@@ -42,7 +42,7 @@ record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
     return of(FoundBackup.find(parameters, PostgresEngine.DESCRIPTOR, context), context);
   }
 
-  static BaseFiles of(FoundBackup backup, ActionContext context) {
+  public static BaseFiles of(FoundBackup backup, ActionContext context) {
     if (!backup.manifest().method().equals(BaseBackups.METHOD)) {
       throw backup.refusal("a physical-backup (restore-database takes a logical-backup)");
     }
@@ -80,7 +80,7 @@ record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
   }
 
   /** An incremental backup needs space for its two parts and for the combined result. */
-  long requiredBytes() {
+  public long requiredBytes() {
     return full.map(base -> 2 * (base.bytes() + backup.bytes())).orElse(backup.bytes());
   }
 
@@ -88,7 +88,7 @@ record BaseFiles(FoundBackup backup, Optional<FoundBackup> full) {
    * Creates a data directory, without the settings and signal file of the server that was backed
    * up.
    */
-  void unpack(Path target, Path staging, ActionContext context) throws IOException {
+  public void unpack(Path target, Path staging, ActionContext context) throws IOException {
     if (full.isEmpty()) {
       unpack(backup, target, context);
     } else {

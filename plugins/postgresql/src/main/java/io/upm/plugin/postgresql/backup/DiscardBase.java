@@ -48,7 +48,7 @@ public final class DiscardBase implements AgentAction<SourceParameters> {
         store.manifest(place.prefix()).filter(entry -> entry.method().equals(BaseBackups.METHOD));
     ActionResult result = discard.run(parameters, context);
     var usage = new ArchiveUsage(place.parent(), store, context, clock.instant());
-    var pruner = new ArchivePruner(place.parent(), store, usage::isInUse);
+    var pruner = new ArchivePruner(place.parent(), store, usage::isInUse, clock.instant());
     pruner.pruneKept();
     return base.filter(entry -> entry.position().containsKey("life"))
             .map(pruner::afterRemoving)

@@ -2,6 +2,7 @@ package io.upm.plugin.postgresql.engine;
 
 import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.kit.PeriodicAdvice;
+import io.upm.plugin.kit.standby.StandbyAgent;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
@@ -12,6 +13,7 @@ import io.upm.plugin.postgresql.archive.WalArchiver;
 import io.upm.plugin.postgresql.live.PostgresLiveSettings;
 import io.upm.plugin.postgresql.live.UpmAddresses;
 import io.upm.plugin.postgresql.metric.PostgresMetrics;
+import io.upm.plugin.postgresql.standby.PostgresStandby;
 import io.upm.plugin.postgresql.upgrade.DataCompatibility;
 import io.upm.plugin.postgresql.upgrade.RebuildIndexes;
 import io.upm.plugin.postgresql.upgrade.UpgradePreparation;
@@ -44,6 +46,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   private final ServerMaintenance upkeep;
   private final RolePasswords passwords;
   private final UpmAddresses addresses;
+  private final StandbyAgent standby;
   private volatile boolean hasAnswered;
 
   public PostgresLifecycle(AgentContext context) {
@@ -56,6 +59,15 @@ public final class PostgresLifecycle implements EngineLifecycle {
     this.upkeep = new ServerMaintenance(context.accounts(), metrics);
     this.passwords = new RolePasswords(context.accounts());
     this.addresses = new UpmAddresses(context.processes());
+    this.standby = new StandbyAgent(context, new PostgresStandby(context));
+  }
+
+  public StandbyAgent standby() {
+    return standby;
+  }
+
+  public WalArchiver archiver() {
+    return archiver;
   }
 
   @Override
@@ -67,7 +79,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
 
   @Override
   public void initialize(Instance instance) {
-    if (!isInitialized(instance)) {
+    if (!isInitialized(instance) && !standby.initialize(instance)) {
       createDataDirectory(instance, PostgresInitSql.dueFor(instance, context));
     }
   }
@@ -138,7 +150,9 @@ public final class PostgresLifecycle implements EngineLifecycle {
     if (health.alive()) {
       hasAnswered = true;
     }
-    health = PeerVerification.addFacts(instance, health, context.clock().instant());
+    health =
+        PeerVerification.addFacts(
+            instance, standby.onProbe(instance, health), context.clock().instant());
     if (instance.peers().size() > 1 && PostgresEngine.isReplicated(instance.mode())) {
       health = diskSpace.addTo(health, PostgresLayout.of(instance).exchange()::recloneAdvice);
     }
@@ -152,7 +166,9 @@ public final class PostgresLifecycle implements EngineLifecycle {
 
   @Override
   public Map<String, String> control(Instance instance, Map<String, String> request) {
-    return addresses.admitRuntime(instance, request);
+    return standby
+        .control(instance, request)
+        .orElseGet(() -> addresses.admitRuntime(instance, request));
   }
 
   @Override
@@ -172,6 +188,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
 
   @Override
   public void close() {
+    standby.close();
     addresses.close();
     diskSpace.close();
     archiver.close();

@@ -98,7 +98,7 @@ public final class RestartAsStandby implements AgentAction<RestartAsStandby.Para
   }
 
   /** Clients dirty further buffers during a long checkpoint, so another one follows it. */
-  private static void checkpoint(ActionContext context) {
+  public static void checkpoint(ActionContext context) {
     try (var session =
         PostgresSession.openLocal(context.instance(), context.accounts(), CHECKPOINT_TIMEOUT)) {
       for (int round = 0; round < MAX_CHECKPOINTS; round++) {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -162,13 +163,64 @@ class WalArchiveTest {
     serving.publish("000000010000000000000003", backup);
     manifests.put(serving.place().prefix() + "0000000100000000/000000010000000000000003.a", "");
 
-    var inUse = new ArchivePruner(set, store(), _ -> true);
+    var inUse = new ArchivePruner(set, store(), _ -> true, Instant.EPOCH);
     assertThat(inUse.afterRemoving(backup)).isTrue();
     inUse.pruneKept();
     assertThat(serving.has("000000010000000000000003")).isTrue();
 
-    new ArchivePruner(set, store(), _ -> false).pruneKept();
+    new ArchivePruner(set, store(), _ -> false, Instant.EPOCH).pruneKept();
     assertThat(manifests.keySet()).isNotEmpty().noneMatch(key -> key.contains(base.generation()));
+  }
+
+  @Test
+  void pruningKeepsWhatAStandbyNeedsUpToALimit() {
+    var set = Place.of("set", "s3://backups/shop/pg/");
+    String needed = "000000010000000100000003";
+    var serving = new WalArchive(set, "7", store());
+    serving.publish(needed, archive(needed, "a", Map.of()));
+    manifests.put(serving.group(needed).prefix() + needed + ".a", "");
+    BackupManifest backup =
+        withoutObjects(
+            BaseBackups.METHOD,
+            new BasePoint("7", 1, 2L << 32, Instant.EPOCH, 16 << 20).position());
+    store().publish("shop/pg/newest/", backup);
+    store()
+        .publish(
+            "shop/pg_standby/standbys/west-0/",
+            withoutObjects(
+                "standby",
+                Map.of(
+                    "position",
+                    "1/3000000",
+                    "dataUntil",
+                    Instant.EPOCH.toString(),
+                    "epoch",
+                    "0",
+                    "requestedAt",
+                    "-1")));
+
+    new ArchivePruner(set, store(), _ -> true, Instant.EPOCH).afterRemoving(backup);
+    assertThat(serving.has(needed)).isTrue();
+    new ArchivePruner(set, store(), _ -> true, Instant.EPOCH.plus(Duration.ofDays(15)))
+        .afterRemoving(backup);
+    assertThat(serving.has(needed)).isFalse();
+  }
+
+  private static BackupManifest withoutObjects(String method, Map<String, String> position) {
+    return new BackupManifest(
+        1,
+        "postgresql",
+        "17.10",
+        method,
+        "",
+        "",
+        "",
+        Instant.EPOCH.toString(),
+        "",
+        position,
+        Encoding.Compression.NONE,
+        "",
+        List.of());
   }
 
   @Test

@@ -1,0 +1,266 @@
+package io.upm.plugin.postgresql.archive;
+
+import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.OwnerOnly;
+import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.standby.Upstream;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.store.ObjectStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * Supplies a running standby with the WAL of another set's archive. The server's {@link
+ * #RESTORE_COMMAND} names the file that it needs, and takes it if it is there. So this needs no
+ * session, which a server may refuse until it has replayed more. Like a {@link WalReplayPath}, it
+ * supplies only files of the source's current history.
+ */
+public final class WalFeed {
+  /** It runs in the data directory. */
+  public static final String RESTORE_COMMAND =
+      ": >../standby-wal/wanted/%f; test -e ../standby-wal/fetched/%f && mv ../standby-wal/fetched/%f %p";
+
+  private static final int PREFETCH_FILES = 4;
+
+  /** A server keeps asking for an incomplete file, but may also have lost one in a crash. */
+  private static final Duration REDELIVERY_INTERVAL = Duration.ofMinutes(1);
+
+  /** After a failover, the new primary first archives what the old one had left. */
+  private static final Duration GAP_CONFIRMATION = Duration.ofSeconds(15);
+
+  private final AgentContext agent;
+  private final Path folder;
+  private final LocalWal local;
+  private final long segmentBytes;
+  private final Map<String, Instant> delivered = new HashMap<>();
+  private Optional<TimelineHistory> history = Optional.empty();
+  private long wantedSegment = -1;
+  private String missing = "";
+  private Instant missingSince = Instant.EPOCH;
+
+  /**
+   * The result of a round.
+   *
+   * @param hasNews whether the server has files to take
+   * @param gap the missing file, if the archive has later ones
+   */
+  public record Supply(boolean hasNews, boolean isDiverged, Optional<String> gap) {
+    public static final Supply NOTHING = new Supply(false, false, Optional.empty());
+  }
+
+  public WalFeed(Instance instance, AgentContext agent) throws IOException {
+    this.agent = agent;
+    this.folder = folderOf(instance);
+    this.local = new LocalWal(PostgresLayout.of(instance).data());
+    this.segmentBytes = Files.size(local.file(local.segments().getFirst()));
+    createFolders(instance);
+  }
+
+  /** Creates the folders that {@link #RESTORE_COMMAND} needs. */
+  public static void createFolders(Instance instance) throws IOException {
+    OwnerOnly.directory(folderOf(instance).resolve("wanted"));
+    OwnerOnly.directory(folderOf(instance).resolve("fetched"));
+  }
+
+  /** Deletes the files that the server hasn't taken. */
+  public static void discardFetched(Instance instance) throws IOException {
+    Directories.delete(folderOf(instance).resolve("fetched"));
+  }
+
+  private static Path folderOf(Instance instance) {
+    return instance.layout().data().resolve("standby-wal");
+  }
+
+  /** Returns the latest timeline of which the server has any WAL. */
+  public long timeline() {
+    return LocalWal.timeline(local.segments().getLast());
+  }
+
+  /**
+   * Downloads the next few files.
+   *
+   * @param replayed the server's position, if it could be read
+   */
+  public Supply supply(Upstream source, ObjectStore store, OptionalLong replayed)
+      throws IOException {
+    var archive = new WalArchive(source.folder(), ArchiveGeneration.of(local.data()), store);
+    long timeline = timeline();
+    updateHistory(archive, timeline);
+    Optional<TimelineHistory> later = history.filter(one -> one.timeline() > timeline);
+    if (later.isPresent()
+        && later
+            .get()
+            .forkFrom(timeline)
+            .filter(fork -> fork.lsn() >= replayed.orElse(0))
+            .isEmpty()) {
+      return new Supply(/* hasNews= */ false, /* isDiverged= */ true, Optional.empty());
+    }
+    long first = Math.max(readWantedSegment(), replayed.orElse(-segmentBytes) / segmentBytes);
+    if (first < 0) {
+      return Supply.NOTHING;
+    }
+    // An incomplete record may reach into a segment after the one in which its timeline was left.
+    first =
+        Math.min(
+            first,
+            later
+                .flatMap(one -> one.forkFrom(timeline))
+                .map(fork -> fork.lsn() / segmentBytes)
+                .orElse(first));
+    var path =
+        new WalReplayPath(
+            new BasePoint(
+                ArchiveGeneration.of(local.data()),
+                timeline,
+                first * segmentBytes,
+                Instant.EPOCH,
+                segmentBytes),
+            history,
+            PREFETCH_FILES,
+            Optional.empty());
+    discardOthers(path);
+    for (String name : path.names()) {
+      if (LocalWal.timeline(name) > timeline && replayed.isEmpty()) {
+        // A server that is beyond the fork would no longer start with that history.
+        break;
+      }
+      if (!isSupplied(name) && !download(name, archive, source)) {
+        return new Supply(
+            hasFetched(),
+            /* isDiverged= */ false,
+            name.equals(path.name(0)) ? confirmedGap(name, archive) : Optional.empty());
+      }
+    }
+    return new Supply(hasFetched(), /* isDiverged= */ false, Optional.empty());
+  }
+
+  private void updateHistory(WalArchive archive, long timeline) throws IOException {
+    if (history.filter(known -> known.timeline() >= timeline).isEmpty()) {
+      history = local.history(timeline);
+      wantedSegment = -1;
+    }
+    archive
+        .primaryHistoryAfter(history.map(TimelineHistory::timeline).orElse(timeline))
+        .ifPresent(newer -> history = Optional.of(newer));
+  }
+
+  /**
+   * The replay position stays before a record that spans several files, so the server's requests
+   * count too.
+   */
+  private long readWantedSegment() throws IOException {
+    for (String name : Directories.deleteAll(folder.resolve("wanted"), "")) {
+      if (name.matches(LocalWal.SEGMENT)) {
+        wantedSegment =
+            Math.max(
+                wantedSegment,
+                Long.parseLong(name, 8, 16, 16) * ((1L << 32) / segmentBytes)
+                    + Long.parseLong(name, 16, 24, 16));
+      }
+    }
+    return wantedSegment;
+  }
+
+  private void discardOthers(WalReplayPath path) throws IOException {
+    var needed = new HashSet<String>();
+    path.names().forEach(needed::add);
+    delivered
+        .entrySet()
+        .removeIf(entry ->
+            !needed.contains(entry.getKey())
+                || entry.getValue().plus(REDELIVERY_INTERVAL).isBefore(agent.clock().instant()));
+    for (Path file : fetchedFiles()) {
+      if (!needed.contains(file.getFileName().toString())) {
+        Files.deleteIfExists(file);
+      }
+    }
+  }
+
+  private boolean isSupplied(String name) {
+    return delivered.containsKey(name) || Files.exists(folder.resolve("fetched").resolve(name));
+  }
+
+  /**
+   * A unit that was down while its set handed over finds the rest of the old timeline in its own
+   * archive.
+   */
+  private boolean download(String name, WalArchive archive, Upstream source) throws IOException {
+    WalArchive holder = archive;
+    if (!archive.hasOne(name)
+        && history.filter(one -> one.timeline() > LocalWal.timeline(name)).isPresent()) {
+      LogArchiveSettings own = ArchiveSettings.of(source.instance());
+      holder =
+          new WalArchive(
+              own.backupLocation(), ArchiveGeneration.of(local.data()), own.store(agent));
+    }
+    if (!holder.hasOne(name)) {
+      return false;
+    }
+    Path partial = folder.resolve("downloading");
+    Files.deleteIfExists(partial);
+    FoundBackup file = holder.file(name, source.context());
+    file.getFile(file.manifest().objects().getFirst().key(), partial, _ -> {});
+    installHistory(LocalWal.timeline(name));
+    Files.move(partial, folder.resolve("fetched").resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    delivered.put(name, agent.clock().instant());
+    return true;
+  }
+
+  /**
+   * The server finds a timeline only if each lower number has a history file, so the highest is
+   * written first. It gets no history without WAL, because a promotion would name it as the parent.
+   */
+  private void installHistory(long target) throws IOException {
+    for (long number = target; number > timeline(); number--) {
+      TimelineHistory newest = history.orElseThrow();
+      TimelineHistory one =
+          number == newest.timeline()
+              ? newest
+              : newest
+                  .ofAncestor(number)
+                  .orElse(new TimelineHistory(number, StandbyStart.SKIPPED_TIMELINE + "\n"));
+      if (!local.history(number).map(TimelineHistory::forks).equals(Optional.of(one.forks()))) {
+        Directories.write(local.file(one.name()), one.text());
+      }
+    }
+  }
+
+  private Optional<String> confirmedGap(String name, WalArchive archive) {
+    Instant now = agent.clock().instant();
+    if (!name.equals(missing)) {
+      missing = name;
+      missingSince = now;
+    }
+    // The file may have been archived since the listing.
+    return Optional.of(name)
+        .filter(_ ->
+            missingSince.plus(GAP_CONFIRMATION).isBefore(now)
+                && archive.newestFile().compareTo(name) > 0
+                && !archive.has(name));
+  }
+
+  private boolean hasFetched() throws IOException {
+    return !fetchedFiles().isEmpty();
+  }
+
+  private List<Path> fetchedFiles() throws IOException {
+    try (Stream<Path> files = Files.list(folder.resolve("fetched"))) {
+      return files.toList();
+    }
+  }
+}

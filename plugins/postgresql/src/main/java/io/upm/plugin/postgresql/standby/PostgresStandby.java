@@ -1,0 +1,178 @@
+package io.upm.plugin.postgresql.standby;
+
+import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.kit.backup.FoundBackup;
+import io.upm.plugin.kit.standby.StandbyEngine;
+import io.upm.plugin.kit.standby.StandbyProgress;
+import io.upm.plugin.kit.standby.Upstream;
+import io.upm.plugin.kit.volume.DataExchange;
+import io.upm.plugin.postgresql.PostgresEngine;
+import io.upm.plugin.postgresql.PostgresLayout;
+import io.upm.plugin.postgresql.archive.ArchiveGeneration;
+import io.upm.plugin.postgresql.archive.ArchiveSettings;
+import io.upm.plugin.postgresql.archive.BaseBackups;
+import io.upm.plugin.postgresql.archive.WalArchive;
+import io.upm.plugin.postgresql.archive.WalFeed;
+import io.upm.plugin.postgresql.backup.BaseFiles;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import io.upm.plugin.postgresql.client.PostgresPrograms;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ActionResult;
+import io.upm.spi.engine.Account;
+import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.store.ObjectStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * PostgreSQL's part of a standby in another cluster. Both sets keep one archive generation, and
+ * each promotion starts a timeline.
+ */
+public final class PostgresStandby implements StandbyEngine {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private final AgentContext agent;
+  private Optional<PostgresFollower> follower = Optional.empty();
+
+  public PostgresStandby(AgentContext agent) {
+    this.agent = agent;
+  }
+
+  @Override
+  public String engine() {
+    return PostgresEngine.DESCRIPTOR.engine();
+  }
+
+  @Override
+  public List<Account> sharedAccounts() {
+    return PostgresEngine.DESCRIPTOR.accounts();
+  }
+
+  @Override
+  public LogArchiveSettings archive(Instance instance) {
+    return ArchiveSettings.of(instance);
+  }
+
+  @Override
+  public boolean isWritable(Health health) {
+    return health.role().equals("primary");
+  }
+
+  @Override
+  public boolean canFollow(Instance instance, EngineVersion source) {
+    return source.at(0) == PostgresEngine.majorVersion(instance);
+  }
+
+  @Override
+  public Optional<Seed> findSeed(Upstream source, ObjectStore store) {
+    String generation = source.report().orElseThrow().value(PostgresFollower.GENERATION);
+    return BaseBackups.of(source.folder(), generation, store)
+        .findFirst()
+        .filter(base ->
+            new WalArchive(source.folder(), generation, store)
+                .replayPath(base.point())
+                .gap()
+                .isEmpty())
+        .map(base ->
+            BaseFiles.of(
+                FoundBackup.of(base.place(), base.manifest(), store, source.context()),
+                source.context()))
+        .map(files -> context -> restore(files, source, context));
+  }
+
+  private ActionResult restore(BaseFiles files, Upstream source, ActionContext context) {
+    Instance instance = context.instance();
+    return PostgresLayout.of(instance)
+        .exchange()
+        .replace(
+            DataExchange.REPLACED,
+            files.requiredBytes(),
+            agent.clock(),
+            (data, staging) -> {
+              files.unpack(data, staging, context);
+              StandbyStart.markData(data, StandbyStart.CLONED);
+              StandbyStart.createStandbySignal(data);
+              WalFeed.discardFetched(instance);
+              WalFeed.createFolders(instance);
+              PostgresFollower.writeSettings(source);
+              return new ActionResult(
+                  "the unit is seeded from " + files.backup().place(), Map.of());
+            });
+  }
+
+  @Override
+  public Map<String, String> describePrimary(Instance instance, Health health) {
+    Map<String, String> row =
+        query(
+            instance,
+            "SELECT %s AS snapshot, left(pg_walfile_name(pg_current_wal_lsn()), 8) AS timeline"
+                .formatted(FollowingServer.SNAPSHOT));
+    return Map.of(
+        PostgresFollower.GENERATION,
+        ArchiveGeneration.of(PostgresLayout.of(instance).data()),
+        PostgresFollower.SNAPSHOT,
+        row.getOrDefault("snapshot", ""),
+        PostgresFollower.TIMELINE,
+        Long.toString(Long.parseLong(row.get("timeline"), 16)));
+  }
+
+  @Override
+  public void flush(Instance instance) {
+    var _ = query(instance, "SELECT pg_switch_wal()");
+  }
+
+  /** The agent restarts the server, which then finds the signal file. */
+  @Override
+  public void fence(Instance instance) {
+    Path data = PostgresLayout.of(instance).data();
+    if (Files.notExists(data.resolve(StandbyStart.STANDBY_SIGNAL))) {
+      PostgresPrograms.of(instance)
+          .run(
+              agent.processes(),
+              "pg_ctl",
+              List.of("stop", "--pgdata=" + data, "--mode=fast", "--no-wait"),
+              "",
+              TIMEOUT);
+      StandbyStart.createStandbySignal(data);
+    }
+  }
+
+  @Override
+  public StandbyProgress follow(Upstream source) {
+    follower = follower.or(() -> Optional.of(new PostgresFollower(source.instance(), agent)));
+    return follower.orElseThrow().follow(source);
+  }
+
+  @Override
+  public Map<String, String> release(Upstream source) {
+    try {
+      return follower.orElseThrow().release(source);
+    } finally {
+      reset();
+    }
+  }
+
+  @Override
+  public void reset() {
+    follower.ifPresent(PostgresFollower::close);
+    follower = Optional.empty();
+  }
+
+  private Map<String, String> query(Instance instance, String sql) {
+    try (var session = PostgresSession.openLocal(instance, agent.accounts(), TIMEOUT)) {
+      return session.row(sql).orElseThrow();
+    } catch (SQLException e) {
+      throw PostgresFailure.queryFailed(e);
+    }
+  }
+}
