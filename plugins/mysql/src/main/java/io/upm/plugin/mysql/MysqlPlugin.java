@@ -3,6 +3,8 @@ package io.upm.plugin.mysql;
 import io.upm.plugin.kit.activity.SessionAction;
 import io.upm.plugin.kit.backup.VerifyBackup;
 import io.upm.plugin.kit.importing.ImportActions;
+import io.upm.plugin.kit.standby.ReseedStandby;
+import io.upm.plugin.kit.standby.StandbyAgent;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.mysql.action.CheckData;
 import io.upm.plugin.mysql.action.CutLog;
@@ -37,6 +39,8 @@ import io.upm.plugin.mysql.provision.ApplyDatabase;
 import io.upm.plugin.mysql.provision.ApplyUser;
 import io.upm.plugin.mysql.provision.DropDatabase;
 import io.upm.plugin.mysql.provision.DropUser;
+import io.upm.plugin.mysql.standby.MysqlDemote;
+import io.upm.plugin.mysql.standby.MysqlStandby;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
@@ -68,6 +72,7 @@ public final class MysqlPlugin implements EnginePlugin {
   private final EventRefresh news = new EventRefresh();
   private final HeldStart start = new HeldStart();
   private volatile Optional<BinlogArchiver> archiver = Optional.empty();
+  private volatile Optional<StandbyAgent> standby = Optional.empty();
 
   @Override
   public EngineDescriptor descriptor() {
@@ -164,7 +169,15 @@ public final class MysqlPlugin implements EnginePlugin {
   public EngineLifecycle lifecycle(AgentContext context) {
     var created = new BinlogArchiver(context);
     archiver = Optional.of(created);
-    return new MysqlLifecycle(context, news, start, new MysqlInitSql(context), created);
+    var standbyAgent = new StandbyAgent(context, new MysqlStandby(context, created));
+    standby = Optional.of(standbyAgent);
+    return new MysqlLifecycle(
+        context, news, start, new MysqlInitSql(context), created, standbyAgent);
+  }
+
+  @Override
+  public boolean supportsStandby(String mode) {
+    return MysqlEngine.replicates(mode);
   }
 
   @Override
@@ -182,6 +195,8 @@ public final class MysqlPlugin implements EnginePlugin {
             new BinlogBackup(context.clock()),
             new FlushBinlogs(() -> archiver.orElseThrow()),
             new VerifyBackup(MysqlEngine.DESCRIPTOR),
+            new MysqlDemote(() -> archiver.orElseThrow()),
+            new ReseedStandby(() -> standby.orElseThrow()),
             new CheckData(),
             new MysqlRestore(context.clock()),
             new CloneUnit(context.clock()),

@@ -25,6 +25,7 @@ import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.FormField;
+import io.upm.spi.instance.Accounts;
 import io.upm.spi.instance.Instance;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
@@ -107,7 +108,12 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
     return MysqlDataLayout.of(context.instance())
         .exchange()
         .resume(NAME, parameters.overwrite())
-        .orElseGet(() -> restore(plan(parameters, context), context));
+        .orElseGet(() -> restore(plan(parameters, context), context.accounts(), context));
+  }
+
+  /** Restores a full backup for a standby, whose accounts get these passwords. */
+  public ActionResult seed(FoundBackup source, Accounts passwords, ActionContext context) {
+    return restore(new Plan(source, Optional.empty()), passwords, context);
   }
 
   private static Plan plan(Parameters parameters, ActionContext context) {
@@ -151,14 +157,14 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
     }
   }
 
-  private ActionResult restore(Plan plan, ActionContext context) {
+  private ActionResult restore(Plan plan, Accounts passwords, ActionContext context) {
     return DataReplacement.run(
         MysqlDataLayout.of(context.instance()),
         DataExchange.REPLACED,
         plan.source().bytes() + plan.history().map(PointInTimePlan::stagingBytes).orElse(0L),
         clock,
         (newData, staging) -> {
-          Map<String, String> position = load(plan, newData, staging, context);
+          Map<String, String> position = load(plan, passwords, newData, staging, context);
           context.progress(plan.progress(plan.bytes(), "replacing the data"));
           return new ActionResult(plan.resultMessage(), position);
         });
@@ -166,10 +172,11 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
 
   /** Loads the backup and the logs, and returns the resulting log position. */
   private static Map<String, String> load(
-      Plan plan, Path newData, Path staging, ActionContext context) throws IOException {
+      Plan plan, Accounts passwords, Path newData, Path staging, ActionContext context)
+      throws IOException {
     Instance instance = context.instance();
     FoundBackup source = plan.source();
-    var accounts = new AccountScript(instance, context.accounts());
+    var accounts = new AccountScript(instance, passwords);
     context.progress(plan.progress(0, "creating a data directory"));
     Map<String, String> position = source.manifest().position();
     LongConsumer loaded = bytes -> context.progress(plan.progress(bytes, "loading"));

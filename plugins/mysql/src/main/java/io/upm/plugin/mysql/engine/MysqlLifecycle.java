@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.engine;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.plugin.kit.config.UnlistedSettings;
+import io.upm.plugin.kit.standby.StandbyAgent;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.MysqlPrograms;
@@ -56,6 +57,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
   private final BackgroundWork archiver;
   private final PeriodicAdvice diskSpace;
   private final LoginWatch logins;
+  private final StandbyAgent standby;
   private final SuperuserWatch superuser;
 
   public MysqlLifecycle(
@@ -63,7 +65,9 @@ public final class MysqlLifecycle implements EngineLifecycle {
       EventRefresh news,
       HeldStart start,
       NewDataStep initSql,
-      BackgroundWork archiver) {
+      BackgroundWork archiver,
+      StandbyAgent standby) {
+    this.standby = standby;
     this.archiver = archiver;
     this.diskSpace = new PeriodicAdvice(context.clock());
     this.start = start;
@@ -88,7 +92,21 @@ public final class MysqlLifecycle implements EngineLifecycle {
 
   @Override
   public void initialize(Instance instance) {
-    initialization.run(instance);
+    if (isInitialized(instance) || !seedStandby(instance)) {
+      initialization.run(instance);
+    }
+  }
+
+  private boolean seedStandby(Instance instance) {
+    prepareDirectories(instance);
+    return standby.initialize(instance);
+  }
+
+  @Override
+  public Map<String, String> control(Instance instance, Map<String, String> request) {
+    return standby
+        .control(instance, request)
+        .orElseGet(() -> EngineLifecycle.super.control(instance, request));
   }
 
   /** The server checks that its directories exist, so they are created even before it has data. */
@@ -176,7 +194,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
 
   @Override
   public Health probe(Instance instance) {
-    Health health = probe.run(instance);
+    Health health = standby.onProbe(instance, probe.run(instance));
     if (!health.alive()) {
       return health;
     }
@@ -236,6 +254,7 @@ public final class MysqlLifecycle implements EngineLifecycle {
 
   @Override
   public void close() {
+    standby.close();
     archiver.close();
     diskSpace.close();
     superuser.close();

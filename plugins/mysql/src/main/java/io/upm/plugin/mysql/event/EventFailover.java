@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.event;
 
+import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Decision.Call;
 import io.upm.spi.topology.Decision.Remember;
@@ -32,7 +33,7 @@ import java.util.Optional;
  */
 public record EventFailover(Memory memory, Instant at, String source, ReportedEvents reported) {
   /** The key for the server whose events were last recorded, with its disabled events. */
-  static final String KNOWN = "events";
+  public static final String KNOWN = "events";
 
   /** The key for the attempts to enable events: the server, their number, and the last time. */
   static final String TRIED = "eventsTried";
@@ -88,6 +89,15 @@ public record EventFailover(Memory memory, Instant at, String source, ReportedEv
     boolean isInProgress(Instant at) {
       return at.isBefore(last.plus(ATTEMPT_DURATION));
     }
+  }
+
+  /**
+   * Returns the value of {@link #KNOWN} with which a standby in another cluster takes over a
+   * source's events.
+   */
+  public static Optional<String> recordOf(String source, Health health) {
+    return ReportedEvents.fromHealth(health)
+        .map(events -> new RecordedSource(events.server(), source, events.disabled()).toString());
   }
 
   /** Returns what to persist or call next. */

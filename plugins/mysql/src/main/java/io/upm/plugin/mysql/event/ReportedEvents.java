@@ -34,7 +34,7 @@ public record ReportedEvents(String server, boolean disabledByReplication, Strin
     return all;
   }
 
-  private static Optional<ReportedEvents> fromHealth(Health health) {
+  static Optional<ReportedEvents> fromHealth(Health health) {
     Map<String, String> facts = health.facts();
     return Optional.ofNullable(facts.get(EVENTS))
         .map(state ->

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kit.Directories;
+import io.upm.plugin.kit.standby.StandbyAgent;
 import io.upm.plugin.mysql.MysqlInstances;
 import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;
 import io.upm.plugin.mysql.bootstrap.MysqlInitSql;
 import io.upm.plugin.mysql.event.EventRefresh;
+import io.upm.plugin.mysql.standby.MysqlStandby;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessRunner.Result;
@@ -36,7 +38,8 @@ class InitializationTest {
             new EventRefresh(),
             new HeldStart(),
             new MysqlInitSql(context),
-            new BinlogArchiver(context));
+            new BinlogArchiver(context),
+            new StandbyAgent(context, new MysqlStandby(context, new BinlogArchiver(context))));
   }
 
   private List<String> content() throws IOException {

@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.backup.pitr;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.standby.StandbyRecords;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -56,6 +58,8 @@ record BinlogArchive(Place set, ObjectStore store) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final int DAY_DIGITS = 8;
+  private static final Comparator<Place> LINK_ORDER =
+      Comparator.comparingLong(BinlogArchive::sequenceOf).thenComparing(Place::prefix);
 
   /**
    * A full backup may come from a lagging replica, so links from before its start may continue it.
@@ -124,21 +128,59 @@ record BinlogArchive(Place set, ObjectStore store) {
     for (Day day : days()) {
       if (day.generation().equals(head.position(GENERATION))
           && day.date().compareTo(dateOf(earliestLink(full))) >= 0) {
-        // A link has two objects: the file and the manifest.
-        store.list(root().prefix() + day.folder()).stream()
-            .filter(key -> key.compareTo(first) >= 0)
-            .collect(
-                Collectors.groupingBy(
-                    key -> key.substring(0, key.lastIndexOf('/') + 1), Collectors.counting()))
-            .forEach((prefix, objects) -> {
-              if (objects > 1) {
-                links.add(new Place(set.bucket(), prefix));
-              }
-            });
+        linksOf(day).stream()
+            .filter(link -> link.prefix().compareTo(first) >= 0)
+            .forEach(links::add);
       }
     }
-    links.sort(Comparator.comparingLong(BinlogArchive::sequenceOf).thenComparing(Place::prefix));
+    links.sort(LINK_ORDER);
     return links;
+  }
+
+  /** Returns a day's complete links in order. A link has two objects: the file and the manifest. */
+  private List<Place> linksOf(Day day) {
+    return store.list(root().prefix() + day.folder()).stream()
+        .collect(
+            Collectors.groupingBy(
+                key -> key.substring(0, key.lastIndexOf('/') + 1), Collectors.counting()))
+        .entrySet()
+        .stream()
+        .filter(objects -> objects.getValue() > 1)
+        .map(objects -> new Place(set.bucket(), objects.getKey()))
+        .sorted(LINK_ORDER)
+        .toList();
+  }
+
+  /** Returns the links from the first one that a server lacks to the end of that link's day. */
+  List<Place> nextLinks(GtidSet executed, ArchivedBackup head) {
+    var unapplied = new ArrayDeque<Day>();
+    for (Day day : days().reversed()) {
+      GtidSet reached = read(index().below(day.folder())).gtids();
+      if (executed.contains(reached)) {
+        break;
+      }
+      if (day.generation().equals(head.position(GENERATION)) || head.gtids().contains(reached)) {
+        unapplied.addFirst(day);
+      }
+    }
+    return unapplied.stream()
+        .map(day -> withoutApplied(linksOf(day), executed))
+        .filter(links -> !links.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  /**
+   * Searches from the end in growing steps, because a standby usually lacks only the last link. The
+   * result may start with applied ones.
+   */
+  private List<Place> withoutApplied(List<Place> links, GtidSet executed) {
+    int distance = 1;
+    while (distance <= links.size()
+        && !executed.contains(read(links.get(links.size() - distance)).gtids())) {
+      distance *= 2;
+    }
+    return links.subList(Math.max(0, links.size() - distance + 1), links.size());
   }
 
   /**
@@ -190,9 +232,9 @@ record BinlogArchive(Place set, ObjectStore store) {
   }
 
   /**
-   * Deletes the days that no full backup needs. Without any full backup that is the whole archive,
-   * unless it is still in use: a running backup needs the logs since its snapshot, and the servers
-   * may have purged them.
+   * Deletes the days that no full backup and no standby needs. Without any full backup that is the
+   * whole archive, unless it is still in use: a running backup needs the logs since its snapshot,
+   * and the servers may have purged them.
    *
    * @param unit the unit that runs this, which may belong to another set
    */
@@ -209,12 +251,27 @@ record BinlogArchive(Place set, ObjectStore store) {
       }
       store.remove(set.below(HEAD).prefix());
     }
+    Optional<String> firstKept = oldest.map(full -> dateOf(earliestNeeded(full, now)));
     for (Day day : days) {
-      if (oldest.isEmpty() || day.date().compareTo(dateOf(earliestLink(oldest.get()))) < 0) {
+      if (firstKept.isEmpty() || day.date().compareTo(firstKept.get()) < 0) {
         store.remove(root().prefix() + day.folder());
         store.remove(index().below(day.folder()).prefix());
       }
     }
+  }
+
+  /** A standby that is being seeded may need all logs. */
+  private Instant earliestNeeded(ArchivedBackup oldest, Instant now) {
+    return Stream.concat(
+            Stream.of(earliestLink(oldest)),
+            new StandbyRecords(set, store)
+                .retainedStandbys(now).stream()
+                    .map(standby ->
+                        standby.position().isEmpty()
+                            ? Instant.EPOCH
+                            : standby.dataUntil().minus(MAX_REPLICA_LAG)))
+        .min(Comparator.naturalOrder())
+        .orElseThrow();
   }
 
   private boolean isInUse(Instance unit, Instant now) {

@@ -93,7 +93,7 @@ public final class BinlogArchiver implements BackgroundWork {
     this.server = server;
   }
 
-  static LogArchiveSettings settingsOf(Instance instance) {
+  public static LogArchiveSettings settingsOf(Instance instance) {
     return new LogArchiveSettings(VARIABLES, instance);
   }
 
@@ -224,7 +224,7 @@ public final class BinlogArchiver implements BackgroundWork {
   }
 
   /** Archives every commit up to now, and returns the end of the recovery window. */
-  Instant flush(Instance instance) {
+  public Instant flush(Instance instance) {
     archiver.update(settingsOf(instance));
     return archiver.runBetweenRounds(
         settings -> {
@@ -244,6 +244,27 @@ public final class BinlogArchiver implements BackgroundWork {
           }
         },
         RPO);
+  }
+
+  /**
+   * Archives the last commits of a source that has become read-only, and returns all its
+   * transactions.
+   */
+  public GtidSet finish(Instance instance, Duration timeout) {
+    return archiver.runBetweenRounds(
+        settings -> {
+          try (var logs = server.open(instance)) {
+            Optional<GtidSet> archived = uploader(settings).finish(logs).map(ArchivedBackup::gtids);
+            if (logs.isWritable() || !archived.equals(Optional.of(logs.executed()))) {
+              throw PluginException.retryable(
+                  "the archive lacks some of the source's transactions", null);
+            }
+            return archived.orElseThrow();
+          } catch (SQLException e) {
+            throw MysqlFailure.queryFailed(e);
+          }
+        },
+        timeout);
   }
 
   @Override

@@ -60,19 +60,33 @@ final class BinlogUploader {
    * backup yet.
    */
   Optional<ArchivedBackup> run(ServerLogs logs) throws SQLException {
+    return run(logs, /* isDemoted= */ false);
+  }
+
+  /**
+   * Does the same for a source that has just become read-only for a switchover to another cluster.
+   */
+  Optional<ArchivedBackup> finish(ServerLogs logs) throws SQLException {
+    return run(logs, /* isDemoted= */ true);
+  }
+
+  private Optional<ArchivedBackup> run(ServerLogs logs, boolean isDemoted) throws SQLException {
     Optional<ArchivedBackup> stored = archive.head();
     stored.ifPresent(onHead);
-    Optional<ArchivedBackup> start =
-        stored.isPresent() && continues(logs, stored.get())
-            ? stored
-            : startGeneration(stored, logs);
+    Optional<ArchivedBackup> start = startAtPromotion(stored, logs);
+    if (start.isEmpty()) {
+      start =
+          stored.isPresent() && continues(logs, stored.get())
+              ? stored
+              : startGeneration(stored, logs);
+    }
     if (start.isEmpty()) {
       return start;
     }
     ArchivedBackup head = start.get();
     // Every commit that was acknowledged before this time is in the following query's result.
     Instant now = clock.instant();
-    if (!logs.isWritable()) {
+    if (!isDemoted && !logs.isWritable()) {
       throw PluginException.retryable("this unit is not the source", null);
     }
     return Optional.of(
@@ -84,6 +98,43 @@ final class BinlogUploader {
   private boolean continues(ServerLogs logs, ArchivedBackup archived) throws SQLException {
     return logs.continues(archived.gtids())
         && !logs.hasReusedGtids(archived, MysqlDataLayout.of(instance).binaryLogs());
+  }
+
+  /** No backup leads to such a generation, so it starts with an open gap. */
+  private Optional<ArchivedBackup> startAtPromotion(
+      Optional<ArchivedBackup> previous, ServerLogs logs) throws SQLException {
+    Optional<GtidSet> promoted =
+        new PromotionPoint(instance)
+            .read()
+            .filter(gtids -> previous.filter(head -> head.gtids().contains(gtids)).isEmpty());
+    if (promoted.isEmpty() || !logs.continues(promoted.get())) {
+      return Optional.empty();
+    }
+    Instant now = clock.instant();
+    var position =
+        new HashMap<>(
+            Map.of(
+                BinlogArchive.GENERATION,
+                BinlogArchive.generationFrom(now),
+                BinlogArchive.SEQUENCE,
+                "0",
+                LogicalBackup.GTID_SET,
+                promoted.get().toString(),
+                ArchivedBackup.UNTIL,
+                now.toString(),
+                BinlogBackup.BASE,
+                archive.set().toString()));
+    previous.ifPresent(head -> {
+      position.put(BinlogArchive.GAPS, head.position(BinlogArchive.GAPS));
+      position.put(
+          BinlogArchive.INCOMPLETE_SINCE,
+          head.manifest()
+              .position()
+              .getOrDefault(BinlogArchive.INCOMPLETE_SINCE, head.until().toString()));
+    });
+    return Optional.of(
+        new ArchivedBackup(
+            archive.set(), manifest(BinlogArchive.METHOD, position, now, List.of())));
   }
 
   private Optional<ArchivedBackup> startGeneration(

@@ -5,10 +5,8 @@ import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MessageText;
 import io.upm.spi.PluginException;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.function.DoubleConsumer;
 import java.util.stream.Stream;
 
@@ -50,9 +48,7 @@ final class RelayLogApplier {
    * @throws PluginException of kind USER if a transaction fails
    */
   void apply(String name, ReplayRange range, DoubleConsumer progress) throws IOException {
-    try (FileChannel log = FileChannel.open(file(), StandardOpenOption.WRITE)) {
-      log.truncate(range.end());
-    }
+    range.truncate(file());
     Files.writeString(server.relayLog(CHANNEL, "index"), file() + "\n");
     server.execute(
         """

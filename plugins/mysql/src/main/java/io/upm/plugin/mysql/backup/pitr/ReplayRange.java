@@ -7,8 +7,10 @@ import io.upm.plugin.mysql.client.GtidSet;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -69,5 +71,12 @@ record ReplayRange(long start, long end, GtidSet transactions) {
       }
     }
     return new ReplayRange(start, end, missing.toSet());
+  }
+
+  /** Cuts off what follows the range, where an applier would otherwise go on. */
+  void truncate(Path file) throws IOException {
+    try (FileChannel log = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      log.truncate(end);
+    }
   }
 }

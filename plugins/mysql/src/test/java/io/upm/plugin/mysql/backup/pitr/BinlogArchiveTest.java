@@ -26,6 +26,45 @@ class BinlogArchiveTest extends BinlogArchiveFixture {
   }
 
   @Test
+  void pruningKeepsWhatAStandbyNeedsUpToALimit() {
+    full(3);
+    List<Place> links = List.of(link(1), link(2), link(3));
+    store.publish(
+        "shop/orders_standby/standbys/west-0/",
+        manifest(
+            "standby",
+            START.toString(),
+            Map.of(
+                "position",
+                "x",
+                "dataUntil",
+                START.plus(Duration.ofDays(2)).toString(),
+                "epoch",
+                "0",
+                "requestedAt",
+                "-1")));
+
+    archive.prune(unit(Map.of()), START.plus(Duration.ofDays(15)));
+    assertThat(links)
+        .map(link -> store.list(link.prefix()).isEmpty())
+        .containsExactly(true, false, false);
+    archive.prune(unit(Map.of()), START.plus(Duration.ofDays(17)));
+    assertThat(links)
+        .map(link -> store.list(link.prefix()).isEmpty())
+        .containsExactly(true, true, false);
+  }
+
+  @Test
+  void aStandbyContinuesOnTheFirstDayThatItLacks() {
+    List<Place> links = List.of(link(1), link(2), link(3));
+    ArchivedBackup head = archive.head().orElseThrow();
+
+    assertThat(archive.nextLinks(archive.read(links.getFirst()).gtids(), head))
+        .containsExactly(links.get(1));
+    assertThat(archive.nextLinks(head.gtids(), head)).isEmpty();
+  }
+
+  @Test
   void pruningKeepsWhatTheOldestBackupNeeds() {
     ArchivedBackup first = full(0);
     ArchivedBackup second = full(2);
