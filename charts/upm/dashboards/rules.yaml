@@ -43,6 +43,13 @@
       annotations:
         summary: "The last good backup of {{ $labels.schedule_namespace }}/{{ $labels.schedule }} is too old"
         description: "The next backup is more than two hours overdue. kubectl -n {{ $labels.schedule_namespace }} describe backupschedule {{ $labels.schedule }} says why."
+    - alert: UpmStandbyLagging
+      expr: 'max by (set_namespace, set) (upm_standby_lag_seconds) > 300'
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: "The standby {{ $labels.set_namespace }}/{{ $labels.set }} is more than five minutes behind its source"
+        description: "A promotion would lose the newer commits. Check the source, and run: upm status {{ $labels.set }} -n {{ $labels.set_namespace }}"
     - alert: UpmRuntimeCertificateExpires
       expr: 'min by (certificate) (upm_certificate_expiry_timestamp_seconds) - time() < 7 * 86400'
       for: 1h

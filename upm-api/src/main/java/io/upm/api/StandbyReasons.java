@@ -2,7 +2,10 @@ package io.upm.api;
 
 /** The reasons of the condition {@link ConditionTypes#STANDBY}. */
 public final class StandbyReasons {
-  /** True: the set follows its source, or tries to. */
+  /**
+   * True: the set follows its source, or tries to. Its Databases and DatabaseUsers are ready with
+   * this reason.
+   */
   public static final String FOLLOWING = "Following";
 
   /** True: {@code spec.standbyOf} was removed, and the source has not handed over yet. */

@@ -29,18 +29,20 @@ public record ResolvedBackup(Optional<BackupStoreSpec> store, List<Problem> prob
   /**
    * Resolves and validates the field.
    *
-   * @param spec the set's effective spec
+   * @param set the set with its effective spec
    * @param stores finds a store by name
    * @param secretKeys returns the keys of a Secret, if it exists
    */
   public static ResolvedBackup of(
-      UnitSetSpec spec,
+      UnitSet set,
       Optional<Engine> engine,
       Function<String, Optional<BackupStoreSpec>> stores,
       Function<String, Optional<Set<String>>> secretKeys) {
+    UnitSetSpec spec = set.getSpec();
     Optional<SetBackupPlan> plan = engine.flatMap(one -> SetBackupPlan.of(spec, one));
     if (plan.isEmpty()) {
-      return NONE;
+      return new ResolvedBackup(
+          Optional.empty(), engine.map(one -> StandbyRules.check(spec, one)).orElse(List.of()));
     }
     var problems = new ArrayList<>(SetBackupRules.check(spec, plan.get().engine()));
     String name = plan.get().backup().store();
@@ -53,6 +55,10 @@ public record ResolvedBackup(Optional<BackupStoreSpec> store, List<Problem> prob
     store
         .flatMap(
             one -> SetBackupRules.checkStore(plan.get(), one, one.secretName().flatMap(secretKeys)))
+        .ifPresent(problems::add);
+    store
+        .filter(_ -> problems.isEmpty())
+        .flatMap(one -> StandbyRules.checkArchive(set, plan.get(), one))
         .ifPresent(problems::add);
     return new ResolvedBackup(store.filter(_ -> problems.isEmpty()), List.copyOf(problems));
   }

@@ -20,6 +20,7 @@ import io.upm.api.VerifySpec;
 import io.upm.host.document.BackupStoreSettings;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.CanonicalJson;
+import io.upm.runtime.topology.standby.StandbyRole;
 import io.upm.spi.action.BackupProfile;
 import io.upm.spi.engine.EngineSeries;
 import io.upm.view.backup.Retention;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param spec the set's effective spec
  * @param backup its field {@code backup}
  */
-record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
+record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine, StandbyRole role) {
   static final String VOLUME = "backup-store";
   static final String MOUNT_PATH = BackupStoreSettings.MOUNT_PATH;
 
@@ -54,7 +55,12 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
   /** Returns the plan, or empty if the set has no {@code spec.backup}. */
   static Optional<SetBackupPlan> of(UnitSetSpec spec, Engine engine) {
     return Optional.ofNullable(spec.backup())
-        .map(backup -> new SetBackupPlan(spec, backup, engine));
+        .map(backup -> new SetBackupPlan(spec, backup, engine, StandbyRole.NONE));
+  }
+
+  /** A standby takes no backups, and a promoted one takes one at once. */
+  SetBackupPlan inRole(StandbyRole observed) {
+    return new SetBackupPlan(spec, backup, engine, observed);
   }
 
   String mode() {
@@ -166,7 +172,7 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
     return new BackupScheduleSpec(
         cron.strip(),
         backup.timeZone(),
-        spec.hibernate() ? Boolean.TRUE : null,
+        spec.hibernate() || role.isStandby() ? Boolean.TRUE : null,
         null,
         null,
         new RetentionSpec(null, keepFor()),
@@ -196,7 +202,7 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
   /**
    * Returns the value of {@link Names#ANNOTATION_BACKUP_TARGET}. It changes whenever the existing
    * backups no longer lead to the set's current data: in a recreated set, in another bucket, after
-   * a major upgrade, and when log archiving starts.
+   * a major upgrade or a promotion, and when log archiving starts.
    */
   private String target(UnitSet set, BackupStoreSpec store) {
     String series =
@@ -207,7 +213,7 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
             .orElse("");
     return CanonicalJson.hash(
             List.of(
-                set.getMetadata().getUid(),
+                set.getMetadata().getUid() + (role.epoch() == 0 ? "" : " " + role.epoch()),
                 store.destination(),
                 Objects.requireNonNullElse(store.endpoint(), ""),
                 series,
@@ -228,7 +234,9 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine) {
     String name = set.getMetadata().getName();
     Optional<BackupSchedule> full = Optional.ofNullable(live.get(Names.backupSchedule(name)));
     Optional<String> target =
-        rolledOut ? Optional.of(target(set, store)) : full.flatMap(FirstBackup::target);
+        rolledOut && !role.isStandby()
+            ? Optional.of(target(set, store))
+            : full.flatMap(FirstBackup::target);
     var schedules =
         new ArrayList<>(
             List.of(object(set, Names.backupSchedule(name), fullBackups(name), target)));

@@ -28,8 +28,11 @@ public final class SetBackupRules {
 
   /** Returns the problems that can be found without reading the BackupStore. */
   public static List<Problem> check(UnitSetSpec spec, Engine engine) {
-    return SetBackupPlan.of(spec, engine).stream()
-        .flatMap(plan -> Stream.of(checkAction(plan), checkTimes(plan), checkOwnSettings(plan)))
+    return Stream.concat(
+            Stream.of(StandbyRules.check(spec, engine)),
+            SetBackupPlan.of(spec, engine).stream()
+                .flatMap(
+                    plan -> Stream.of(checkAction(plan), checkTimes(plan), checkOwnSettings(plan))))
         .flatMap(List::stream)
         .toList();
   }

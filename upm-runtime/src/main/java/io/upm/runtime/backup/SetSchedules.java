@@ -7,6 +7,7 @@ import io.upm.api.UnitSet;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.RefusableWrites;
+import io.upm.runtime.topology.standby.StandbyRole;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ public final class SetSchedules {
       UnitSet set,
       Engine engine,
       ResolvedBackup backup,
+      StandbyRole role,
       List<BackupSchedule> cached,
       BooleanSupplier rolledOut) {
     Map<String, BackupSchedule> live =
@@ -46,6 +48,7 @@ public final class SetSchedules {
                     one -> one.getMetadata().getName(), one -> one, (one, _) -> one, HashMap::new));
     List<BackupSchedule> desired =
         SetBackupPlan.of(set.getSpec(), engine)
+            .map(plan -> plan.inRole(role))
             .flatMap(plan ->
                 backup
                     .store()

@@ -13,6 +13,7 @@ import io.upm.spi.engine.ConnectionRequest;
 import io.upm.spi.engine.Edition;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.Mode;
 import io.upm.spi.engine.Ownership;
 import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.SelfTestProfile;
@@ -255,5 +256,15 @@ public interface Engine {
   /** See {@link io.upm.spi.EnginePlugin#refillsEmptyUnits}. */
   default boolean refillsEmptyUnits(String mode) {
     return false;
+  }
+
+  /** See {@link io.upm.spi.EnginePlugin#supportsStandby}. */
+  default boolean supportsStandby(String mode) {
+    return false;
+  }
+
+  /** Returns the modes in which a set can be a standby, or have one. */
+  default List<String> standbyModes() {
+    return descriptor().modes().stream().map(Mode::name).filter(this::supportsStandby).toList();
   }
 }

@@ -199,6 +199,11 @@ public final class PluginEngine implements Engine {
   }
 
   @Override
+  public boolean supportsStandby(String mode) {
+    return callPlugin("supportsStandby", plugin -> plugin.supportsStandby(mode));
+  }
+
+  @Override
   public Set<String> actionParameters(String action) {
     return callPlugin(
         "actions",

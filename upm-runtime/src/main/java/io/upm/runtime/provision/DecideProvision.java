@@ -7,6 +7,7 @@ import io.upm.api.GrpcCallStatus;
 import io.upm.api.Owners;
 import io.upm.api.ProvisionStatus;
 import io.upm.api.ProvisionStatus.AppliedStatus;
+import io.upm.api.StandbyReasons;
 import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.provision.ProvisionDecision.Blocker;
 import io.upm.runtime.provision.ProvisionDecision.EngineRecord;
@@ -148,6 +149,15 @@ final class DecideProvision {
     }
     if (declared.password().isPresent() && view.secretVersion().isEmpty()) {
       return blockedBy(noPassword());
+    }
+    if (view.primary().isStandby()) {
+      // GitOps tools would otherwise wait for this object for as long as the set is a standby.
+      return ProvisionDecision.of(
+              /* ready= */ true,
+              StandbyReasons.FOLLOWING,
+              "Its UnitSet is a standby, which has its source's databases and users. It is applied after a promotion.",
+              known)
+          .recheckAfter(PRIMARY_POLL_INTERVAL);
     }
     String hash = ProvisionCall.hash(declared, view.secretVersion().orElse(""));
     Optional<AppliedStatus> same =
@@ -313,6 +323,10 @@ final class DecideProvision {
     boolean neverApplied = known.applied().isEmpty() && known.pendingCall().isEmpty();
     if (!declared.spec().dropsOnDelete() || neverApplied || !view.setExists()) {
       return notReady(DROPPING, "there is nothing to drop").withFinalizer(FinalizerChange.REMOVE);
+    }
+    if (view.primary().isStandby()) {
+      return notReady(DROPPING, "Only the source of this standby can drop it.")
+          .withFinalizer(FinalizerChange.REMOVE);
     }
     if (view.declaredByOther()) {
       return notReady(DROPPING, "It is not dropped, because another object declares it.")

@@ -8,8 +8,12 @@ import java.util.Optional;
  *
  * @param unit its name, if it can run a call now
  * @param awaited the awaited state; empty if there is a unit
+ * @param isStandby whether the primary is in another cluster
  */
-record PrimaryUnit(Optional<String> unit, String awaited) {
+record PrimaryUnit(Optional<String> unit, String awaited, boolean isStandby) {
+  PrimaryUnit(Optional<String> unit, String awaited) {
+    this(unit, awaited, /* isStandby= */ false);
+  }
 
   /** A Unit of the set. */
   record Candidate(String name, boolean ready) {}
@@ -44,6 +48,11 @@ record PrimaryUnit(Optional<String> unit, String awaited) {
             awaits(
                 "a Unit of UnitSet %s is the primary, which is currently %s"
                     .formatted(set, primary)));
+  }
+
+  static PrimaryUnit ofStandby(String set) {
+    return new PrimaryUnit(
+        Optional.empty(), "UnitSet %s is promoted".formatted(set), /* isStandby= */ true);
   }
 
   private static PrimaryUnit awaits(String predicate) {

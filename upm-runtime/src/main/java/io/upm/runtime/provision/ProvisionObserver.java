@@ -69,11 +69,14 @@ final class ProvisionObserver {
         engine.map(Engine::provisions).map(all -> all.get(declared.subject()));
     List<Declaration> duplicates =
         declared.duplicates(others, provision.map(Provision::anywhere).orElse(""));
+    Optional<TopologyState> topology = type.flatMap(one -> topologies.state(one, namespace, set));
     PrimaryUnit primary =
-        PrimaryUnit.pick(
-            set,
-            units.stream().map(ProvisionObserver::candidate).toList(),
-            type.flatMap(one -> topologies.state(one, namespace, set)).map(TopologyState::source));
+        topology.filter(state -> state.standby().isStandby()).isPresent()
+            ? PrimaryUnit.ofStandby(set)
+            : PrimaryUnit.pick(
+                set,
+                units.stream().map(ProvisionObserver::candidate).toList(),
+                topology.map(TopologyState::source));
     return new ProvisionView(
         engine.map(declared::withOwnerOptions).orElse(declared),
         declared.isBeingDeleted() ? List.of() : problems(declared, duplicates, engine),

@@ -16,6 +16,7 @@ import io.upm.runtime.topology.catalog.ObjectKey;
 import io.upm.runtime.topology.catalog.TopologyCatalog;
 import io.upm.runtime.topology.catalog.TopologyKind;
 import io.upm.runtime.topology.routing.ServiceSettings;
+import io.upm.runtime.topology.standby.StandbyRole;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import io.upm.spi.topology.FollowedTopology;
@@ -325,7 +326,8 @@ final class AppliedTopologyObjects implements TopologyObjects {
         status.path("source").asText(""),
         nodes,
         pending,
-        object.neededNodes());
+        object.neededNodes(),
+        StandbyRole.of(MemoryFields.read(status), status));
   }
 
   private static Optional<String> successor(ManagedObject managed, ObjectKey key, String node) {

@@ -88,7 +88,7 @@ record NodeCalls(HasMetadata owner, long epoch) {
     return call;
   }
 
-  private String name(Decision.Call requested) {
+  String name(Decision.Call requested) {
     return "%s-%s-%d-%s"
         .formatted(
             requested.node(),

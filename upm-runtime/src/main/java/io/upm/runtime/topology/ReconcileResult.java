@@ -112,6 +112,7 @@ record ReconcileResult(
     // No agent reports the changes that a follower copies, such as new users.
     return report.ready()
         && !nodes.isFollower()
+        && !services.standby()
         && decision instanceof Decision.Nothing
         && nodes.all().stream()
             .allMatch(node ->

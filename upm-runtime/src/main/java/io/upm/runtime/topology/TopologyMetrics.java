@@ -1,13 +1,24 @@
 package io.upm.runtime.topology;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import io.upm.runtime.topology.catalog.ObjectKey;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The metrics of the topology reconcilers. No series is per object, so cardinality is bounded. */
 final class TopologyMetrics {
   private final CompositeMeterRegistry registry = new CompositeMeterRegistry();
+  private final Map<ObjectKey, StandbyLag> standbys = new ConcurrentHashMap<>();
+
+  private record StandbyLag(AtomicReference<Instant> currentUntil, Gauge gauge) {}
 
   void add(MeterRegistry target) {
     registry.add(target);
@@ -43,5 +54,30 @@ final class TopologyMetrics {
             "outcome",
             succeeded ? "done" : "failed")
         .increment();
+  }
+
+  /** The lag keeps growing while no unit reports how current it is. */
+  void recordStandby(ObjectKey key, Optional<Instant> currentUntil, InstantSource clock) {
+    StandbyLag lag =
+        standbys.computeIfAbsent(
+            key,
+            _ -> {
+              var until = new AtomicReference<>(clock.instant());
+              return new StandbyLag(
+                  until,
+                  Gauge.builder(
+                          "upm_standby_lag_seconds",
+                          () ->
+                              Math.max(
+                                  0, Duration.between(until.get(), clock.instant()).toSeconds()))
+                      .description("How far a standby is behind its source, beyond its delay")
+                      .tags("set_namespace", key.namespace(), "set", key.name())
+                      .register(registry));
+            });
+    currentUntil.ifPresent(lag.currentUntil()::set);
+  }
+
+  void forgetStandby(ObjectKey key) {
+    Optional.ofNullable(standbys.remove(key)).ifPresent(lag -> registry.remove(lag.gauge()));
   }
 }

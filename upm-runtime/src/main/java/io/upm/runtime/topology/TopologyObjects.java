@@ -2,6 +2,7 @@ package io.upm.runtime.topology;
 
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.upm.api.ServiceSpec;
+import io.upm.runtime.topology.standby.StandbyRole;
 import io.upm.spi.Problem;
 import io.upm.spi.topology.SetView;
 import java.util.List;
@@ -70,7 +71,19 @@ public interface TopologyObjects {
       String source,
       Set<String> nodes,
       Set<String> pending,
-      Map<String, String> needed) {
+      Map<String, String> needed,
+      StandbyRole standby) {
+    /** Creates the state of a set that has nothing to do with other clusters. */
+    public TopologyState(
+        boolean ready,
+        String message,
+        String source,
+        Set<String> nodes,
+        Set<String> pending,
+        Map<String, String> needed) {
+      this(ready, message, source, nodes, pending, needed, StandbyRole.NONE);
+    }
+
     public TopologyState {
       nodes = Set.copyOf(nodes);
       pending = Set.copyOf(pending);

@@ -45,6 +45,7 @@ final class TopologyObserver {
   private final CredentialHistory credentialHistory = new CredentialHistory();
 
   private final UnresponsiveNodes unresponsive;
+  private final StandbyObserver standby;
   private final Function<List<String>, Map<String, Reading<FollowedTopology>>> reports;
   private SessionCache sessions = new SessionCache();
   private @Nullable LoadedPlugin sessionsPlugin;
@@ -93,6 +94,7 @@ final class TopologyObserver {
       ExclusivePluginCalls pluginCalls,
       Function<List<String>, Map<String, Reading<FollowedTopology>>> reports) {
     this.reports = reports;
+    this.standby = new StandbyObserver(dependencies);
     this.dependencies = dependencies;
     this.pluginCalls = pluginCalls;
     this.unresponsive = new UnresponsiveNodes(dependencies.clock());
@@ -118,6 +120,11 @@ final class TopologyObserver {
     Optional<Observation> reused =
         reusable.filter(last -> last.isValidFor(object, memory)).map(Reusable::observation);
     reusable = Optional.empty();
+    var context = new ReconcileContext(object, topology, memory);
+    if (standby.replacesManager(context)) {
+      Record spec = parseAndValidate(topology, object.spec());
+      return standby.observe(context, spec, buildNodes(topology, object.key(), spec, memory));
+    }
     Observation observation =
         reused.isPresent() ? reused.get() : observeNodes(topology, object, memory, agentUpdate);
     ReconcileResult result =
@@ -136,7 +143,7 @@ final class TopologyObserver {
           Optional.of(
               new Reusable(observation, object.spec(), remember.memory(), lastObservedNanos));
     }
-    return result;
+    return standby.amend(context, result);
   }
 
   private Observation observeNodes(
@@ -219,7 +226,7 @@ final class TopologyObserver {
   /** Closes the cached sessions before a long delay, and returns the delay to use. */
   Duration prepareForDelay(Duration planned) {
     Duration delay = planned;
-    if (retrySoon) {
+    if (retrySoon || standby.isChanging()) {
       delay = RequeuePolicy.min(planned, RequeuePolicy.OPERATION_INTERVAL);
     } else if (followsChangingPrimary) {
       delay = RequeuePolicy.min(planned, RequeuePolicy.FOLLOWER_INTERVAL);

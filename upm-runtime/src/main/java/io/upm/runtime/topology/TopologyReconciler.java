@@ -168,6 +168,7 @@ final class TopologyReconciler implements AutoCloseable {
       Thread.currentThread().interrupt();
     } finally {
       observer.closeSessions();
+      dependencies.meters().forgetStandby(key);
     }
   }
 

@@ -7,18 +7,22 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.upm.api.EngineContainer;
 import io.upm.api.Names;
 import io.upm.api.ResourceSpec;
+import io.upm.api.StandbyOfSpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
 import io.upm.api.VolumeNames;
 import io.upm.host.document.InstanceDocument;
 import io.upm.host.document.InstanceDocuments;
+import io.upm.runtime.backup.StandbyRules;
 import io.upm.runtime.engine.Engine;
+import io.upm.runtime.kube.JsonAnnotations;
 import io.upm.runtime.validation.EngineRules;
 import io.upm.runtime.validation.ParameterValues;
 import io.upm.runtime.validation.ResourceRules;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Port;
 import io.upm.spi.engine.SetGroup;
+import io.upm.spi.topology.StandbyProtocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +42,10 @@ public final class UnitDocuments {
     Unit unit = subject.unit();
     EngineContainer container = subject.container();
     Limits limits = limits(container.container());
-    SortedMap<String, String> settings = container.settings();
+    var settings = new TreeMap<>(container.settings());
+    JsonAnnotations.read(unit, Names.ANNOTATION_STANDBY_OF, StandbyOfSpec.class)
+        .map(StandbyRules::settings)
+        .ifPresent(settings::putAll);
     return new InstanceDocument(
         0,
         container.type(),
@@ -75,6 +82,15 @@ public final class UnitDocuments {
    */
   static InstanceDocument forOutdatedPod(InstanceDocument stored, InstanceDocument desired) {
     boolean sameVersion = stored.version().equals(desired.version());
+    var settings = new TreeMap<>(stored.settings());
+    settings.keySet().removeIf(name -> name.startsWith(StandbyProtocol.SETTINGS));
+    desired
+        .settings()
+        .forEach((name, value) -> {
+          if (name.startsWith(StandbyProtocol.SETTINGS)) {
+            settings.put(name, value);
+          }
+        });
     return new InstanceDocument(
         stored.revision(),
         stored.engine(),
@@ -85,7 +101,7 @@ public final class UnitDocuments {
         stored.identity(),
         stored.limits(),
         stored.mounts(),
-        stored.settings(),
+        settings,
         stored.ports(),
         desired.peers(),
         sameVersion ? desired.parameters() : stored.parameters(),

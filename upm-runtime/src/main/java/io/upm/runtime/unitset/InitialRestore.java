@@ -17,7 +17,8 @@ final class InitialRestore {
   private InitialRestore() {}
 
   static Optional<RestoreFromSpec> forUnits(ObservedSet view) {
-    return Optional.ofNullable(view.set().getSpec().restoreFrom()).filter(_ -> !isComplete(view));
+    return Optional.ofNullable(view.set().getSpec().restoreFrom())
+        .filter(_ -> view.set().getSpec().standbyOf() == null && !isComplete(view));
   }
 
   private static boolean isComplete(ObservedSet view) {

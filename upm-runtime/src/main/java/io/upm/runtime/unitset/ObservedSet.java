@@ -1,7 +1,10 @@
 package io.upm.runtime.unitset;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import io.upm.api.DefaultsStatus;
 import io.upm.api.Names;
 import io.upm.api.Unit;
@@ -10,6 +13,7 @@ import io.upm.api.UnitSet;
 import io.upm.runtime.backup.ResolvedBackup;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
+import io.upm.runtime.topology.standby.StandbyRole;
 import io.upm.runtime.validation.PlacementRules;
 import java.time.Instant;
 import java.util.Comparator;
@@ -203,6 +207,17 @@ public record ObservedSet(
   /** Whether the set should have a topology whose state, and so whose primary, is unknown. */
   boolean isTopologyUnknown() {
     return set.getSpec().topology() != null && topology.state().isEmpty();
+  }
+
+  StandbyRole standbyRole() {
+    return topology.state().map(TopologyState::standby).orElse(StandbyRole.NONE);
+  }
+
+  /** Returns the last condition {@code Standby} while the topology can't say what it is now. */
+  Optional<Condition> unconfirmedStandby() {
+    return Optional.ofNullable(set.getStatus())
+        .filter(_ -> isTopologyUnknown())
+        .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.STANDBY));
   }
 
   /** Whether a unit is unscheduled and pinned to a node that doesn't exist. */

@@ -62,6 +62,18 @@ final class SetConditions {
         .map(warning -> DesiredCondition.is(ConditionTypes.END_OF_LIFE, "SeriesEnded", warning))
         .ifPresent(desired::add);
     Placement.singleFailureDomain(view.units()).ifPresent(desired::add);
+    view.standbyRole()
+        .condition()
+        .map(one -> DesiredCondition.when(one.status(), one.type(), one.reason(), one.message()))
+        .or(() ->
+            view.unconfirmedStandby()
+                .map(last ->
+                    DesiredCondition.when(
+                        "True".equals(last.getStatus()),
+                        last.getType(),
+                        last.getReason(),
+                        last.getMessage())))
+        .ifPresent(desired::add);
     return desired;
   }
 

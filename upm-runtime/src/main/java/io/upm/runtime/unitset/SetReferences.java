@@ -115,7 +115,7 @@ public final class SetReferences {
         hosts.of(nodes(set)),
         encrypted,
         ResolvedBackup.of(
-            set.getSpec(),
+            set,
             engine,
             name -> store(set, name),
             name -> keys(namespace, name, maxAge).map(SecretKeys.Keys::names)));

@@ -50,7 +50,8 @@ final class SetState {
             || !decision.rollout().updateNow().isEmpty()
             || !view.units().stream().allMatch(UnitState::isUpdated);
     if (Conditions.isTrue(conditions, ConditionTypes.READY)) {
-      return updating ? "Updating" : "Ready";
+      String settled = Conditions.isTrue(conditions, ConditionTypes.STANDBY) ? "Standby" : "Ready";
+      return updating ? "Updating" : settled;
     }
     UnitSetStatus last = view.set().getStatus();
     if (last == null || (last.state() != null && NOT_STARTED.contains(last.state()))) {

@@ -186,6 +186,9 @@ public final class UnitObjects {
     Optional.ofNullable(plan.spec().storagePolicy())
         .ifPresent(policy ->
             annotations.put(Names.ANNOTATION_STORAGE_POLICY, JsonAnnotations.write(policy)));
+    Optional.ofNullable(plan.spec().standbyOf())
+        .ifPresent(
+            field -> annotations.put(Names.ANNOTATION_STANDBY_OF, JsonAnnotations.write(field)));
     if (!plan.podOptions().shared().pods().isEmpty()) {
       annotations.put(
           Names.ANNOTATION_SHARED_TEMPLATES, JsonAnnotations.write(plan.podOptions().shared()));

@@ -394,13 +394,14 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   private List<String> reconcileBackupSchedules(ObservedSet view, SetDecision decision) {
     InformerEventSource<BackupSchedule, UnitSet> source = ownSchedules;
     Optional<Engine> engine = view.engines().engine();
-    if (source == null || engine.isEmpty()) {
+    if (source == null || engine.isEmpty() || view.unconfirmedStandby().isPresent()) {
       return List.of();
     }
     return schedules.reconcile(
         view.set(),
         engine.get(),
         view.references().backup(),
+        view.standbyRole(),
         List.copyOf(source.getSecondaryResources(view.set())),
         () -> {
           var conditions = SetReport.status(view, decision, List.of()).conditions();

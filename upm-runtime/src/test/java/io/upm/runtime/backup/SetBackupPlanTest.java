@@ -6,6 +6,7 @@ import io.upm.api.BackupSchedule;
 import io.upm.api.BackupScheduleStatus;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.Names;
+import io.upm.api.StandbyOfSpec;
 import io.upm.api.TestManifests;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
@@ -245,6 +246,44 @@ class SetBackupPlanTest {
     assertThat(schedules(set, STORE, keeping.apply(0), true)).hasSize(1);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{source: 's3://b-1/shop/orders'} | has no standbys",
+        "{source: orders} | s3://BUCKET/PREFIX/NAMESPACE/NAME",
+        "{source: 's3://b-1/shop/orders', address: 'db sslmode=disable'} | use HOST or HOST:PORT",
+        "{source: 's3://b-1/shop/orders', address: 'db:70000'} | use HOST or HOST:PORT",
+        "{source: 's3://b-1/shop/orders', delay: 8d} | up to 7d",
+        "{source: 's3://b-1/shop/orders', delay: 1h, address: db} | remove it or address"
+      })
+  void aWrongStandbyOfIsRefused(String field, String allowed) {
+    assertThat(SetBackupRules.check(set("standbyOf: " + field).getSpec(), engine))
+        .last()
+        .asString()
+        .contains(allowed);
+  }
+
+  @Test
+  void standbyOfIsReadAsPeopleTypeIt() {
+    assertThat(
+            StandbyRules.settings(new StandbyOfSpec(" S3://b-1//shop/orders ", " DB:5432 ", "1 H")))
+        .isEqualTo(
+            StandbyRules.settings(new StandbyOfSpec("s3://b-1/shop/orders/", "db:5432", "60m")));
+  }
+
+  @Test
+  void aStandbyMustNotShareItsSourcesFolder() {
+    UnitSet set = set("backup: {store: s3}, standbyOf: {source: 's3://b-1/a/b/shop/orders'}");
+
+    assertThat(
+            StandbyRules.checkArchive(
+                set, SetBackupPlan.of(set.getSpec(), engine).orElseThrow(), STORE))
+        .get()
+        .asString()
+        .contains("a prefix of its own");
+  }
+
   private List<BackupSchedule> schedules(
       UnitSet set, BackupStoreSpec store, List<BackupSchedule> live, boolean rolledOut) {
     return SetBackupPlan.of(set.getSpec(), engine)
@@ -258,7 +297,7 @@ class SetBackupPlanTest {
 
   private ResolvedBackup resolve(
       UnitSet set, Optional<BackupStoreSpec> store, Optional<Set<String>> keys) {
-    return ResolvedBackup.of(set.getSpec(), Optional.of(engine), _ -> store, _ -> keys);
+    return ResolvedBackup.of(set, Optional.of(engine), _ -> store, _ -> keys);
   }
 
   private static UnitSet set(String fields) {

@@ -153,7 +153,8 @@ final class TopologyRoutesIT extends TopologyScene {
                           Set.of("demo-0"),
                           false,
                           Optional.of("demo-1")),
-                      new ServiceOptions("ClusterIP", true, /* enabled= */ true),
+                      new ServiceOptions(
+                          "ClusterIP", true, /* enabled= */ true, /* standby= */ false),
                       List.of("demo"),
                       true));
       assertThat(problems).isEmpty();

@@ -42,12 +42,14 @@ public final class ManagedTopology {
   private final PluginObject<List<TopologyManager<?, ?>>> managers;
   private final int index;
   private final Kind kind;
+  private final boolean supportsStandby;
 
   ManagedTopology(
       PluginEngine engine, PluginObject<List<TopologyManager<?, ?>>> managers, int index) {
     this.engine = engine;
     this.managers = managers;
     this.index = index;
+    this.supportsStandby = !engine.standbyModes().isEmpty();
     this.kind =
         managers.call(
             "descriptor",
@@ -59,6 +61,11 @@ public final class ManagedTopology {
 
   public Kind kind() {
     return kind;
+  }
+
+  /** Whether the engine has a mode with standbys in other clusters. */
+  public boolean supportsStandby() {
+    return supportsStandby;
   }
 
   public PluginKey plugin() {
@@ -140,7 +147,10 @@ public final class ManagedTopology {
         "serviceType",
         manager ->
             new ServiceOptions(
-                manager.serviceType(spec), manager.hasReadOnlyService(), manager.hasServices()));
+                manager.serviceType(spec),
+                manager.hasReadOnlyService(),
+                manager.hasServices(),
+                /* standby= */ false));
   }
 
   public boolean isSwitchingOver(Decision next, Memory memory) {

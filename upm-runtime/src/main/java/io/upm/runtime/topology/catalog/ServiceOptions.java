@@ -10,9 +10,17 @@ import java.util.List;
  * @param readOnly whether the plugin ever routes clients to read-only nodes
  * @param enabled whether it has any Service
  */
-public record ServiceOptions(String type, boolean readOnly, boolean enabled) {
+public record ServiceOptions(String type, boolean readOnly, boolean enabled, boolean standby) {
+  /**
+   * Returns the options of a standby of another cluster, where even a single node serves only
+   * reads.
+   */
+  public ServiceOptions forStandby() {
+    return new ServiceOptions(type, readOnly, enabled, true);
+  }
+
   /** A single node is reached only through the read-write Service. */
   public boolean hasReadOnlyService(List<Endpoint> nodes) {
-    return enabled && readOnly && nodes.size() > 1;
+    return enabled && readOnly && (standby || nodes.size() > 1);
   }
 }

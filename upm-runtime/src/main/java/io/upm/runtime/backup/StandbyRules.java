@@ -1,0 +1,139 @@
+package io.upm.runtime.backup;
+
+import io.upm.api.BackupStoreSpec;
+import io.upm.api.SetBackupSpec;
+import io.upm.api.StandbyOfSpec;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetSpec;
+import io.upm.runtime.engine.Engine;
+import io.upm.runtime.kube.DurationParser;
+import io.upm.spi.Problem;
+import io.upm.spi.topology.StandbyProtocol;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Validates a UnitSet's {@code spec.standbyOf}, and converts it for the agents. Has no side
+ * effects.
+ */
+public final class StandbyRules {
+  private static final String SOURCE = "spec.standbyOf.source";
+  private static final String FOLDER =
+      "s3://[a-z0-9][a-z0-9._-]{1,61}[a-z0-9]/([\\w!.*'()/=+@:, -]*/)?[a-z0-9-]+/[a-z0-9-]+/";
+  private static final String ADDRESS = "([\\w.-]+|\\[[\\p{XDigit}:]+])(:[1-9]\\d{0,4})?";
+  private static final int MAX_PORT = 65_535;
+  private static final Duration MAX_DELAY = Duration.ofDays(7);
+
+  private StandbyRules() {}
+
+  /** Returns the agents' settings for a valid field. */
+  public static Map<String, String> settings(StandbyOfSpec field) {
+    return Map.of(
+        StandbyProtocol.SOURCE_SETTING,
+        field.sourceFolder(),
+        StandbyProtocol.ADDRESS_SETTING,
+        address(field),
+        StandbyProtocol.DELAY_SETTING,
+        Long.toString(delay(field).orElse(Duration.ZERO).toSeconds()));
+  }
+
+  /** Returns the problems that can be found without reading other objects. */
+  static List<Problem> check(UnitSetSpec spec, Engine engine) {
+    StandbyOfSpec field = spec.standbyOf();
+    if (field == null) {
+      return List.of();
+    }
+    var problems = new ArrayList<Problem>();
+    checkSupport(spec, field, engine).ifPresent(problems::add);
+    if (!field.sourceFolder().matches(FOLDER)) {
+      problems.add(
+          new Problem(
+              SOURCE,
+              field.source(),
+              "use the folder of the source's backups: s3://BUCKET/PREFIX/NAMESPACE/NAME"));
+    }
+    String address = address(field);
+    if (!address.isEmpty()
+        && (!address.matches(ADDRESS)
+            || (address.matches(".*:\\d+")
+                && Integer.parseInt(address.replaceFirst(".*:", "")) > MAX_PORT))) {
+      problems.add(
+          new Problem(
+              "spec.standbyOf.address",
+              address,
+              "use HOST or HOST:PORT, with an IPv6 address in brackets"));
+    }
+    Optional<Duration> delay = delay(field).filter(time -> time.compareTo(MAX_DELAY) <= 0);
+    if (delay.isEmpty() || (delay.get().isPositive() && !address.isEmpty())) {
+      problems.add(
+          new Problem(
+              "spec.standbyOf.delay",
+              String.valueOf(field.delay()),
+              delay.isEmpty()
+                  ? "use minutes, hours or days up to 7d, such as 30m"
+                  : "remove it or address, because a delayed standby leaves its logs in the bucket until they are due"));
+    }
+    return problems;
+  }
+
+  private static Optional<Problem> checkSupport(
+      UnitSetSpec spec, StandbyOfSpec field, Engine engine) {
+    List<String> modes = engine.standbyModes();
+    String mode = spec.topology() == null ? "" : spec.topology().mode();
+    if (modes.isEmpty()) {
+      return Optional.of(
+          new Problem(
+              SOURCE,
+              field.source(),
+              "remove spec.standbyOf, because the plugin of %s has no standbys"
+                  .formatted(spec.type())));
+    }
+    if (!modes.contains(mode)) {
+      return Optional.of(
+          new Problem(
+              "spec.topology.mode",
+              mode,
+              "a set with spec.standbyOf needs " + String.join(" or ", modes)));
+    }
+    return spec.backup() != null && spec.backup().archivesLogs()
+        ? Optional.empty()
+        : Optional.of(
+            new Problem(
+                SOURCE,
+                field.source(),
+                "a standby also needs spec.backup with archiveLogs, whose store can read the source's bucket"));
+  }
+
+  /** Returns the problem that shows only with the store, and with the set's backup defaults. */
+  static Optional<Problem> checkArchive(UnitSet set, SetBackupPlan plan, BackupStoreSpec store) {
+    StandbyOfSpec field = set.getSpec().standbyOf();
+    if (field != null && plan.archiveVariables().isEmpty()) {
+      return Optional.of(
+          new Problem(
+              "spec.backup.logSchedule",
+              Objects.requireNonNullElse(plan.backup().logSchedule(), ""),
+              "a set with spec.standbyOf needs " + SetBackupSpec.CONTINUOUS));
+    }
+    return Optional.ofNullable(field)
+        .filter(one -> one.sourceFolder().equals(StandbyOfSpec.folderOf(store, set)))
+        .map(one ->
+            new Problem(
+                SetBackupRules.STORE,
+                plan.backup().store(),
+                "give this store a prefix of its own, because this set and spec.standbyOf.source would both use "
+                    + one.sourceFolder()));
+  }
+
+  private static String address(StandbyOfSpec field) {
+    return Objects.requireNonNullElse(field.address(), "").strip().toLowerCase(Locale.ROOT);
+  }
+
+  private static Optional<Duration> delay(StandbyOfSpec field) {
+    return DurationParser.parse(Objects.requireNonNullElse(field.delay(), "0m"));
+  }
+}

@@ -1,0 +1,158 @@
+package io.upm.runtime.topology;
+
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.Names;
+import io.upm.runtime.topology.standby.DecideSource;
+import io.upm.runtime.topology.standby.DecideStandby;
+import io.upm.runtime.topology.standby.StandbyMemory;
+import io.upm.runtime.topology.standby.StandbyNode;
+import io.upm.runtime.topology.standby.StandbyPasswords;
+import io.upm.runtime.topology.standby.StandbyReport;
+import io.upm.runtime.topology.standby.StandbyRole;
+import io.upm.spi.PluginException;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Reading;
+import io.upm.spi.topology.StandbyProtocol;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the runtime's side of the {@link StandbyProtocol} for one topology object. */
+final class StandbyObserver {
+  private static final Duration POLL_TIMEOUT = Duration.ofSeconds(3);
+  private static final Logger LOG = LoggerFactory.getLogger(StandbyObserver.class);
+
+  private final TopologyDependencies dependencies;
+  private boolean isChanging;
+
+  StandbyObserver(TopologyDependencies dependencies) {
+    this.dependencies = dependencies;
+  }
+
+  /** Whether the last observation found a change of the set's role under way. */
+  boolean isChanging() {
+    return isChanging;
+  }
+
+  /**
+   * Whether the plugin's manager must not be asked, because the set is a standby or has just become
+   * one.
+   */
+  boolean replacesManager(ReconcileContext context) {
+    var state = new StandbyMemory(context.memory());
+    return state.isStandby() || DecideSource.handover(state, demotion(context)).isPresent();
+  }
+
+  /** Polls the agents of a standby, and decides. */
+  ReconcileResult observe(ReconcileContext context, Record spec, ObservedNodes nodes) {
+    TopologyResource object = context.object();
+    var state = new StandbyMemory(context.memory());
+    var request = new HashMap<>(state.handover());
+    boolean isActive = object.pauseAnnotation().isEmpty() && state.isStandby();
+    request.put(StandbyProtocol.POLL, Boolean.toString(isActive && object.ready()));
+    Optional.ofNullable(object.raw().getMetadata().getAnnotations())
+        .map(all -> all.get(Names.ANNOTATION_PROMOTE_STANDBY))
+        .map(String::strip)
+        .filter(epoch -> isActive && epoch.matches("\\d{1,18}"))
+        .ifPresent(epoch -> request.put(StandbyProtocol.FORCED_EPOCH, epoch));
+    Map<String, Reading<StandbyNode>> readings =
+        nodes.readAll(
+            POLL_TIMEOUT, node -> new StandbyNode(node.name(), nodes.control(node, request)));
+    var standby =
+        new DecideStandby(
+            state,
+            readings.values().stream().flatMap(reading -> reading.value().stream()).toList(),
+            nodes.now());
+    var report = new StandbyReport(standby, readings, object.namespace(), object.name());
+    if (isActive) {
+      context.topology().credentials(spec).stream()
+          .findFirst()
+          .ifPresent(credential ->
+              new StandbyPasswords(dependencies.client(), object.namespace())
+                  .adopt(credential.secret(), standby.units()));
+    }
+    dependencies.meters().recordStandby(object.key(), report.currentUntil(), dependencies.clock());
+    isChanging = standby.isChanging();
+    return new ReconcileResult(
+        spec,
+        nodes,
+        report.report(),
+        state.isStandby()
+            ? standby.decide()
+            : DecideSource.handover(state, demotion(context)).orElseGet(Decision.Nothing::new),
+        context.topology().services(spec).forStandby(),
+        /* switchingOver= */ false,
+        List.of(
+            StandbyRole.of(context.memory(), object.status())
+                .condition()
+                .filter(_ -> standby.units().isEmpty())
+                .orElseGet(report::condition)));
+  }
+
+  /** Amends what the plugin's manager has decided for a set that isn't a standby. */
+  ReconcileResult amend(ReconcileContext context, ReconcileResult planned) {
+    var state = new StandbyMemory(context.memory());
+    isChanging = state.isDemoting();
+    if (!isChanging && !context.topology().supportsStandby()) {
+      return planned;
+    }
+    dependencies.meters().forgetStandby(context.object().key());
+    releaseLateUnits(state, planned.nodes());
+    var source =
+        new DecideSource(state, planned.nodes().all(), planned.report(), planned.nodes().now());
+    Decision decision = source.decide(planned.decision(), demotion(context));
+    boolean isOverruled = !decision.equals(planned.decision());
+    return new ReconcileResult(
+        planned.spec(),
+        planned.nodes(),
+        planned.report(),
+        decision,
+        planned.services(),
+        planned.switchingOver() && !isOverruled,
+        Stream.concat(source.condition().stream(), planned.conditions().stream()).toList());
+  }
+
+  /** A unit that was down during its set's promotion still follows the old source. */
+  private static void releaseLateUnits(StandbyMemory state, ObservedNodes nodes) {
+    for (StandbyNode unit : StandbyNode.fromFacts(nodes.all())) {
+      if (unit.isSuperseded() && unit.epoch() < state.epoch()) {
+        try {
+          nodes.on(
+              unit.name(),
+              POLL_TIMEOUT,
+              node ->
+                  nodes.control(
+                      node,
+                      Map.of(
+                          StandbyProtocol.POLL,
+                          "false",
+                          StandbyProtocol.PRIMARY_EPOCH,
+                          Long.toString(state.epoch()))));
+        } catch (PluginException e) {
+          LOG.debug("The next reconciliation notifies {} again: {}", unit.name(), e.getMessage());
+        }
+      }
+    }
+  }
+
+  private Optional<GrpcCallStatus> demotion(ReconcileContext context) {
+    var state = new StandbyMemory(context.memory());
+    if (!state.isDemoting()) {
+      return Optional.empty();
+    }
+    // The position that an earlier attempt has reported is outdated, so only this name counts.
+    String name =
+        new NodeCalls(context.object().raw(), context.memory().epoch())
+            .name(DecideSource.demotion(state));
+    return dependencies.caches().calls(context.object().raw()).stream()
+        .filter(call -> call.getMetadata().getName().equals(name))
+        .findFirst()
+        .map(GrpcCall::getStatus);
+  }
+}

@@ -1,0 +1,210 @@
+package io.upm.runtime.topology.standby;
+
+import io.upm.api.ConditionTypes;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.StandbyReasons;
+import io.upm.spi.instance.Health;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Node;
+import io.upm.spi.topology.NodeReport;
+import io.upm.spi.topology.StandbyProtocol;
+import io.upm.spi.topology.TopologyCondition;
+import io.upm.spi.topology.TopologyReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Overrules the topology manager of a set that isn't a standby, where another cluster is involved.
+ * Has no side effects.
+ *
+ * <p>A switchover has three steps. The demotion is persisted, which suspends the manager. The
+ * primary then stops its writes and archives them. Finally the handover is persisted, and only
+ * after that do the agents publish it. So the switchover can be aborted until the last step, and
+ * the manager never runs after it.
+ *
+ * @param report the manager's report
+ */
+public record DecideSource(
+    StandbyMemory state, List<Node> nodes, TopologyReport report, Instant now) {
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration DEMOTION_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(30);
+
+  /** Returns the call of a set that {@linkplain StandbyMemory#isDemoting is demoting}. */
+  public static Decision.Call demotion(StandbyMemory state) {
+    return new Decision.Call(
+        state.memory().source().orElseThrow(),
+        StandbyProtocol.DEMOTE_ACTION,
+        Map.of(),
+        "demote",
+        state.successor() + " is ready to take over");
+  }
+
+  /** Returns the handover, if the demotion has succeeded. */
+  public static Optional<Decision> handover(
+      StandbyMemory state, Optional<GrpcCallStatus> demotion) {
+    return demotion
+        .filter(call -> call.phase() == GrpcCallStatus.Phase.SUCCEEDED)
+        .map(call ->
+            new Decision.Remember(
+                state.handedOver(call.values().getOrDefault(StandbyProtocol.POSITION, "")),
+                "every commit is archived, and %s takes over".formatted(state.successor())));
+  }
+
+  /**
+   * Returns the next decision.
+   *
+   * @param planned the manager's decision
+   * @param demotion the status of the {@link #demotion} call
+   */
+  public Decision decide(Decision planned, Optional<GrpcCallStatus> demotion) {
+    boolean hasPrimary = state.memory().source().isPresent();
+    Optional<StandbyNode> superseded =
+        units()
+            .filter(unit -> unit.isSuperseded() && (!hasPrimary || unit.epoch() > state.epoch()))
+            .findFirst();
+    if (superseded.isPresent()) {
+      return new Decision.Remember(
+          state.standby(superseded.get().epoch()),
+          "%s is the primary, so this set accepts no writes".formatted(superseded.get().peer()));
+    }
+    if (state.isDemoting()) {
+      return handover(state, demotion).orElseGet(() -> continueDemotion(demotion));
+    }
+    if (!hasPrimary && any(StandbyProtocol.LEAVING)) {
+      return Decision.WaitFor.forUser(
+          "the units have the data of spec.standbyOf.source. Currently their volumes have other data",
+          "to keep that data, remove spec.standbyOf. To replace it, run for each unit: upm run UNIT "
+              + StandbyProtocol.RESEED_ACTION);
+    }
+    if ((!hasPrimary || state.isPaired())
+        && !isWritable()
+        && !isRoleKnown()
+        && !(planned instanceof Decision.WaitFor)) {
+      return Decision.WaitFor.forUser(
+          "an agent has checked that no standby in another cluster has taken over",
+          "if that takes more than a minute, check that the runtime can reach the agents");
+    }
+    if (!state.isPaired() && any(StandbyProtocol.SOURCE) && state.memory().intent().isEmpty()) {
+      return new Decision.Remember(state.paired(), "the set has a standby");
+    }
+    return planned instanceof Decision.Nothing ? startDemotion().orElse(planned) : planned;
+  }
+
+  private boolean isRoleKnown() {
+    return !nodes.stream().allMatch(Node::managed)
+        || any(StandbyProtocol.SOURCE)
+        || any(StandbyProtocol.LEAVING)
+        || (!any(StandbyProtocol.CHECKING)
+            && nodes.stream().anyMatch(node -> node.health().filter(Health::alive).isPresent()));
+  }
+
+  private Optional<Decision> startDemotion() {
+    if (!isWritable()
+        || state.memory().intent().isPresent()
+        || state.lastAttempt().plus(RETRY_DELAY).isAfter(now)) {
+      return Optional.empty();
+    }
+    return primary()
+        .filter(unit -> unit.is(StandbyProtocol.LEAVING))
+        .flatMap(unit ->
+            unit.value(StandbyProtocol.NEXT_EPOCH)
+                .map(epoch ->
+                    new Decision.Remember(
+                        state.demoting(unit.peer(), epoch, now),
+                        "the switchover to %s begins".formatted(unit.peer()))));
+  }
+
+  private Decision continueDemotion(Optional<GrpcCallStatus> call) {
+    Decision.Call demotion = demotion(state);
+    boolean isRunning =
+        call.filter(status -> status.phase() == GrpcCallStatus.Phase.RUNNING).isPresent();
+    boolean isOverdue =
+        state
+            .lastAttempt()
+            .plus(isRunning && primary().isPresent() ? DEMOTION_TIMEOUT : START_TIMEOUT)
+            .isBefore(now);
+    if (!isOverdue && call.filter(GrpcCallStatus::ended).isEmpty()) {
+      return demotion;
+    }
+    String reason =
+        "%s was not demoted: %s"
+            .formatted(
+                demotion.node(), call.map(GrpcCallStatus::message).orElse("the action timed out"));
+    return new Decision.Remember(
+        state.aborted(reason, now), "the switchover is aborted, because " + reason);
+  }
+
+  /** Returns the condition of a set that has anything to do with another cluster. */
+  public Optional<TopologyCondition> condition() {
+    if (state.isDemoting()) {
+      return condition(
+          StandbyReasons.DEMOTING,
+          "The primary is stopping its writes, so that %s can take over."
+              .formatted(state.successor()));
+    }
+    Optional<String> notice = primary().flatMap(unit -> unit.value(StandbyProtocol.NOTICE));
+    Optional<StandbyNode> leaving =
+        units().filter(unit -> unit.is(StandbyProtocol.LEAVING)).findFirst();
+    if (leaving.isPresent()) {
+      return condition(
+          StandbyReasons.SWITCHOVER_PENDING,
+          joined(
+              Optional.of(
+                  "This set stays the primary until %s can take over."
+                      .formatted(leaving.get().peer())),
+              notice,
+              Optional.of("This set must be ready first.").filter(_ -> !report.ready()),
+              state
+                  .lastFailure()
+                  .map("The switchover is retried. In the last attempt, %s."::formatted),
+              state.promotion()));
+    }
+    return state.isPaired()
+        ? condition(
+            StandbyReasons.SOURCE,
+            joined(
+                primary()
+                    .flatMap(unit -> unit.value(StandbyProtocol.PEER))
+                    .map("This set is the source of %s."::formatted)
+                    .or(() -> Optional.of("No standby has reported to this set recently.")),
+                state.promotion(),
+                notice))
+        : Optional.empty();
+  }
+
+  private static Optional<TopologyCondition> condition(String reason, String message) {
+    return Optional.of(new TopologyCondition(ConditionTypes.STANDBY, false, reason, message));
+  }
+
+  private static String joined(Optional<?>... sentences) {
+    return Stream.of(sentences)
+        .flatMap(Optional::stream)
+        .map(Object::toString)
+        .collect(Collectors.joining(" "));
+  }
+
+  private boolean isWritable() {
+    return report.nodes().stream()
+        .anyMatch(node -> node.route().equals(Optional.of(NodeReport.Route.READWRITE)));
+  }
+
+  private Optional<StandbyNode> primary() {
+    return units()
+        .filter(unit -> state.memory().source().equals(Optional.of(unit.name())))
+        .findFirst();
+  }
+
+  private boolean any(String role) {
+    return units().anyMatch(unit -> unit.is(role));
+  }
+
+  private Stream<StandbyNode> units() {
+    return StandbyNode.fromFacts(nodes).stream();
+  }
+}

@@ -1,0 +1,122 @@
+package io.upm.runtime.topology.standby;
+
+import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.StandbyProtocol;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/** The facts in a topology's memory that say whether its set is a standby. Has no side effects. */
+public record StandbyMemory(Memory memory) {
+  private static final String ROLE = "standby.role";
+  private static final String STANDBY = "standby";
+  private static final String DEMOTING = "demoting";
+  private static final String EPOCH = "standby.epoch";
+  private static final String SUCCESSOR = "standby.successor";
+  private static final String NEXT_EPOCH = "standby.nextEpoch";
+  private static final String FINAL_POSITION = "standby.finalPosition";
+  private static final String ATTEMPTED = "standby.attempted";
+  private static final String FAILURE = "standby.failure";
+  private static final String PROMOTION = "standby.promotion";
+
+  public boolean isStandby() {
+    return memory.fact(ROLE).equals(Optional.of(STANDBY));
+  }
+
+  public boolean isDemoting() {
+    return memory.fact(ROLE).equals(Optional.of(DEMOTING));
+  }
+
+  /** Whether the set has ever had a standby, or been one. */
+  boolean isPaired() {
+    return memory.fact(EPOCH).isPresent();
+  }
+
+  /** Returns the {@link StandbyProtocol#EPOCH} at which the set took its role. */
+  public long epoch() {
+    return Long.parseLong(memory.fact(EPOCH).orElse("0"));
+  }
+
+  String successor() {
+    return memory.fact(SUCCESSOR).orElse("");
+  }
+
+  /** Returns when the last demotion began or was aborted. */
+  Instant lastAttempt() {
+    return memory.fact(ATTEMPTED).map(Instant::parse).orElse(Instant.EPOCH);
+  }
+
+  Optional<String> lastFailure() {
+    return memory.fact(FAILURE);
+  }
+
+  /** Returns the message about the set's last promotion. */
+  Optional<String> promotion() {
+    return memory.fact(PROMOTION);
+  }
+
+  /**
+   * Returns the values with which the agents publish a handover; none if the set hasn't handed
+   * over.
+   */
+  public Map<String, String> handover() {
+    return memory
+        .fact(FINAL_POSITION)
+        .map(position ->
+            Map.of(
+                StandbyProtocol.HANDOVER_EPOCH,
+                Long.toString(epoch()),
+                StandbyProtocol.PEER,
+                successor(),
+                StandbyProtocol.POSITION,
+                position))
+        .orElse(Map.of());
+  }
+
+  Memory paired() {
+    return memory.with(EPOCH, Long.toString(epoch()));
+  }
+
+  Memory demoting(String successor, String nextEpoch, Instant now) {
+    return paired()
+        .withEpoch(memory.epoch() + 1)
+        .with(
+            Map.of(
+                ROLE,
+                DEMOTING,
+                SUCCESSOR,
+                successor,
+                NEXT_EPOCH,
+                nextEpoch,
+                ATTEMPTED,
+                now.toString()));
+  }
+
+  /** The topology's new epoch cancels a demotion that hasn't started yet. */
+  Memory aborted(String reason, Instant now) {
+    return memory
+        .withEpoch(memory.epoch() + 1)
+        .without(ROLE, SUCCESSOR, NEXT_EPOCH)
+        .with(Map.of(ATTEMPTED, now.toString(), FAILURE, reason));
+  }
+
+  /** This is the point of no return of a switchover. */
+  Memory handedOver(String finalPosition) {
+    return standby(Long.parseLong(memory.fact(NEXT_EPOCH).orElseThrow()))
+        .with(Map.of(SUCCESSOR, successor(), FINAL_POSITION, finalPosition));
+  }
+
+  Memory standby(long epoch) {
+    return Memory.EMPTY
+        .withEpoch(memory.epoch() + 1)
+        .with(Map.of(ROLE, STANDBY, EPOCH, Long.toString(epoch)));
+  }
+
+  Memory promoted(StandbyNode primary, String message) {
+    return Memory.EMPTY
+        .withEpoch(memory.epoch() + 1)
+        .withSource(primary.name())
+        .with(primary.withPrefix(StandbyProtocol.MEMORY))
+        .with(Map.of(EPOCH, Long.toString(primary.epoch()), PROMOTION, message));
+  }
+}

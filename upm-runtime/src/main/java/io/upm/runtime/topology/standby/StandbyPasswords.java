@@ -1,0 +1,75 @@
+package io.upm.runtime.topology.standby;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.api.Names;
+import io.upm.runtime.kube.CanonicalJson;
+import io.upm.runtime.kube.SecretData;
+import io.upm.spi.topology.StandbyProtocol;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives a standby's generated Secret the passwords of its source. The user's own Secret is never
+ * changed.
+ */
+public record StandbyPasswords(KubernetesClient client, String namespace) {
+  private static final Logger LOG = LoggerFactory.getLogger(StandbyPasswords.class);
+
+  /**
+   * A failure must not block a promotion. The agents keep reporting the difference, so it is
+   * retried.
+   */
+  public void adopt(String secret, List<StandbyNode> units) {
+    var passwords = new HashMap<String, String>();
+    units.forEach(unit -> passwords.putAll(unit.withPrefix(StandbyProtocol.PASSWORD)));
+    try {
+      if (!passwords.isEmpty()) {
+        update(secret, passwords)
+            .ifPresent(version -> units.forEach(unit -> refreshMounts(unit.name(), version)));
+      }
+    } catch (KubernetesClientException e) {
+      LOG.warn(
+          "Secret {}/{} can't get the source's passwords: the API server answers {}.",
+          namespace,
+          secret,
+          e.getCode());
+    }
+  }
+
+  /** Returns the Secret's new resource version, if it was changed. */
+  private Optional<String> update(String name, Map<String, String> passwords) {
+    var resource = client.secrets().inNamespace(namespace).withName(name);
+    return Optional.ofNullable(resource.get())
+        .filter(secret ->
+            secret.getMetadata().getLabels().containsKey(Names.LABEL_GENERATED)
+                && !SecretData.values(secret).entrySet().containsAll(passwords.entrySet()))
+        .map(_ ->
+            resource
+                .patch(
+                    PatchContext.of(PatchType.JSON_MERGE),
+                    CanonicalJson.tree(Map.of("data", SecretData.encode(passwords))).toString())
+                .getMetadata()
+                .getResourceVersion());
+  }
+
+  /**
+   * A change of the Pod makes the kubelet refresh its Secrets at once, instead of within a minute.
+   */
+  private void refreshMounts(String pod, String version) {
+    client
+        .pods()
+        .inNamespace(namespace)
+        .withName(pod)
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"metadata\":{\"annotations\":{\"upm.io/secret-version\":\"%s\"}}}"
+                .formatted(version));
+  }
+}

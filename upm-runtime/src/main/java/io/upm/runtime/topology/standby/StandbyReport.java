@@ -1,0 +1,162 @@
+package io.upm.runtime.topology.standby;
+
+import io.upm.api.ConditionTypes;
+import io.upm.api.StandbyReasons;
+import io.upm.spi.topology.NodeReport;
+import io.upm.spi.topology.Reading;
+import io.upm.spi.topology.StandbyProtocol;
+import io.upm.spi.topology.TopologyCondition;
+import io.upm.spi.topology.TopologyReport;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Builds a standby's status and routes. It never routes writes. Has no side effects.
+ *
+ * @param readings the answer of each unit
+ */
+public record StandbyReport(
+    DecideStandby standby,
+    Map<String, Reading<StandbyNode>> readings,
+    String namespace,
+    String set) {
+  public TopologyReport report() {
+    List<NodeReport> nodes =
+        readings.entrySet().stream()
+            .map(entry ->
+                entry
+                    .getValue()
+                    .value()
+                    .map(this::reportOf)
+                    .orElseGet(() ->
+                        new NodeReport(
+                            entry.getKey(),
+                            "None",
+                            false,
+                            entry.getValue().why(),
+                            OptionalLong.empty(),
+                            "",
+                            Optional.empty(),
+                            Map.of())))
+            .toList();
+    Optional<String> problem =
+        nodes.stream()
+            .filter(node -> !node.ready())
+            .findFirst()
+            .map(node -> node.name() + ": " + node.problem());
+    return new TopologyReport(
+        nodes,
+        problem.isEmpty(),
+        problem.orElse("all units follow " + source() + notice().replaceFirst("^ ", ". ")));
+  }
+
+  private NodeReport reportOf(StandbyNode unit) {
+    String problem = problemOf(unit);
+    var details =
+        new HashMap<String, Object>(
+            Map.of(
+                "standbyOf",
+                source(),
+                "standbyEpoch",
+                Long.toString(unit.epoch()),
+                "streaming",
+                unit.value(StandbyProtocol.STREAMING).isPresent()));
+    unit.number(StandbyProtocol.DATA_UNTIL).ifPresent(time -> details.put("dataUntil", time));
+    // Reads go on while the source or the bucket is unavailable.
+    boolean servesReads =
+        standby.isReleased(unit)
+            || (unit.is(StandbyProtocol.FOLLOWING)
+                && unit.value(StandbyProtocol.DATA_UNTIL).isPresent()
+                && unit.value(StandbyProtocol.DIVERGED).isEmpty());
+    return new NodeReport(
+        unit.name(),
+        unit.is(StandbyProtocol.FENCED) ? "None" : "Standby",
+        problem.isEmpty(),
+        problem,
+        unit.number(StandbyProtocol.LAG).stream().mapToLong(Long::longValue).findFirst(),
+        unit.value(StandbyProtocol.POSITION).orElse(""),
+        servesReads ? Optional.of(NodeReport.Route.READONLY) : Optional.empty(),
+        details);
+  }
+
+  private String problemOf(StandbyNode unit) {
+    if (isFenced()) {
+      return "It is fenced, because %s was promoted.".formatted(source());
+    }
+    if (standby.isPromoting()) {
+      return unit.value(StandbyProtocol.PROBLEM).orElse("The set is being promoted.");
+    }
+    if (!unit.is(StandbyProtocol.FOLLOWING)) {
+      return "It doesn't follow the source. If that lasts, run: upm run %s %s -n %s"
+          .formatted(unit.name(), StandbyProtocol.RESEED_ACTION, namespace);
+    }
+    return unit.value(StandbyProtocol.PROBLEM)
+        .orElse(
+            unit.values().containsKey(StandbyProtocol.POSITION)
+                ? ""
+                : "It is starting to follow the source.");
+  }
+
+  public TopologyCondition condition() {
+    if (standby.isPromoting()) {
+      return condition(
+          StandbyReasons.PROMOTING,
+          "This set applies the last logs of its source, and then accepts writes.");
+    }
+    if (isFenced()) {
+      return condition(
+          StandbyReasons.FENCED,
+          "%1$s was promoted without this set, which accepts no writes and keeps its data. Save the commits that you need, and then set spec.standbyOf.source to %1$s"
+              .formatted(source()));
+    }
+    String notice = notice();
+    return standby.isPromotionRequested()
+        ? condition(
+            StandbyReasons.PROMOTION_PENDING,
+            "This set takes over once %s names it in spec.standbyOf.%s If that set is lost, run: upm promote %s --accept-data-loss -n %s"
+                .formatted(source(), notice, set, namespace))
+        : condition(
+            StandbyReasons.FOLLOWING, "This set is a standby of %s.%s".formatted(source(), notice));
+  }
+
+  /** Returns up to when the most advanced unit has every commit, plus its intended delay. */
+  public Optional<Instant> currentUntil() {
+    return standby.units().stream()
+        .flatMap(unit ->
+            unit
+                .number(StandbyProtocol.DATA_UNTIL)
+                .map(time -> time + unit.number(StandbyProtocol.DELAY_SETTING).orElse(0L))
+                .stream())
+        .max(Comparator.naturalOrder())
+        .map(Instant::ofEpochSecond);
+  }
+
+  private static TopologyCondition condition(String reason, String message) {
+    return new TopologyCondition(ConditionTypes.STANDBY, true, reason, message);
+  }
+
+  private String notice() {
+    return standby.units().stream()
+        .flatMap(unit -> unit.value(StandbyProtocol.NOTICE).stream())
+        .findFirst()
+        .map(text -> " " + text)
+        .orElse("");
+  }
+
+  private boolean isFenced() {
+    return standby.units().stream().anyMatch(unit -> unit.is(StandbyProtocol.FENCED));
+  }
+
+  private String source() {
+    return standby.units().stream()
+        .filter(StandbyNode::isSuperseded)
+        .map(StandbyNode::peer)
+        .findFirst()
+        .orElse(standby.state().handover().getOrDefault(StandbyProtocol.PEER, "another set"));
+  }
+}

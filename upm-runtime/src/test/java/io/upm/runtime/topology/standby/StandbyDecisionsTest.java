@@ -1,0 +1,141 @@
+package io.upm.runtime.topology.standby;
+
+import static io.upm.spi.topology.StandbyProtocol.EPOCH;
+import static io.upm.spi.topology.StandbyProtocol.ROLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.upm.api.GrpcCallStatus;
+import io.upm.spi.instance.Health;
+import io.upm.spi.topology.Decision;
+import io.upm.spi.topology.Endpoint;
+import io.upm.spi.topology.Memory;
+import io.upm.spi.topology.Node;
+import io.upm.spi.topology.StandbyProtocol;
+import io.upm.spi.topology.Step;
+import io.upm.spi.topology.TopologyReport;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class StandbyDecisionsTest {
+  private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
+  private static final Decision PROMOTE =
+      new Decision.Perform(new Step("promote", "a", Map.of(), "it has restarted"));
+  private static final StandbyMemory SOURCE =
+      new StandbyMemory(new StandbyMemory(Memory.EMPTY.withSource("a")).paired());
+  private static final StandbyMemory DEMOTING =
+      new StandbyMemory(SOURCE.demoting("west", "1", NOW));
+  private static final StandbyMemory STANDBY = new StandbyMemory(SOURCE.standby(1));
+
+  @Test
+  void aReturningSourceWaitsUntilAnAgentHasReadTheBucket() {
+    assertThat(source(SOURCE, NOW, null).decide(PROMOTE, Optional.empty()))
+        .isInstanceOf(Decision.WaitFor.class);
+    assertThat(source(SOURCE, NOW, Map.of(ROLE, "checking")).decide(PROMOTE, Optional.empty()))
+        .isInstanceOf(Decision.WaitFor.class);
+    assertThat(source(SOURCE, NOW, Map.of(ROLE, "source")).decide(PROMOTE, Optional.empty()))
+        .isEqualTo(PROMOTE);
+    assertThat(
+            after(
+                    source(SOURCE, NOW, Map.of(ROLE, "fenced", EPOCH, "1"))
+                        .decide(PROMOTE, Optional.empty()))
+                .isStandby())
+        .isTrue();
+  }
+
+  @Test
+  void aSetWithoutStandbysFailsOverWithoutItsAgentsAndItsBucket() {
+    DecideSource plain = source(new StandbyMemory(Memory.EMPTY.withSource("a")), NOW, null);
+
+    assertThat(plain.decide(PROMOTE, Optional.empty())).isEqualTo(PROMOTE);
+    assertThat(plain.condition()).isEmpty();
+  }
+
+  @Test
+  void aStandbyThatLostItsStatusStaysAStandby() {
+    assertThat(
+            after(
+                    source(new StandbyMemory(Memory.EMPTY), NOW, Map.of(ROLE, "following"))
+                        .decide(PROMOTE, Optional.empty()))
+                .isStandby())
+        .isTrue();
+  }
+
+  @Test
+  void onlyASuccessfulDemotionHandsOver() {
+    DecideSource source = source(DEMOTING, NOW, Map.of(ROLE, "leaving"));
+
+    assertThat(source.decide(PROMOTE, call("Running"))).isInstanceOf(Decision.Call.class);
+    assertThat(after(source.decide(PROMOTE, call("Succeeded"))).handover())
+        .containsEntry(StandbyProtocol.POSITION, "0/7");
+    assertThat(
+            List.of(
+                source.decide(PROMOTE, call("Failed")),
+                source(DEMOTING, NOW.plusSeconds(21), null).decide(PROMOTE, call("Running"))))
+        .map(StandbyDecisionsTest::after)
+        .allMatch(state ->
+            !state.isDemoting()
+                && !state.isStandby()
+                && state.memory().epoch() > DEMOTING.memory().epoch());
+  }
+
+  @Test
+  void anEarlierPromotionDoesNotUndoAHandover() {
+    assertThat(new DecideStandby(STANDBY, List.of(released("a", 1, 5)), NOW).decide())
+        .isInstanceOf(Decision.Nothing.class);
+  }
+
+  @Test
+  void aForcedPromotionWaitsForTheOtherUnitsAndChoosesTheMostAdvanced() {
+    List<StandbyNode> units =
+        List.of(
+            released("a", 2, 5),
+            released("b", 2, 6),
+            new StandbyNode("c", Map.of(ROLE, "following", EPOCH, "1")));
+
+    assertThat(new DecideStandby(STANDBY, units, NOW.plusSeconds(59)).decide())
+        .isInstanceOf(Decision.WaitFor.class);
+    StandbyMemory promoted = after(new DecideStandby(STANDBY, units, NOW.plusSeconds(60)).decide());
+    assertThat(promoted.memory().source()).contains("b");
+    assertThat(source(promoted, NOW, units.getLast().values()).decide(PROMOTE, Optional.empty()))
+        .isEqualTo(PROMOTE);
+  }
+
+  private static StandbyNode released(String name, long epoch, long rank) {
+    return new StandbyNode(
+        name,
+        Map.of(
+            ROLE,
+            "source",
+            EPOCH,
+            Long.toString(epoch),
+            StandbyProtocol.RANK,
+            Long.toString(rank),
+            StandbyProtocol.RELEASED_AT,
+            NOW.toString()));
+  }
+
+  /** Returns a set without a writable unit. Without facts, its agent is unreachable. */
+  private static DecideSource source(StandbyMemory state, Instant now, Map<String, String> facts) {
+    var node =
+        new Node(
+            new Endpoint("a", "a", 1),
+            true,
+            Optional.ofNullable(facts).map(all -> new Health(true, true, "", "", all, Map.of())));
+    return new DecideSource(state, List.of(node), new TopologyReport(List.of(), false, ""), now);
+  }
+
+  private static Optional<GrpcCallStatus> call(String phase) {
+    return Optional.of(
+        new JsonMapper()
+            .convertValue(
+                Map.of("phase", phase, "values", Map.of("position", "0/7")), GrpcCallStatus.class));
+  }
+
+  private static StandbyMemory after(Decision decision) {
+    return new StandbyMemory(((Decision.Remember) decision).memory());
+  }
+}
