@@ -11,6 +11,7 @@ import io.upm.view.DurationText;
 import io.upm.view.operation.MoveMark;
 import io.upm.view.operation.Patches;
 import io.upm.view.operation.Poller;
+import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.operation.StartStopProgress;
 import io.upm.view.operation.Target;
 import io.upm.view.operation.TargetReader;
@@ -68,6 +69,7 @@ final class StartStopAction {
       List<StartStopPlanner.Patch> patches = StartStopPlanner.start(target, lost);
       target
           .set()
+          .filter(set -> !StandbySwitchover.isStandby(set))
           .flatMap(MoveMark::of)
           .ifPresent(mark -> {
             PrintWriter err = spec.commandLine().getErr();

@@ -35,6 +35,8 @@ public final class Connection {
       description = "Kubeconfig file. Default: the variable KUBECONFIG, or else ~/.kube/config.")
   private @Nullable Path kubeconfig;
 
+  private String optionPrefix = "--";
+
   /**
    * Creates a client with short timeouts and one retry, because a user is waiting.
    *
@@ -77,6 +79,15 @@ public final class Connection {
     return Optional.ofNullable(namespace);
   }
 
+  /** Returns the connection to a second cluster. What isn't given is as in this one. */
+  public Connection toOther(@Nullable Path otherKubeconfig, @Nullable String otherContext) {
+    var other = new Connection();
+    other.optionPrefix = "--to-";
+    other.kubeconfig = otherKubeconfig == null ? kubeconfig : otherKubeconfig;
+    other.context = otherContext == null && otherKubeconfig == null ? context : otherContext;
+    return other;
+  }
+
   private Kubeconfig readKubeconfig() {
     if (kubeconfig == null) {
       return Kubeconfig.fromEnvironment(context);
@@ -84,7 +95,8 @@ public final class Connection {
     if (!Files.isReadable(kubeconfig)) {
       throw new CliException(
           ExitCodes.USAGE,
-          "--kubeconfig: file %s doesn't exist or is not readable".formatted(kubeconfig));
+          optionPrefix
+              + "kubeconfig: file %s doesn't exist or is not readable".formatted(kubeconfig));
     }
     return Kubeconfig.read(List.of(kubeconfig.toFile()), context);
   }
@@ -110,8 +122,9 @@ public final class Connection {
     if (!contexts.contains(context)) {
       throw new CliException(
           ExitCodes.USAGE,
-          "--context: the kubeconfig has no context \"%s\". Available contexts: %s"
-              .formatted(context, contexts.isEmpty() ? "none" : String.join(", ", contexts)));
+          optionPrefix
+              + "context: the kubeconfig has no context \"%s\". Available contexts: %s"
+                  .formatted(context, contexts.isEmpty() ? "none" : String.join(", ", contexts)));
     }
     return config;
   }

@@ -329,7 +329,7 @@ public final class StatusText {
     if (set.wasStopped() && !set.movedTo().isEmpty()) {
       return wrapped(
           "",
-          "The UnitSet was stopped in order to move it to %s. Check that database first: both must never run at the same time."
+          "The UnitSet was stopped in order to move it to %s. Check that database first: both must never run at the same time, unless one is a standby."
               .formatted(set.movedTo()));
     }
     // A proxy is started with its database.

@@ -51,6 +51,12 @@ final class PrimaryChangeAction {
       String namespace = connection.namespace(client);
       var finder = new TopologyFinder(client, namespace);
       Found topology = finder.findByName(name);
+      if (StandbyChange.isStandby(topology)) {
+        throw new CliException(
+            ExitCodes.FAILURE,
+            "%1$s is a standby of another set, so none of its units is a primary. Run upm switchover with --to-context on its source. If that is lost, run: upm promote %1$s -n %2$s"
+                .formatted(name, namespace));
+      }
       TopologyProgress before = finder.progress(topology);
       String to = requested.orElseGet(before::bestSwitchoverTarget);
       if (before.isReadySource(to)) {
@@ -150,5 +156,9 @@ final class PrimaryChangeAction {
         DurationText.format(waiting.timeout()), name);
     err.flush();
     return ExitCodes.FAILURE;
+  }
+
+  StandbyChange betweenSets() {
+    return new StandbyChange(spec.commandLine(), connection, waiting, name);
   }
 }

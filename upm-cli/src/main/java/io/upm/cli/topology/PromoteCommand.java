@@ -4,6 +4,7 @@ import io.upm.cli.support.ExitCodes;
 import io.upm.view.operation.TopologyEdit;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,7 +16,8 @@ import picocli.CommandLine.Option;
       "Promotes a unit while the primary is unavailable. Use it when UPM doesn't"
           + " fail over automatically, because it can't prove that the unit has all"
           + " writes or that the old primary has stopped. The request is used once, and"
-          + " only in the topology's current epoch."
+          + " only in the topology's current epoch.",
+      "Without --to, it promotes a standby set whose source in another cluster is lost."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
@@ -27,16 +29,18 @@ import picocli.CommandLine.Option;
       ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
-    footer = {"  upm promote demo --to demo-1 --accept-data-loss"})
+    footer = {
+      "  upm promote demo --to demo-1 --accept-data-loss",
+      "  upm promote demo --context west --accept-data-loss"
+    })
 public final class PromoteCommand implements Callable<Integer> {
   @Mixin private final PrimaryChangeAction takeOver = new PrimaryChangeAction();
 
   @Option(
       names = "--to",
       paramLabel = "UNIT",
-      required = true,
-      description = "Unit that becomes the primary.")
-  private String to;
+      description = "Unit that becomes the primary. It is required unless the set is a standby.")
+  private @Nullable String to;
 
   @Option(
       names = "--accept-data-loss",
@@ -47,8 +51,10 @@ public final class PromoteCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return takeOver.run(
-        Optional.of(to),
-        (topology, unit) -> TopologyEdit.promotion(topology, unit, acceptDataLoss));
+    return to == null
+        ? takeOver.betweenSets().promote(acceptDataLoss)
+        : takeOver.run(
+            Optional.of(to),
+            (topology, unit) -> TopologyEdit.promotion(topology, unit, acceptDataLoss));
   }
 }

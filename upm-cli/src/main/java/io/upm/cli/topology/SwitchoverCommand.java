@@ -1,5 +1,6 @@
 package io.upm.cli.topology;
 
+import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.view.operation.TopologyEdit;
 import java.util.Optional;
@@ -15,7 +16,8 @@ import picocli.CommandLine.Option;
     description = {
       "Makes another unit the primary, and the preferred primary from then on. No"
           + " data is lost: the current primary is made read-only first, and writable"
-          + " again if the other unit isn't ready in time."
+          + " again if the other unit isn't ready in time.",
+      "With --to-context, a standby set in another cluster becomes the primary, and this set its standby."
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = ExitCodes.HEADING,
@@ -27,7 +29,11 @@ import picocli.CommandLine.Option;
       ExitCodes.HELP_NO_CLUSTER
     },
     footerHeading = "%nExample:%n",
-    footer = {"  upm switchover demo", "  upm switchover demo --to demo-1"})
+    footer = {
+      "  upm switchover demo",
+      "  upm switchover demo --to demo-1",
+      "  upm switchover demo --context east --to-context west"
+    })
 public final class SwitchoverCommand implements Callable<Integer> {
   @Mixin private final PrimaryChangeAction takeOver = new PrimaryChangeAction();
 
@@ -38,8 +44,17 @@ public final class SwitchoverCommand implements Callable<Integer> {
           "Unit that becomes the primary. Default: the ready replica with the smallest lag.")
   private @Nullable String to;
 
+  @Mixin private final StandbyOptions standby = new StandbyOptions();
+
   @Override
   public Integer call() throws InterruptedException {
-    return takeOver.run(Optional.ofNullable(to), TopologyEdit::switchover);
+    if (standby.areGiven() && to != null) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          "--to names a unit of this set, so it can't be combined with the options of a standby.");
+    }
+    return standby.areGiven()
+        ? takeOver.betweenSets().switchOver(standby)
+        : takeOver.run(Optional.ofNullable(to), TopologyEdit::switchover);
   }
 }

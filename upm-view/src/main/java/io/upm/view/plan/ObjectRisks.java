@@ -168,6 +168,10 @@ public final class ObjectRisks {
     boolean shrinks = !deletes && after.path("units").asInt() < before.path("units").asInt();
     add(deletes || turnsOn("/hibernate"), INTERRUPTS_CLIENTS, "disconnects all clients");
     add(
+        !deletes && before.has("standbyOf") != after.has("standbyOf"),
+        INTERRUPTS_CLIENTS,
+        "may switch roles with a set in another cluster");
+    add(
         shrinks || (!deletes && before.has("proxy") && !after.has("proxy")),
         INTERRUPTS_CLIENTS,
         "disconnects the clients of its removed units");

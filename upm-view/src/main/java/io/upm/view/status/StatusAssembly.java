@@ -9,6 +9,7 @@ import io.upm.api.Conditions;
 import io.upm.api.Names;
 import io.upm.api.ProvisionStatus;
 import io.upm.api.RunningVersion;
+import io.upm.api.StandbyReasons;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
 import io.upm.api.UpmResource;
@@ -25,6 +26,7 @@ import io.upm.view.advice.RootCauseFilter;
 import io.upm.view.advice.StartingUnits;
 import io.upm.view.advice.StatusFacts;
 import io.upm.view.advice.WaitingRollout;
+import io.upm.view.operation.StandbySwitchover;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -224,6 +226,13 @@ public final class StatusAssembly {
   private List<String> warnings() {
     return Stream.of(
             independentUnits(),
+            snapshot
+                .set()
+                .flatMap(StandbySwitchover::conditionOf)
+                .filter(role ->
+                    !Set.of(StandbyReasons.SOURCE, StandbyReasons.FOLLOWING)
+                        .contains(role.getReason()))
+                .flatMap(_ -> warningOf(ConditionTypes.STANDBY)),
             warningOf(ConditionTypes.END_OF_LIFE),
             warningOf(ConditionTypes.SINGLE_FAILURE_DOMAIN),
             snapshot.set().flatMap(WaitingRollout::ofDeletion),
