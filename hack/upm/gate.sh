@@ -15,12 +15,12 @@ FEATURE_PRIORITY=(failover backup console scripts provisioning rollout plugins c
 FEATURE_MATCHING=(console scripts hub backup failover provisioning plugins cli)
 declare -A FEATURE_SOURCES=([console]='^upm-hub/console/|/openapi\.yaml$' [scripts]='^(upm$|hack/|images/)'
   [hub]='^upm-(hub|link)/|/(hub|hubclient|ticket|cli/cluster)/|/(hub|link)[^/]*\.yaml$'
-  [backup]='/(backup|archive|binlog|clone|importing|store|mover|call|action)/'
+  [backup]='/(backup|archive|standby|binlog|clone|importing|store|mover|call|action)/'
   [failover]='/(topology|replication|quorum|lease|cluster|sentinel|group|supervise|proxy|sync)/'
   [provisioning]='/(provision|account|connection|pki|project)/' [plugins]='^upm-(host|testkit|archetype)/|/(runtime|agent|cli|view)/(plugin|author)/'
   [cli]='^upm-(cli|view)/')
 declare -A FEATURE_TESTS=([console]='/Console' [scripts]='^scripts$' [hub]='^hub/|/Hub|TwoClusters'
-  [backup]='Backup|Restore|Recovery|PointInTime|Snapshot|Archive|Binlog|Clone|Import|Mover|Calls|Action'
+  [backup]='Backup|RemoteStandby|Restore|Recovery|PointInTime|Snapshot|Archive|Binlog|Clone|Import|Mover|Calls|Action'
   [failover]='OnlyReplica|Fault|Failover|Replicat|Topology|Election|Crashed|Promotion|Lost|Sentinel|Cluster|Ensemble|Withdrawn|Standby|Source|CutLog|DataLoss'
   [provisioning]='Provision|Declared|Password|Accounts|Lockout|Secret|Tls|Projects' [plugins]='^authors/|Plugin|Swap|Reload|Canary|Registry'
   [cli]='^cli/|Cli|Advice|FirstWrite|SelfTest')

@@ -1,0 +1,216 @@
+package io.upm.acceptance.node.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.upm.testkit.DataSafety;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/** The life of a standby in another cluster, as its manual describes it. */
+public abstract class StandbyScenario extends StandbyFixture {
+  protected StandbyScenario(String engine) {
+    super(engine);
+  }
+
+  @Test
+  @Order(1)
+  public void theStandbyServesReadsThroughTheBucket() {
+    Set<Long> rows = source.writeRows();
+    flushArchive();
+
+    NumberedWriter.awaitRows(
+        standby.cluster, standby.ledgerAt(standby.address(SET + "-readonly")), rows);
+    assertThat(standby.status(SET)).contains("all units follow " + source.folder());
+    assertThat(source.standby("message")).contains(standby.folder());
+    assertThat(standby.cluster.list("Backup")).isEmpty();
+  }
+
+  @Test
+  @Order(2)
+  public void itFollowsANewPrimaryAndNewPasswords() {
+    source.tool.runInProcess("switchover", SET).expect(0);
+    source
+        .cluster
+        .client
+        .secrets()
+        .inNamespace(source.cluster.namespace)
+        .withName(SET + "-secret")
+        .edit(secret -> {
+          secret
+              .getData()
+              .replaceAll((user, _) ->
+                  Base64.getEncoder()
+                      .encodeToString(("Rotated-1-" + user).getBytes(StandardCharsets.UTF_8)));
+          return secret;
+        });
+    Set<Long> rows = source.writeRows();
+
+    standby.cluster.await(
+        "the source's password", () -> standby.password().equals(source.password()));
+    flushArchive();
+    standby.awaitRowsOnAllUnits(rows);
+  }
+
+  @Test
+  @Order(3)
+  public void oneChangeAloneStartsNoSwitchover() {
+    source.setStandbyOf(Map.of("source", standby.folder()));
+    source.cluster.await(
+        "the explanation", () -> source.standby("message").contains("has not asked to take over"));
+    source.writeRows();
+    source.setStandbyOf(Map.of());
+    source.awaitRole("Source");
+
+    standby.setStandbyOf(Map.of());
+    standby.awaitRole("PromotionPending");
+    source.writeRows();
+    standby.setStandbyOf(Map.of("source", source.folder()));
+    standby.awaitRole("Following");
+  }
+
+  @Test
+  @Order(4)
+  public void aSwitchoverAndASwitchBackKeepAllData() {
+    var awkward = new AwkwardScripts(engine);
+    awkward.run("change", source.tool, SET);
+    List<String> original = awkward.run("fingerprint", source.tool, SET);
+    standby.awaitReady();
+
+    switchOverUnderWrites(() ->
+        source.switchTo(standby, "--to-address", standby.address(SET + "-readwrite")).expect(0));
+    assertThat(awkward.run("fingerprint", source.tool, SET)).containsExactlyElementsOf(original);
+    standby.awaitStreaming();
+    source.cluster.await(
+        "a backup of the new primary",
+        () -> source.cluster.is("BackupSchedule", SET + "-backup", "LastBackupSucceeded"));
+
+    switchOverUnderWrites(() -> source.switchTo(standby).expect(0));
+    assertThat(awkward.run("fingerprint", source.tool, SET)).containsExactlyElementsOf(original);
+  }
+
+  @Test
+  @Order(5)
+  public void aReturningSourceIsFencedAndKeepsItsData() throws IOException {
+    Set<Long> archived = source.writeRows();
+    flushArchive();
+    standby.awaitRowsOnAllUnits(archived);
+    // Without its archive in the bucket, the standby can't get the source's last commits.
+    standby.tool.runInProcess("stop", SET).expect(0);
+    Set<Long> unarchived = source.writeRows();
+    source.tool.runInProcess("stop", SET).expect(0);
+    Path archive = archiveOf(source);
+    Files.move(archive, archive.resolveSibling("lost"));
+    standby.tool.runInProcess("start", SET).expect(0);
+
+    assertThat(standby.tool.runInProcess("promote", SET).expect(1).err())
+        .contains("--accept-data-loss");
+    assertThat(
+            standby
+                .tool
+                .runInProcess("promote", SET, "--accept-data-loss", "--timeout", "4m")
+                .expect(0)
+                .out())
+        .contains("with its source's commits up to 20");
+    swapRoles();
+    Set<Long> later = source.writeRows();
+    source.awaitRowsOnAllUnits(archived);
+    assertThat(NumberedWriter.missing(source.readWrite(), unarchived)).isEqualTo(unarchived);
+
+    try (var writer =
+        NumberedWriter.start(new AlternatingLedger(List.of(standby.readWrite())), 1000)) {
+      standby.tool.runInProcess("start", SET, "--wait=false").expect(0);
+      standby.awaitRole("Fenced");
+      standby.awaitRowsOnAllUnits(unarchived);
+      DataSafety.verify(
+          "the returning source accepts no write", () -> assertThat(writer.stop()).isEmpty());
+    }
+    String replaced = standby.replacedData();
+    standby.setStandbyOf(Map.of("source", source.folder()));
+    standby.awaitRowsOnAllUnits(later);
+    standby.awaitReady();
+    assertThat(standby.replacedData()).isNotEqualTo(replaced);
+  }
+
+  @Test
+  @Order(6)
+  public void aGapIsReportedAndItsAdviceWorks() throws IOException {
+    standby.tool.runInProcess("stop", SET).expect(0);
+    List<Path> earlier = archivedLogs();
+    Set<Long> rows = source.writeRows();
+    flushArchive();
+    for (Path file : archivedLogs()) {
+      if (!earlier.contains(file)) {
+        Files.delete(file);
+      }
+    }
+    source.writeRows();
+    flushArchive();
+    standby.tool.runInProcess("start", SET, "--wait=false").expect(0);
+
+    standby.cluster.await(
+        "the gap's message",
+        () -> standby.status(SET).matches(".*has a gap.*upm run orders-. reseed-standby.*"));
+    source.tool.runInProcess("backup", SET).expect(0);
+    standby
+        .unitNames()
+        .forEach(
+            unit -> standby.tool.runInProcess("run", unit, "reseed-standby", "--yes").expect(0));
+    standby.awaitRowsOnAllUnits(rows);
+    standby.awaitReady();
+  }
+
+  @Test
+  @Order(7)
+  public void aDelayedStandbyCatchesUpOnlyForASwitchover() throws IOException {
+    standby.setStandbyOf(Map.of("source", source.folder(), "delay", "1 H"));
+    standby.cluster.await(
+        "the delay",
+        () ->
+            standby.unitNames().stream()
+                .allMatch(unit ->
+                    standby
+                        .cluster
+                        .exec(unit, engine, "cat", "/DATA_MOUNT/standby.properties")
+                        .contains("delay=3600")));
+    Set<Long> rows = source.writeRows();
+    flushArchive();
+    standby.cluster.await(
+        "a growing lag",
+        () ->
+            Cluster.at(
+                        standby.cluster.find(standby.topologyKind(), SET).orElseThrow(),
+                        "status",
+                        "topology",
+                        SET + "-0",
+                        "lagSeconds")
+                    instanceof Number lag
+                && lag.longValue() > 40);
+
+    assertThat(NumberedWriter.missing(standby.ledgerAt(standby.address(SET + "-readonly")), rows))
+        .isEqualTo(rows);
+    switchOverUnderWrites(() -> source.switchTo(standby).expect(0));
+    source.awaitRowsOnAllUnits(rows);
+  }
+
+  private Path archiveOf(StandbySite site) {
+    return store.file(
+        site.folder().replaceFirst("/$", engine.equals("mysql") ? "_logs/" : "_wal/"), "");
+  }
+
+  private List<Path> archivedLogs() throws IOException {
+    try (Stream<Path> files = Files.walk(archiveOf(source))) {
+      return files
+          .filter(file -> Files.isRegularFile(file) && !file.endsWith("manifest.json"))
+          .toList();
+    }
+  }
+}
