@@ -147,23 +147,39 @@ public abstract class StandbyScenario extends StandbyFixture {
     List<Path> earlier = archivedLogs();
     Set<Long> rows = source.writeRows();
     flushArchive();
-    for (Path file : archivedLogs()) {
+    List<Path> lost = archivedLogs();
+    source.writeRows();
+    flushArchive();
+    source.cluster.await(
+        "no replica would archive the files again",
+        () ->
+            source.unitNames().stream()
+                .noneMatch(unit ->
+                    source
+                        .cluster
+                        .exec(unit, engine, "ls", "-R", "/DATA_MOUNT/data")
+                        .contains(".ready")));
+    for (Path file : lost) {
       if (!earlier.contains(file)) {
         Files.delete(file);
       }
     }
-    source.writeRows();
-    flushArchive();
     standby.tool.runInProcess("start", SET, "--wait=false").expect(0);
 
     standby.cluster.await(
         "the gap's message",
-        () -> standby.status(SET).matches(".*has a gap.*upm run orders-. reseed-standby.*"));
+        () ->
+            standby
+                .status(SET)
+                .matches(".*has a gap.*upm run orders-. reseed-standby --stop-engine.*"));
     source.tool.runInProcess("backup", SET).expect(0);
     standby
         .unitNames()
-        .forEach(
-            unit -> standby.tool.runInProcess("run", unit, "reseed-standby", "--yes").expect(0));
+        .forEach(unit ->
+            standby
+                .tool
+                .runInProcess("run", unit, "reseed-standby", "--stop-engine", "--yes")
+                .expect(0));
     standby.awaitRowsOnAllUnits(rows);
     standby.awaitReady();
   }

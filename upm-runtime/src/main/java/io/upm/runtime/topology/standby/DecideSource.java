@@ -80,7 +80,8 @@ public record DecideSource(
       return Decision.WaitFor.forUser(
           "the units have the data of spec.standbyOf.source. Currently their volumes have other data",
           "to keep that data, remove spec.standbyOf. To replace it, run for each unit: upm run UNIT "
-              + StandbyProtocol.RESEED_ACTION);
+              + StandbyProtocol.RESEED_ACTION
+              + " --stop-engine");
     }
     if ((!hasPrimary || state.isPaired())
         && !isWritable()

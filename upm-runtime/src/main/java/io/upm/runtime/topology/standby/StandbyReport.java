@@ -92,7 +92,7 @@ public record StandbyReport(
       return unit.value(StandbyProtocol.PROBLEM).orElse("The set is being promoted.");
     }
     if (!unit.is(StandbyProtocol.FOLLOWING)) {
-      return "It doesn't follow the source. If that lasts, run: upm run %s %s -n %s"
+      return "It doesn't follow the source. If that lasts, run: upm run %s %s --stop-engine -n %s"
           .formatted(unit.name(), StandbyProtocol.RESEED_ACTION, namespace);
     }
     return unit.value(StandbyProtocol.PROBLEM)

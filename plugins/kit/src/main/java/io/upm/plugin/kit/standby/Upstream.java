@@ -87,7 +87,7 @@ public record Upstream(
 
   /** Returns the advice for a unit that needs a new copy. */
   public String reseedAdvice() {
-    return "Take a backup of the source, and then run: upm run %s %s -n %s"
+    return "Take a backup of the source, and then run: upm run %s %s --stop-engine -n %s"
         .formatted(
             instance().identity().unit(),
             StandbyProtocol.RESEED_ACTION,

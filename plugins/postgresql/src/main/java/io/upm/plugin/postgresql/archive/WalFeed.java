@@ -36,6 +36,7 @@ public final class WalFeed {
       ": >../standby-wal/wanted/%f; test -e ../standby-wal/fetched/%f && mv ../standby-wal/fetched/%f %p";
 
   private static final int PREFETCH_FILES = 4;
+  private static final long MAX_RECORD_BYTES = 1L << 30;
 
   /** A server keeps asking for an incomplete file, but may also have lost one in a crash. */
   private static final Duration REDELIVERY_INTERVAL = Duration.ofMinutes(1);
@@ -71,15 +72,16 @@ public final class WalFeed {
     createFolders(instance);
   }
 
-  /** Creates the folders that {@link #RESTORE_COMMAND} needs. */
-  public static void createFolders(Instance instance) throws IOException {
+  private static void createFolders(Instance instance) throws IOException {
     OwnerOnly.directory(folderOf(instance).resolve("wanted"));
     OwnerOnly.directory(folderOf(instance).resolve("fetched"));
   }
 
-  /** Deletes the files that the server hasn't taken. */
-  public static void discardFetched(Instance instance) throws IOException {
-    Directories.delete(folderOf(instance).resolve("fetched"));
+  /** Leaves the folders of {@link #RESTORE_COMMAND} empty. */
+  public static void clear(Instance instance) throws IOException {
+    createFolders(instance);
+    Directories.deleteAll(folderOf(instance).resolve("fetched"), "");
+    Directories.deleteAll(folderOf(instance).resolve("wanted"), "");
   }
 
   private static Path folderOf(Instance instance) {
@@ -110,18 +112,12 @@ public final class WalFeed {
             .isEmpty()) {
       return new Supply(/* hasNews= */ false, /* isDiverged= */ true, Optional.empty());
     }
-    long first = Math.max(readWantedSegment(), replayed.orElse(-segmentBytes) / segmentBytes);
+    long wanted = readWantedSegment();
+    long first = replayed.isPresent() ? replayed.getAsLong() / segmentBytes : wanted;
     if (first < 0) {
       return Supply.NOTHING;
     }
-    // An incomplete record may reach into a segment after the one in which its timeline was left.
-    first =
-        Math.min(
-            first,
-            later
-                .flatMap(one -> one.forkFrom(timeline))
-                .map(fork -> fork.lsn() / segmentBytes)
-                .orElse(first));
+    long alreadyRead = Math.clamp(wanted - first, 0, MAX_RECORD_BYTES / segmentBytes);
     var path =
         new WalReplayPath(
             new BasePoint(
@@ -131,28 +127,29 @@ public final class WalFeed {
                 Instant.EPOCH,
                 segmentBytes),
             history,
-            PREFETCH_FILES,
+            alreadyRead + PREFETCH_FILES,
             Optional.empty());
     discardOthers(path);
-    for (String name : path.names()) {
+    Optional<String> lacking = Optional.empty();
+    for (long index = 0; index < path.files() && lacking.isEmpty(); index++) {
+      String name = path.name(index);
       if (LocalWal.timeline(name) > timeline && replayed.isEmpty()) {
         // A server that is beyond the fork would no longer start with that history.
         break;
       }
-      if (!isSupplied(name) && !download(name, archive, source)) {
-        return new Supply(
-            hasFetched(),
-            /* isDiverged= */ false,
-            name.equals(path.name(0)) ? confirmedGap(name, archive) : Optional.empty());
+      if (!isSupplied(name) && !download(name, archive, source) && index >= alreadyRead) {
+        lacking = Optional.of(name);
       }
     }
-    return new Supply(hasFetched(), /* isDiverged= */ false, Optional.empty());
+    return new Supply(
+        hasFetched(),
+        /* isDiverged= */ false,
+        lacking.flatMap(name -> confirmedGap(name, archive)));
   }
 
   private void updateHistory(WalArchive archive, long timeline) throws IOException {
     if (history.filter(known -> known.timeline() >= timeline).isEmpty()) {
       history = local.history(timeline);
-      wantedSegment = -1;
     }
     archive
         .primaryHistoryAfter(history.map(TimelineHistory::timeline).orElse(timeline))
@@ -164,15 +161,14 @@ public final class WalFeed {
    * count too.
    */
   private long readWantedSegment() throws IOException {
-    for (String name : Directories.deleteAll(folder.resolve("wanted"), "")) {
-      if (name.matches(LocalWal.SEGMENT)) {
-        wantedSegment =
-            Math.max(
-                wantedSegment,
+    wantedSegment =
+        Directories.deleteAll(folder.resolve("wanted"), "").stream()
+            .filter(name -> name.matches(LocalWal.SEGMENT))
+            .mapToLong(name ->
                 Long.parseLong(name, 8, 16, 16) * ((1L << 32) / segmentBytes)
-                    + Long.parseLong(name, 16, 24, 16));
-      }
-    }
+                    + Long.parseLong(name, 16, 24, 16))
+            .max()
+            .orElse(wantedSegment);
     return wantedSegment;
   }
 

@@ -255,7 +255,7 @@ final class PostgresFollower implements AutoCloseable {
       PostgresSession session = server.session(source);
       session.run("SELECT pg_reload_conf()");
       String systemId = session.value("SELECT (pg_control_system()).system_identifier");
-      FileWork.run(FAILED, () -> WalFeed.discardFetched(instance));
+      FileWork.run(FAILED, () -> WalFeed.clear(instance));
       // After a disaster, commits must not wait for units that may be down.
       return source.finalPosition().isPresent()
           ? PostgresReplication.initialFacts(

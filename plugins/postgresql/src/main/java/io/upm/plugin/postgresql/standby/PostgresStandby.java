@@ -102,8 +102,7 @@ public final class PostgresStandby implements StandbyEngine {
               files.unpack(data, staging, context);
               StandbyStart.markData(data, StandbyStart.CLONED);
               StandbyStart.createStandbySignal(data);
-              WalFeed.discardFetched(instance);
-              WalFeed.createFolders(instance);
+              WalFeed.clear(instance);
               PostgresFollower.writeSettings(source);
               return new ActionResult(
                   "the unit is seeded from " + files.backup().place(), Map.of());
