@@ -184,7 +184,7 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
               .formatted(DurationText.format(waiting.timeout()), name));
     }
     print(
-        "%s/%s is the primary. %s"
+        "%s/%s accepts writes. %s"
             .formatted(
                 primary.namespace(),
                 primary.name(),

@@ -209,6 +209,22 @@ public record ObservedSet(
     return set.getSpec().topology() != null && topology.state().isEmpty();
   }
 
+  /**
+   * Returns until when a promoted set's backups wait, because the calls that apply its users would
+   * queue behind them.
+   */
+  Optional<Instant> backupsHeldUntil() {
+    return Optional.ofNullable(set.getStatus())
+        .filter(_ -> standbyRole().epoch() > 0 && !standbyRole().isStandby())
+        .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.STANDBY))
+        .map(role ->
+            Conditions.FALSE.equals(role.getStatus())
+                ? Instant.parse(role.getLastTransitionTime())
+                : now)
+        .map(promoted -> promoted.plus(StandbyRole.FIRST_BACKUP_DELAY))
+        .filter(now::isBefore);
+  }
+
   StandbyRole standbyRole() {
     return topology.state().map(TopologyState::standby).orElse(StandbyRole.NONE);
   }

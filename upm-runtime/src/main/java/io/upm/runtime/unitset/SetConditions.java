@@ -295,7 +295,9 @@ final class SetConditions {
                     UnitState.availableAt(unit, minReady).stream()))
             .map(then -> Duration.between(view.now(), then));
     return Stream.concat(
-            ofUnits,
+            Stream.concat(
+                ofUnits,
+                view.backupsHeldUntil().map(then -> Duration.between(view.now(), then)).stream()),
             view.isPinnedToMissingNode() ? Stream.of(MISSING_NODE_RECHECK) : Stream.empty())
         .filter(Duration::isPositive)
         .min(Duration::compareTo);

@@ -394,7 +394,10 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   private List<String> reconcileBackupSchedules(ObservedSet view, SetDecision decision) {
     InformerEventSource<BackupSchedule, UnitSet> source = ownSchedules;
     Optional<Engine> engine = view.engines().engine();
-    if (source == null || engine.isEmpty() || view.unconfirmedStandby().isPresent()) {
+    if (source == null
+        || engine.isEmpty()
+        || view.unconfirmedStandby().isPresent()
+        || view.backupsHeldUntil().isPresent()) {
       return List.of();
     }
     return schedules.reconcile(

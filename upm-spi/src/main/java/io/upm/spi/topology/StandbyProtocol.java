@@ -125,6 +125,9 @@ public final class StandbyProtocol {
   /** In a reply: when the unit stopped following, in ISO 8601. */
   public static final String RELEASED_AT = "releasedAt";
 
+  /** In a reply: present if the unit stopped following without having applied the whole archive. */
+  public static final String INCOMPLETE = "incomplete";
+
   /** In a reply: the prefix of the {@link Memory#facts} with which the topology manager starts. */
   public static final String MEMORY = "memory.";
 

@@ -2,6 +2,7 @@ package io.upm.acceptance.node.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,8 +31,18 @@ public abstract class StandbyKillScenario extends StandbyFixture {
   @ParameterizedTest
   @EnumSource
   public void theSwitchoverSurvivesTheRuntime(Moment moment) {
-    switchOverAndKill(
-        moment, List.of(PodProcesses.get(source.cluster.leader().orElseThrow(), "java")));
+    Pod leader = source.cluster.leader().orElseThrow();
+    switchOverAndKill(moment, List.of(PodProcesses.get(leader, "java")));
+    // The kubelet would delay each further restart of this container for longer.
+    source.cluster.client.resource(leader).delete();
+    source.cluster.await(
+        "another leader",
+        () ->
+            source
+                .cluster
+                .leader()
+                .filter(pod -> !pod.getMetadata().getName().equals(leader.getMetadata().getName()))
+                .isPresent());
   }
 
   @ParameterizedTest

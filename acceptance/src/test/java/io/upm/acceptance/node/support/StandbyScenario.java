@@ -32,6 +32,13 @@ public abstract class StandbyScenario extends StandbyFixture {
     assertThat(standby.status(SET)).contains("all units follow " + source.folder());
     assertThat(source.standby("message")).contains(standby.folder());
     assertThat(standby.cluster.list("Backup")).isEmpty();
+    Stream.of(source, standby)
+        .forEach(site -> {
+          site.cluster.apply(
+              "---\n{apiVersion: upm.syntropycloud.io/v1alpha1, kind: Database, metadata: {name: shop}, spec: {unitSet: orders, owner: shop}}");
+          site.cluster.await(
+              "the declared database", () -> site.cluster.is("Database", "shop", "Ready"));
+        });
   }
 
   @Test
@@ -90,8 +97,18 @@ public abstract class StandbyScenario extends StandbyFixture {
     assertThat(awkward.run("fingerprint", source.tool, SET)).containsExactlyElementsOf(original);
     standby.awaitStreaming();
     source.cluster.await(
+        "the owner", () -> source.cluster.is("DatabaseUser", "shop-owner", "Ready"));
+    source.cluster.await(
         "a backup of the new primary",
         () -> source.cluster.is("BackupSchedule", SET + "-backup", "LastBackupSucceeded"));
+    assertThat(source.cluster.list("Backup").getFirst().getMetadata().getCreationTimestamp())
+        .isGreaterThan(
+            source
+                .cluster
+                .find("DatabaseUser", "shop-owner")
+                .orElseThrow()
+                .getMetadata()
+                .getCreationTimestamp());
 
     switchOverUnderWrites(() -> source.switchTo(standby).expect(0));
     assertThat(awkward.run("fingerprint", source.tool, SET)).containsExactlyElementsOf(original);

@@ -66,7 +66,11 @@ public record DecideSource(
     boolean hasPrimary = state.memory().source().isPresent();
     Optional<StandbyNode> superseded =
         units()
-            .filter(unit -> unit.isSuperseded() && (!hasPrimary || unit.epoch() > state.epoch()))
+            .filter(unit ->
+                unit.isSuperseded()
+                    && (!hasPrimary
+                        || unit.epoch() > state.epoch()
+                        || (unit.is(StandbyProtocol.FENCED) && unit.epoch() == state.epoch())))
             .findFirst();
     if (superseded.isPresent()) {
       return new Decision.Remember(
@@ -173,7 +177,7 @@ public record DecideSource(
                 primary()
                     .flatMap(unit -> unit.value(StandbyProtocol.PEER))
                     .map("This set is the source of %s."::formatted)
-                    .or(() -> Optional.of("No standby has reported to this set recently.")),
+                    .or(() -> Optional.of("This set is the primary.")),
                 state.promotion(),
                 notice))
         : Optional.empty();

@@ -89,6 +89,9 @@ public record DecideStandby(StandbyMemory state, List<StandbyNode> units, Instan
                         .orElse(
                             "the position "
                                 + best.value(StandbyProtocol.POSITION).orElse("of its backup")));
+    if (!isPlanned && best.value(StandbyProtocol.INCOMPLETE).isPresent()) {
+      message += " The source's archive may have later ones, which could not be read or applied.";
+    }
     return new Decision.Remember(
         state.promoted(best, message),
         "%s becomes the primary. %s".formatted(best.name(), message));

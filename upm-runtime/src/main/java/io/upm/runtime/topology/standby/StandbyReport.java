@@ -111,7 +111,7 @@ public record StandbyReport(
     if (isFenced()) {
       return condition(
           StandbyReasons.FENCED,
-          "%1$s was promoted without this set, which accepts no writes and keeps its data. Save the commits that you need, and then set spec.standbyOf.source to %1$s"
+          "%1$s was promoted without this set, which accepts no writes and keeps its data. Save the commits that you need, and then set spec.standbyOf.source to %1$s. If this is a new, unrelated database, create it under another name."
               .formatted(source()));
     }
     String notice = notice();

@@ -5,6 +5,7 @@ import io.upm.api.ConditionTypes;
 import io.upm.api.StandbyReasons;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.TopologyCondition;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param epoch rises with each promotion and handover
  */
 public record StandbyRole(boolean isStandby, long epoch, Optional<TopologyCondition> condition) {
+  public static final Duration FIRST_BACKUP_DELAY = Duration.ofSeconds(45);
   public static final StandbyRole NONE = new StandbyRole(false, 0, Optional.empty());
 
   /** Reads the role from a topology object's status. The condition may lag behind the memory. */

@@ -160,7 +160,8 @@ public final class StandbyAgent implements AutoCloseable {
     status.put(StandbyProtocol.ROLE, state.role());
     if (!state.isSource()) {
       status.put(StandbyProtocol.PEER, state.peer().orElseThrow().source());
-    } else if (stored.isPresent() && !isChecked) {
+    } else if (!isChecked && (stored.isPresent() || !status.containsKey(StandbyProtocol.PROBLEM))) {
+      // A new set with a broken store waits only for the first attempt.
       status.put(StandbyProtocol.ROLE, StandbyProtocol.CHECKING);
     } else if (unit.desired().isPresent()) {
       status.put(StandbyProtocol.ROLE, StandbyProtocol.LEAVING);

@@ -38,8 +38,9 @@ final class StandbyFollower {
   private final StandbyStateFile file;
   private final SourceWatch source;
   private Optional<PrimaryClaim> promotion = Optional.empty();
-  private Instant fencingSince = Instant.EPOCH;
-  private Instant lastArchiveRead = Instant.EPOCH;
+  private Instant promotionBegan = Instant.EPOCH;
+  private Instant lastUnpublished = Instant.EPOCH;
+  private Optional<Instant> archiveFailsSince = Optional.empty();
   private Instant dataUntil = Instant.EPOCH;
 
   /** The values for the runtime, and the pause until the next round. */
@@ -83,16 +84,21 @@ final class StandbyFollower {
   }
 
   /** Finds out whether a promotion has begun, and begins a forced one. */
-  private StandbyState advance(StandbyUnit unit, StandbyState state, RuntimePoll poll) {
+  private StandbyState advance(StandbyUnit unit, StandbyState before, RuntimePoll poll) {
     Place own = unit.folder();
+    // A request from before this source became the primary has expired.
+    StandbyState state =
+        promotion.isEmpty() && source.claim().names(source.folder())
+            ? before.withEpoch(source.claim().epoch())
+            : before;
     boolean isForced = poll.forcesPromotionAt(state.epoch());
     if (promotion.isEmpty()) {
       promotion =
           Stream.concat(Stream.of(source.claim()), state.unpublished().stream())
               .filter(claim -> claim.names(own) && claim.epoch() > state.epoch())
               .findFirst();
-      fencingSince = unit.now();
-      lastArchiveRead = unit.now();
+      promotionBegan = unit.now();
+      lastUnpublished = unit.now();
     }
     if (promotion.isPresent()) {
       // The user may give up the last logs of a handover too.
@@ -101,11 +107,8 @@ final class StandbyFollower {
               claim -> isForced ? PrimaryClaim.withoutHandover(claim.epoch(), own) : claim);
       return state;
     }
-    if (!isForced) {
-      return state.withEpoch(source.report().map(SourceReport::epoch).orElse(0L));
-    }
     // The claim would not fence a third set that the source has handed over to.
-    if (source.claim().names(source.folder()) || source.claim().names(own)) {
+    if (isForced && (source.claim().names(source.folder()) || source.claim().names(own))) {
       promotion =
           Optional.of(
               PrimaryClaim.withoutHandover(
@@ -225,29 +228,36 @@ final class StandbyFollower {
   private Round finish(
       StandbyUnit unit, StandbyState state, PrimaryClaim claim, Map<String, String> status) {
     status.put(StandbyProtocol.PROMOTION, claim.isHandover() ? "planned" : "forced");
-    boolean givesUpArchive =
-        !claim.isHandover() && unit.hasElapsed(ARCHIVE_TIMEOUT, lastArchiveRead);
-    Upstream upstream =
-        upstream(
-            unit,
-            StandbySettings.throughBucket(source.folder().toString()),
-            reachableStore(unit).filter(_ -> !givesUpArchive));
-    StandbyProgress progress = apply(unit, upstream, status);
-    if (upstream.store().isPresent()) {
-      lastArchiveRead = unit.now();
-    } else if (!source.failure().isEmpty()) {
-      status.put(StandbyProtocol.PROBLEM, source.failure());
+    var throughBucket = StandbySettings.throughBucket(source.folder().toString());
+    Upstream upstream = upstream(unit, throughBucket, reachableStore(unit));
+    String archiveFailure = source.failure();
+    StandbyProgress progress;
+    try {
+      progress = apply(unit, upstream, status);
+    } catch (PluginException e) {
+      // If this fails too, the cause is the server, and the archive must not be given up for that.
+      upstream = upstream(unit, throughBucket, Optional.empty());
+      progress = apply(unit, upstream, status);
+      archiveFailure = StandbyUnit.messageOf(e);
+    }
+    archiveFailsSince =
+        archiveFailure.isEmpty()
+            ? Optional.empty()
+            : archiveFailsSince.or(() -> Optional.of(unit.now()));
+    if (!archiveFailure.isEmpty()) {
+      status.put(StandbyProtocol.PROBLEM, archiveFailure);
     }
     if (progress.problem().isEmpty()) {
       reportPasswords(unit, status);
     }
+    lastUnpublished = state.unpublished().isPresent() ? unit.now() : lastUnpublished;
     boolean hasFenced =
         state.unpublished().isEmpty()
-            ? unit.hasElapsed(FENCING_TIME, fencingSince)
-            : unit.hasElapsed(ARCHIVE_TIMEOUT, fencingSince);
+            ? unit.hasElapsed(FENCING_TIME, lastUnpublished)
+            : unit.hasElapsed(ARCHIVE_TIMEOUT, promotionBegan);
     boolean isDrained =
         (progress.phase() == Phase.WAITING || progress.phase() == Phase.DIVERGED)
-            && (upstream.store().isPresent() || givesUpArchive);
+            && archiveFailsSince.map(since -> unit.hasElapsed(ARCHIVE_TIMEOUT, since)).orElse(true);
     if (claim.isHandover() ? progress.hasFinalPosition() : isDrained && hasFenced) {
       return release(unit, state, claim.epoch(), upstream, progress);
     }
@@ -274,6 +284,9 @@ final class StandbyFollower {
         StandbyProtocol.PROMOTION, upstream.finalPosition().isPresent() ? "planned" : "forced");
     report.put(StandbyProtocol.RELEASED_AT, unit.now().toString());
     putDataUntil(unit, report);
+    if (upstream.store().isEmpty() || !progress.problem().isEmpty()) {
+      report.put(StandbyProtocol.INCOMPLETE, "true");
+    }
     file.write(unit.instance(), state.released(epoch, report));
     return new Round(Map.of(), IDLE_INTERVAL);
   }

@@ -75,14 +75,18 @@ public record StandbyRecords(Place set, ObjectStore store) {
         : Optional.empty();
   }
 
-  /** A handover sorts after a forced claim of its epoch, because it loses no data. */
+  /**
+   * Within an epoch, a forced claim sorts after the set's own, and a handover last, because it
+   * loses no data.
+   */
   void publish(PrimaryClaim claim, StandbyUnit author) {
+    String kind = claim.names(set) ? "own" : "peer";
     String name =
         String.format(
             Locale.ROOT,
             "%010d-%s-%08x",
             claim.epoch(),
-            claim.isHandover() ? "planned" : "own",
+            claim.isHandover() ? "planned" : kind,
             claim.primary().hashCode());
     write(root().below(CLAIMS).below(name), author.manifest(claim.values()));
   }

@@ -48,11 +48,16 @@ final class StandbyRounds {
   Round run(StandbyUnit unit, Health health, RuntimePoll poll) {
     Optional<StandbyState> stored = file.read(unit.instance());
     if (stored.isEmpty()) {
-      // Earlier claims are about data that this volume never had.
+      // A new volume lacks the data that was handed over, so it is fenced instead of following.
+      PrimaryClaim claim = unit.ownRecords().list().claim();
       stored =
           Optional.of(
               file.write(
-                  unit.instance(), StandbyState.source(unit.ownRecords().list().claim().epoch())));
+                  unit.instance(),
+                  StandbyState.source(0)
+                      .afterClaim(
+                          new PrimaryClaim(claim.epoch(), claim.primary(), Optional.empty()),
+                          unit.folder())));
     }
     StandbyState state = stored.get();
     Optional<PrimaryClaim> handover = poll.handover();
@@ -99,10 +104,8 @@ final class StandbyRounds {
       publisher = Optional.empty();
       return new Round(Map.of(), isPaired ? REPLICA_INTERVAL : REPLICA_INTERVAL_WITHOUT_STANDBYS);
     }
-    if (listing.claim().epoch() < state.epoch() || !listing.claim().names(own.set())) {
-      long epoch = Math.max(state.epoch(), listing.claim().epoch() + 1);
-      own.publish(PrimaryClaim.withoutHandover(epoch, own.set()), unit);
-      state = file.write(unit.instance(), state.withEpoch(epoch));
+    if (listing.claim().epoch() < state.epoch()) {
+      own.publish(PrimaryClaim.withoutHandover(state.epoch(), own.set()), unit);
     }
     if (!hasStandbys && unit.desired().isEmpty()) {
       return new Round(Map.of(), isPaired ? PRIMARY_INTERVAL : INTERVAL_WITHOUT_STANDBYS);

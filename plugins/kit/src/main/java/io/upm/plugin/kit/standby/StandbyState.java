@@ -40,7 +40,7 @@ record StandbyState(
 
   /** Returns the state of a source that has learned of a claim in its own folder. */
   StandbyState afterClaim(PrimaryClaim claim, Place own) {
-    if (claim.epoch() <= epoch) {
+    if (claim.epoch() < epoch || (claim.epoch() == epoch && claim.names(own))) {
       return this;
     }
     return claim.names(own)

@@ -43,6 +43,8 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   String version = "1.0";
   boolean writable;
   boolean reachesBucket = true;
+  boolean serverIsUp = true;
+  long archived;
   long applied;
 
   private final Path volume;
@@ -141,6 +143,10 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
 
   @Override
   public StandbyProgress follow(Upstream source) {
+    if (!serverIsUp) {
+      throw PluginException.retryable("The server is starting.", null);
+    }
+    applied = source.store().isPresent() ? Math.max(applied, archived) : applied;
     return new StandbyProgress(
         Phase.WAITING,
         Long.toString(applied),

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -125,14 +124,61 @@ class StandbyRoundsTest {
   }
 
   @Test
-  void aNewSetIsNotFencedByTheClaimsAboutADeletedOne() {
+  void aSourceThatReturnsWithoutItsVolumesIsFenced() {
     handOver(east, west);
     run(5, east, west);
     east = new SimulatedUnit(volumes.resolve("new/east"), bucket);
     east.writable = true;
 
     run(5, east);
+    assertThat(east.writable).isFalse();
+
+    bucket.remove("east/db_standby/");
+    east = new SimulatedUnit(volumes.resolve("unrelated/east"), bucket);
+    east.writable = true;
+    run(5, east);
     assertThat(east.writable).isTrue();
+  }
+
+  @Test
+  void aSlowServerDoesNotMakeAPromotionGiveUpTheArchive() {
+    west.archived = 9;
+    west.serverIsUp = false;
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(60, west);
+    west.serverIsUp = true;
+    run(5, west);
+
+    assertThat(west.state().release()).containsEntry(StandbyProtocol.POSITION, "9");
+  }
+
+  @Test
+  void aSourceHasTimeToFenceItselfAfterALateMarker() {
+    west.reachesBucket = false;
+    west.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(20, west);
+    west.reachesBucket = true;
+    run(5, west);
+
+    assertThat(west.state().isSource()).isFalse();
+  }
+
+  @Test
+  void aRefusedPromotionDoesNotApplyToTheNextSource() {
+    var third = new SimulatedUnit(volumes.resolve("third"), bucket);
+    third.seedFrom(east);
+    handOver(east, west);
+    run(5, east, west);
+    west.writable = true;
+    third.poll.put(StandbyProtocol.FORCED_EPOCH, "0");
+    run(5, west, third);
+    assertThat(third.status.get(StandbyProtocol.PROBLEM))
+        .endsWith("Set spec.standbyOf.source to " + west.folder());
+
+    third.settings.put(StandbyProtocol.SOURCE_SETTING, west.folder());
+    run(20, west, third);
+    assertThat(west.writable).isTrue();
+    assertThat(third.status).doesNotContainKey(StandbyProtocol.PROBLEM);
   }
 
   @Test
@@ -190,7 +236,10 @@ class StandbyRoundsTest {
     for (int second = 0; second < seconds; second++) {
       west.now = west.now.plusSeconds(1);
       east.now = west.now;
-      Stream.of(running).forEach(SimulatedUnit::runRound);
+      for (SimulatedUnit one : running) {
+        one.now = west.now;
+        one.runRound();
+      }
     }
   }
 }
