@@ -7,8 +7,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.BackupStore;
-import io.upm.api.ConditionTypes;
-import io.upm.api.Conditions;
 import io.upm.api.Names;
 import io.upm.api.StandbyOfSpec;
 import io.upm.api.UnitSet;
@@ -142,7 +140,7 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
               "{\"metadata\":{\"annotations\":{\"%s\":\"%d\"}}}"
                   .formatted(Names.ANNOTATION_PROMOTE_STANDBY, epoch));
       standby.patch(StandbySwitchover.standbyPatch());
-      return await(() -> awaitedPromotion(standby.read()), standby);
+      return await(() -> awaitedPromotion(standby), standby);
     }
   }
 
@@ -154,14 +152,18 @@ record StandbyChange(CommandLine command, Connection connection, WaitOptions wai
     return units.findValues(field).stream().map(JsonNode::asLong).max(Comparator.naturalOrder());
   }
 
-  private static Optional<String> awaitedPromotion(UnitSet set) {
-    Optional<String> unready =
-        Conditions.find(set.getStatus().conditions(), ConditionTypes.READY)
-            .filter(ready -> !"True".equals(ready.getStatus()))
-            .map(Condition::getMessage);
-    return StandbySwitchover.isStandby(set)
-        ? unready.or(() -> Optional.of("The promotion is requested."))
-        : unready.map(reason -> "The set is promoted, but not ready: " + reason);
+  /** After a disaster other units may stay down, so this waits only for the primary. */
+  private Optional<String> awaitedPromotion(Side standby) {
+    var finder = new TopologyFinder(standby.client(), standby.namespace());
+    Found topology = finder.findByName(name);
+    if (isStandby(topology) || StandbySwitchover.isStandby(standby.read())) {
+      return Optional.of(Fields.text(Fields.at(topology.object(), "status", "message")));
+    }
+    var progress =
+        finder
+            .progress(topology)
+            .ofPrimaryChange(Fields.text(Fields.at(topology.object(), "status", "source")));
+    return Optional.of(progress.message()).filter(_ -> !progress.done());
   }
 
   private int await(Supplier<Optional<String>> awaited, Side primary) throws InterruptedException {

@@ -206,7 +206,9 @@ public final class ProblemFinder {
 
   private static boolean isProblem(Condition condition) {
     String type = condition.getType();
-    if (type.equals(PROGRESSING) || NOT_BY_PLUGIN.equals(condition.getReason())) {
+    if (type.equals(PROGRESSING)
+        || type.equals(ConditionTypes.STANDBY)
+        || NOT_BY_PLUGIN.equals(condition.getReason())) {
       return false;
     }
     return NEGATIVE_POLARITY.contains(type) == "True".equals(condition.getStatus());

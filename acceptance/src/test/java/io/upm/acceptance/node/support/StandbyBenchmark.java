@@ -102,12 +102,6 @@ class StandbyBenchmark {
       int before = writer.acknowledgedSoFar();
       standby.cluster.await("writes on the new primary", () -> writer.acknowledgedSoFar() > before);
       standby.awaitRowsOnAllUnits(writer.stop());
-      standby.cluster.await(
-          "the new primary's backup",
-          () ->
-              !standby.cluster.list("Backup").isEmpty()
-                  && standby.cluster.list("Backup").stream()
-                      .allMatch(backup -> Cluster.at(backup, "status", "completionTime") != null));
       return writer.longestPause();
     }
   }

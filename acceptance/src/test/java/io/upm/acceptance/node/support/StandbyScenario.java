@@ -31,6 +31,7 @@ public abstract class StandbyScenario extends StandbyFixture {
         standby.cluster, standby.ledgerAt(standby.address(SET + "-readonly")), rows);
     assertThat(standby.status(SET)).contains("all units follow " + source.folder());
     assertThat(source.standby("message")).contains(standby.folder());
+    assertThat(source.status(SET)).doesNotContain(standby.folder());
     assertThat(standby.cluster.list("Backup")).isEmpty();
     Stream.of(source, standby)
         .forEach(site -> {
@@ -232,6 +233,47 @@ public abstract class StandbyScenario extends StandbyFixture {
         .isEqualTo(rows);
     switchOverUnderWrites(() -> source.switchTo(standby).expect(0));
     source.awaitRowsOnAllUnits(rows);
+  }
+
+  @Test
+  @Order(8)
+  public void aPromotionNeedsNeitherTheBucketNorEveryUnit()
+      throws IOException, InterruptedException {
+    standby.setStandbyOf(
+        Map.of("source", source.folder(), "address", source.address(SET + "-readwrite")));
+    standby.awaitStreaming();
+    Set<Long> rows = source.writeRows();
+    standby.awaitRowsOnAllUnits(rows);
+    String preferred =
+        String.valueOf(
+            Cluster.at(
+                standby.cluster.find(standby.topologyKind(), SET).orElseThrow(),
+                "spec",
+                engine.equals("mysql") ? "source" : "primary",
+                "name"));
+    standby.cluster.edit("UnitSet", SET, spec -> spec.put("topology", Map.of("mode", "rpl_async")));
+    standby.awaitReady();
+    standby.tool.runInProcess("stop", preferred).expect(0);
+    store.freeze();
+    try {
+      assertThat(
+              standby
+                  .tool
+                  .runInProcess("promote", SET, "--accept-data-loss", "--timeout", "4m")
+                  .expect(0)
+                  .out())
+          .contains("could not be read");
+      standby.writeRows();
+    } finally {
+      store.thaw();
+    }
+
+    source.awaitRole("Fenced");
+    standby.tool.runInProcess("start", preferred).expect(0);
+    standby.awaitReady();
+    standby.awaitRowsOnAllUnits(rows);
+    standby.awaitRowsOnAllUnits(standby.writeRows());
+    assertThat(standby.primary()).isNotEqualTo(preferred);
   }
 
   private Path archiveOf(StandbySite site) {

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class StandbyDecisionsTest {
@@ -119,7 +120,8 @@ class StandbyDecisionsTest {
   }
 
   /** Returns a set without a writable unit. Without facts, its agent is unreachable. */
-  private static DecideSource source(StandbyMemory state, Instant now, Map<String, String> facts) {
+  private static DecideSource source(
+      StandbyMemory state, Instant now, @Nullable Map<String, String> facts) {
     var node =
         new Node(
             new Endpoint("a", "a", 1),

@@ -33,6 +33,11 @@ final class SourcePublisher {
   private Instant lastReport = Instant.EPOCH;
   private Instant lastFlush = Instant.EPOCH;
   private String reportedSuccessor = "";
+  private final Map<String, String> description;
+
+  SourcePublisher(Map<String, String> inherited) {
+    this.description = new HashMap<>(inherited);
+  }
 
   /** Runs one round, and returns health facts. */
   Map<String, String> run(
@@ -114,7 +119,8 @@ final class SourcePublisher {
 
   private void publishReport(StandbyUnit unit, long epoch, String successor, Health health) {
     Instant time = unit.now();
-    var values = new HashMap<>(unit.engine().describePrimary(unit.instance(), health));
+    description.putAll(unit.engine().describePrimary(unit.instance(), health));
+    var values = new HashMap<>(description);
     values.put(SourceReport.EPOCH, Long.toString(epoch));
     values.put(SourceReport.SUCCESSOR, successor);
     CertificateFiles.of(unit.instance())

@@ -18,7 +18,7 @@ final class SourceWatch {
   private final SharedPasswords passwords = new SharedPasswords();
   private PrimaryClaim claim;
   private Optional<SourceReport> report = Optional.empty();
-  private Optional<SourceReport> lastReport = Optional.empty();
+
   private Optional<StandbyHeartbeat> sent = Optional.empty();
   private Instant lastRead = Instant.EPOCH;
   private String failure = "";
@@ -36,7 +36,7 @@ final class SourceWatch {
       StandbyRecords records = unit.records(folder);
       claim = records.list().claim();
       report = records.report(claim);
-      lastReport = report.isPresent() ? report : lastReport;
+
       report.ifPresent(current -> passwords.read(unit, records, current));
       failure = "";
     } catch (PluginException e) {
@@ -73,11 +73,6 @@ final class SourceWatch {
   /** Returns the source's report while it is the primary. */
   Optional<SourceReport> report() {
     return report;
-  }
-
-  /** Also returns the report of a source that has since stopped being the primary. */
-  Optional<SourceReport> lastReport() {
-    return lastReport;
   }
 
   SharedPasswords passwords() {

@@ -101,9 +101,8 @@ public final class StandbyAgent implements AutoCloseable {
     synchronized (rounds) {
       file.write(context.instance(), prepared.state());
       roundStatus = Map.of();
-      ActionResult result = prepared.seed().restore(context);
-      engine.reset();
-      return result;
+      rounds.forgetProgress(context.instance());
+      return prepared.seed().restore(context);
     }
   }
 

@@ -42,7 +42,10 @@ public interface StandbyEngine {
   /** Whether this unit can apply the logs of a source with that version. */
   boolean canFollow(Instance instance, EngineVersion source);
 
-  /** Returns what a primary publishes for its standbys, such as its position. */
+  /**
+   * Returns what a primary publishes for its standbys, such as its position. An omitted key keeps
+   * its last value, or that of {@link #release}.
+   */
   Map<String, String> describePrimary(Instance instance, Health health);
 
   /** Makes a primary archive its current log. */

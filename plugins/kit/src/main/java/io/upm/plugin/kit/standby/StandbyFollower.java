@@ -5,6 +5,7 @@ import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
 import io.upm.spi.PluginException;
+import io.upm.spi.instance.Instance;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.topology.StandbyProtocol;
 import java.nio.file.Path;
@@ -37,16 +38,17 @@ final class StandbyFollower {
 
   private final StandbyStateFile file;
   private final SourceWatch source;
+  private final FollowerMemory memory;
   private Optional<PrimaryClaim> promotion = Optional.empty();
   private Instant promotionBegan = Instant.EPOCH;
   private Instant lastUnpublished = Instant.EPOCH;
   private Optional<Instant> archiveFailsSince = Optional.empty();
-  private Instant dataUntil = Instant.EPOCH;
 
   /** The values for the runtime, and the pause until the next round. */
   record Round(Map<String, String> status, Duration pause) {}
 
-  StandbyFollower(StandbyStateFile file, Place source) {
+  StandbyFollower(StandbyStateFile file, Instance instance, Place source) {
+    this.memory = new FollowerMemory(instance, source);
     this.file = file;
     this.source = new SourceWatch(source);
   }
@@ -70,6 +72,7 @@ final class StandbyFollower {
     }
     source.refreshIfOlder(
         promotion.isEmpty() && isSuccessor(unit) ? SWITCHOVER_INTERVAL : IDLE_INTERVAL, unit);
+    source.report().ifPresent(memory::record);
     StandbyState state = file.write(unit.instance(), advance(unit, before, poll));
     var status = new HashMap<String, String>();
     try {
@@ -175,7 +178,7 @@ final class StandbyFollower {
               unit.folder().toString(),
               unit.now(),
               progress.position(),
-              dataUntil,
+              memory.dataUntil(),
               state.epoch(),
               requestedAt,
               requestedAt == StandbyHeartbeat.NO_REQUEST ? "" : handoverObstacle(unit, status)),
@@ -219,7 +222,7 @@ final class StandbyFollower {
         isSuccessor(unit)
             && source
                 .report()
-                .filter(report -> dataUntil.plus(MAX_HANDOVER_LAG).isAfter(report.time()))
+                .filter(report -> memory.dataUntil().plus(MAX_HANDOVER_LAG).isAfter(report.time()))
                 .isPresent();
     return status.getOrDefault(
         StandbyProtocol.PROBLEM, isCaughtUp ? "" : "That set is catching up.");
@@ -288,12 +291,13 @@ final class StandbyFollower {
       report.put(StandbyProtocol.INCOMPLETE, "true");
     }
     file.write(unit.instance(), state.released(epoch, report));
+    FollowerMemory.delete(unit.instance());
     return new Round(Map.of(), IDLE_INTERVAL);
   }
 
   private StandbyProgress apply(StandbyUnit unit, Upstream upstream, Map<String, String> status) {
     StandbyProgress progress = unit.engine().follow(upstream);
-    dataUntil = progress.dataUntil().isAfter(dataUntil) ? progress.dataUntil() : dataUntil;
+    memory.advanceTo(progress.dataUntil(), unit);
     status.put(StandbyProtocol.POSITION, progress.position());
     putDataUntil(unit, status);
     if (progress.phase() == Phase.STREAMING) {
@@ -306,11 +310,11 @@ final class StandbyFollower {
   }
 
   private void putDataUntil(StandbyUnit unit, Map<String, String> status) {
-    if (dataUntil.isAfter(Instant.EPOCH)) {
-      status.put(StandbyProtocol.DATA_UNTIL, Long.toString(dataUntil.getEpochSecond()));
+    if (memory.dataUntil().isAfter(Instant.EPOCH)) {
+      status.put(StandbyProtocol.DATA_UNTIL, Long.toString(memory.dataUntil().getEpochSecond()));
       status.put(
           StandbyProtocol.LAG,
-          Long.toString(Math.max(0, Duration.between(dataUntil, unit.now()).toSeconds())));
+          Long.toString(Math.max(0, Duration.between(memory.dataUntil(), unit.now()).toSeconds())));
     }
   }
 
@@ -325,10 +329,10 @@ final class StandbyFollower {
         unit.context(),
         source.folder(),
         store,
-        source.lastReport(),
-        source
-            .report()
-            .filter(_ -> !how.address().isEmpty())
+        memory.lastReport(unit),
+        memory
+            .lastReport(unit)
+            .filter(_ -> !how.address().isEmpty() && source.claim().names(source.folder()))
             .map(report -> Upstream.Address.parse(how.address(), saveCa(unit, report))),
         how.delay(),
         source.passwords().candidates(unit),

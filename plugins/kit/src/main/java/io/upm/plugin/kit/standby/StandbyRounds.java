@@ -3,6 +3,7 @@ package io.upm.plugin.kit.standby;
 import io.upm.plugin.kit.standby.StandbyFollower.Round;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
+import io.upm.spi.instance.Instance;
 import io.upm.spi.topology.StandbyProtocol;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +36,12 @@ final class StandbyRounds {
 
   StandbyRounds(StandbyStateFile file) {
     this.file = file;
+  }
+
+  /** Forgets how far the unit has followed, because its data is being replaced. */
+  void forgetProgress(Instance instance) {
+    follower = Optional.empty();
+    FollowerMemory.delete(instance);
   }
 
   boolean hasStandbys() {
@@ -110,7 +117,7 @@ final class StandbyRounds {
     if (!hasStandbys && unit.desired().isEmpty()) {
       return new Round(Map.of(), isPaired ? PRIMARY_INTERVAL : INTERVAL_WITHOUT_STANDBYS);
     }
-    publisher = publisher.or(() -> Optional.of(new SourcePublisher()));
+    publisher = publisher.or(() -> Optional.of(new SourcePublisher(state.initialFacts())));
     return new Round(
         publisher.orElseThrow().run(unit, state.epoch(), listing, health),
         unit.desired().isPresent() ? SWITCHOVER_INTERVAL : PRIMARY_INTERVAL);
@@ -129,7 +136,7 @@ final class StandbyRounds {
     StandbySettings peer = unit.desired().or(before::peer).orElseThrow();
     if (follower.filter(one -> one.follows(peer.folder())).isEmpty()) {
       unit.engine().reset();
-      follower = Optional.of(new StandbyFollower(file, peer.folder()));
+      follower = Optional.of(new StandbyFollower(file, unit.instance(), peer.folder()));
     }
     return follower.orElseThrow().run(unit, before.withPeer(peer), poll, primaryEpoch);
   }

@@ -76,11 +76,20 @@ record StandbyState(
         Long.parseLong(values.get(StandbyProtocol.EPOCH)),
         StandbySettings.from(values),
         PrimaryClaim.from(values),
-        values.entrySet().stream()
-            .filter(entry -> entry.getKey().startsWith(RELEASE))
-            .collect(
-                Collectors.toMap(
-                    entry -> entry.getKey().substring(RELEASE.length()), Map.Entry::getValue)));
+        withPrefix(values, RELEASE));
+  }
+
+  /** Returns the result of the last {@link StandbyEngine#release}. */
+  Map<String, String> initialFacts() {
+    return withPrefix(release, StandbyProtocol.MEMORY);
+  }
+
+  private static Map<String, String> withPrefix(Map<String, String> values, String prefix) {
+    return values.entrySet().stream()
+        .filter(entry -> entry.getKey().startsWith(prefix))
+        .collect(
+            Collectors.toMap(
+                entry -> entry.getKey().substring(prefix.length()), Map.Entry::getValue));
   }
 
   Map<String, String> values() {

@@ -44,6 +44,8 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
   boolean writable;
   boolean reachesBucket = true;
   boolean serverIsUp = true;
+  Map<String, String> description = Map.of();
+  Optional<Upstream> followed = Optional.empty();
   long archived;
   long applied;
 
@@ -94,7 +96,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
     try {
       status = rounds.run(unit(), Health.down(""), new RuntimePoll(poll)).status();
     } catch (PluginException e) {
-      status = Map.of(StandbyProtocol.PROBLEM, e.getMessage());
+      status = Map.of(StandbyProtocol.PROBLEM, StandbyUnit.messageOf(e));
     }
   }
 
@@ -130,7 +132,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
 
   @Override
   public Map<String, String> describePrimary(Instance instance, Health health) {
-    return Map.of();
+    return description;
   }
 
   @Override
@@ -146,6 +148,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
     if (!serverIsUp) {
       throw PluginException.retryable("The server is starting.", null);
     }
+    followed = Optional.of(source);
     applied = source.store().isPresent() ? Math.max(applied, archived) : applied;
     return new StandbyProgress(
         Phase.WAITING,

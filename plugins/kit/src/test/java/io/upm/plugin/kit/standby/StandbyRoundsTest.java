@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -208,6 +209,27 @@ class StandbyRoundsTest {
         .hasMessageContaining("is a set of acme, but this set runs other");
   }
 
+  @Test
+  void aUnitThatRestartsWithoutTheBucketKeepsStreamingAndKnowsItsSource() {
+    west.settings.put(StandbyProtocol.ADDRESS_SETTING, "east:5432");
+    east.description = Map.of("events", "some");
+    run(15, east, west);
+    east.description = Map.of();
+    run(15, east, west);
+
+    west.reachesBucket = false;
+    west.restartAgent();
+    run(1, west);
+
+    assertThat(west.followed.flatMap(Upstream::address))
+        .map(Upstream.Address::host)
+        .contains("east");
+    assertThat(west.followed.flatMap(Upstream::report))
+        .map(report -> report.value("events"))
+        .contains("some");
+    assertThat(west.status).containsKey(StandbyProtocol.DATA_UNTIL);
+  }
+
   private void prepareSeed() {
     var _ = new StandbySeeder(west.unit(), west.unit().desired().orElseThrow()).prepare();
   }
@@ -225,7 +247,7 @@ class StandbyRoundsTest {
     from.poll.putAll(
         Map.of(
             StandbyProtocol.HANDOVER_EPOCH,
-            from.status.get(StandbyProtocol.NEXT_EPOCH),
+            Objects.requireNonNull(from.status.get(StandbyProtocol.NEXT_EPOCH)),
             StandbyProtocol.PEER,
             to.folder(),
             StandbyProtocol.POSITION,

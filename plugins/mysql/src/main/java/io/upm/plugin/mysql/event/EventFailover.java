@@ -33,7 +33,7 @@ import java.util.Optional;
  */
 public record EventFailover(Memory memory, Instant at, String source, ReportedEvents reported) {
   /** The key for the server whose events were last recorded, with its disabled events. */
-  public static final String KNOWN = "events";
+  static final String KNOWN = "events";
 
   /** The key for the attempts to enable events: the server, their number, and the last time. */
   static final String TRIED = "eventsTried";
@@ -92,12 +92,18 @@ public record EventFailover(Memory memory, Instant at, String source, ReportedEv
   }
 
   /**
-   * Returns the value of {@link #KNOWN} with which a standby in another cluster takes over a
-   * source's events.
+   * Returns the events that users have disabled on a source; empty while replication has disabled
+   * others too.
    */
-  public static Optional<String> recordOf(String source, Health health) {
+  public static Optional<String> disabledByUsers(Health health) {
     return ReportedEvents.fromHealth(health)
-        .map(events -> new RecordedSource(events.server(), source, events.disabled()).toString());
+        .filter(events -> !events.disabledByReplication())
+        .map(ReportedEvents::disabled);
+  }
+
+  /** Returns the facts with which a set takes over the events of a source in another cluster. */
+  public static Map<String, String> factsOf(String uuid, String name, String disabled) {
+    return Map.of(KNOWN, new RecordedSource(uuid, name, disabled).toString());
   }
 
   /** Returns what to persist or call next. */

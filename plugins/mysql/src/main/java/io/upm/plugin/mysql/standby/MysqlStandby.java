@@ -34,6 +34,9 @@ import java.util.Optional;
 public final class MysqlStandby implements StandbyEngine {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int LOCK_WAIT_SECONDS = 2;
+  private static final String SERVER_UUID = "serverUuid";
+  private static final String UNIT = "unit";
+  private static final String DISABLED_EVENTS = "disabledEvents";
 
   private final AgentContext agent;
   private final BinlogArchiver archiver;
@@ -85,9 +88,17 @@ public final class MysqlStandby implements StandbyEngine {
   @Override
   public Map<String, String> describePrimary(Instance instance, Health health) {
     try (MysqlSession session = open(instance)) {
-      var values = new HashMap<>(Map.of(MysqlFollower.GTIDS, session.executed().toString()));
-      EventFailover.recordOf(instance.identity().unit(), health)
-          .ifPresent(events -> values.put(EventFailover.KNOWN, events));
+      var values =
+          new HashMap<>(
+              Map.of(
+                  MysqlFollower.GTIDS,
+                  session.executed().toString(),
+                  SERVER_UUID,
+                  session.global("server_uuid"),
+                  UNIT,
+                  instance.identity().unit()));
+      EventFailover.disabledByUsers(health)
+          .ifPresent(events -> values.put(DISABLED_EVENTS, events));
       return values;
     } catch (SQLException e) {
       throw MysqlFailure.queryFailed(e);
@@ -137,10 +148,17 @@ public final class MysqlStandby implements StandbyEngine {
   public Map<String, String> release(Upstream source) {
     try {
       follower.orElseThrow().release(source.instance());
-      return source
+      var facts = new HashMap<String, String>();
+      source
           .report()
-          .map(report -> Map.of(EventFailover.KNOWN, report.value(EventFailover.KNOWN)))
-          .orElse(Map.of());
+          .filter(report -> report.manifest().position().containsKey(DISABLED_EVENTS))
+          .ifPresent(report -> {
+            facts.put(DISABLED_EVENTS, report.value(DISABLED_EVENTS));
+            facts.putAll(
+                EventFailover.factsOf(
+                    report.value(SERVER_UUID), report.value(UNIT), report.value(DISABLED_EVENTS)));
+          });
+      return facts;
     } catch (SQLException e) {
       throw MysqlFailure.queryFailed(e);
     } finally {

@@ -66,6 +66,9 @@ final class PostgresProbe implements AutoCloseable {
   }
 
   private static String wrongPasswordHint(Instance instance) {
+    if (Files.exists(PostgresLayout.of(instance).standbySettings())) {
+      return ". A standby has its source's passwords. If this lasts, give both BackupStores the same encryptionKey, or copy the values of the source's Secret into this set's";
+    }
     return (". The server's password differs from the Secret's, and the primary's agent"
             + " resets it. If the set has no primary, set the Secret's key \"%s\" to the"
             + " server's password")

@@ -334,8 +334,11 @@ record PostgresFailover(PostgresSituation situation) {
                   new SourceWish(memory)
                       .abandon(intent, server.name() + " had more WAL", situation.at()))
               .memory();
-    } else if (!server.name().equals(situation.primaryName())) {
-      next = new SourceWish(memory).settled(situation.preferredPrimary());
+    } else if (!server.name().equals(situation.primaryName())
+        || memory.fact(PostgresSituation.WAS_STANDBY).isPresent()) {
+      next =
+          new SourceWish(memory.without(PostgresSituation.WAS_STANDBY))
+              .settled(situation.preferredPrimary());
     }
     return new Remember(
         next.withSource(server.name())

@@ -195,6 +195,7 @@ public final class PostgresReplication
       String systemId, long highestTimeline, Set<String> quorum) {
     return new CommitQuorum(quorum, 0)
         .writeTo(Memory.EMPTY)
+        .with(PostgresSituation.WAS_STANDBY, "true")
         .with(PostgresSituation.SYSTEM_ID, systemId)
         .with(PostgresSituation.TIMELINE, Long.toString(highestTimeline))
         .facts();

@@ -39,6 +39,12 @@ final class PostgresSituation
    */
   static final String HIGHEST_TIMELINE = "highestTimeline";
 
+  /**
+   * Key of a fact that is present from the end of following another cluster until the first
+   * election.
+   */
+  static final String WAS_STANDBY = "wasStandby";
+
   /** A server whose state could be read. */
   record ReachableServer(PostgresReplicationSpec.Standby member, PostgresState state)
       implements Respondent<PostgresReplicationSpec.Standby, PostgresState> {
