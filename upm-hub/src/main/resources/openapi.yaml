@@ -1348,6 +1348,82 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Rollout'}
         default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/standbys:
+    get:
+      operationId: getStandbyTopology
+      tags: [Databases]
+      summary: Lists the source and the standbys that a UnitSet belongs to, in all clusters.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StandbyTopology'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/switchover-check:
+    get:
+      operationId: checkSwitchover
+      tags: [Databases]
+      summary: Checks that a UnitSet can switch over to its standby, the peer. A problem says why not.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {name: peerCluster, in: query, required: true, schema: {type: string}}
+        - {name: peerProject, in: query, schema: {type: string}}
+        - {name: peerName, in: query, schema: {type: string}}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SwitchoverPeer'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/switchover:
+    get:
+      operationId: getSwitchoverProgress
+      tags: [Databases]
+      summary: Says how far the switchover from a UnitSet to its standby, the peer, has come.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {name: peerCluster, in: query, required: true, schema: {type: string}}
+        - {name: peerProject, in: query, schema: {type: string}}
+        - {name: peerName, in: query, schema: {type: string}}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SwitchoverProgress'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: requestSwitchoverRole
+      tags: [Databases]
+      summary: Requests the new role of one side of a switchover. It takes effect once the peer has the opposite request.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SwitchoverRole'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/projects/{project}/unitsets/{name}/move-check:
     get:
       operationId: checkMove
@@ -1361,6 +1437,7 @@ paths:
         - {name: targetProject, in: query, schema: {type: string}}
         - {name: targetStore, in: query, schema: {type: string}}
         - {name: storageClass, in: query, schema: {type: string}}
+        - {name: method, in: query, description: 'With auto, the hub prefers standby. Defaults to restore.', schema: {type: string, enum: [auto, standby, restore]}}
       responses:
         '200':
           description: The request succeeded.
@@ -3334,11 +3411,75 @@ components:
         generation: {type: integer, format: int64}
         version: {type: string, description: The engine version of the spec.}
       additionalProperties: false
+    StandbyTopology:
+      type: object
+      description: A source and its standbys, as far as the user may view them. It has no members for a UnitSet that is neither.
+      required: [members, unreachableClusters]
+      properties:
+        sourceFolder: {type: string, description: The folder of the source's backups.}
+        members: {type: array, items: {$ref: '#/components/schemas/StandbyMember'}, description: The source comes first.}
+        unreachableClusters: {type: array, items: {type: string}, description: 'The clusters that have not answered, and may have further members.'}
+      additionalProperties: false
+    StandbyMember:
+      type: object
+      description: A source or a standby.
+      required: [row, role, reason, message, units, streaming]
+      properties:
+        row: {$ref: '#/components/schemas/UnitSetRow'}
+        role: {type: string, enum: [source, standby]}
+        reason: {type: string, description: 'The reason of its condition Standby, such as Following or Fenced. Empty without that condition.'}
+        message: {type: string}
+        units:
+          type: array
+          items:
+            type: object
+            required: [name, role, ready]
+            properties:
+              name: {type: string}
+              role: {type: string}
+              ready: {type: boolean}
+        lagSeconds: {type: integer, description: The largest lag of a standby's units.}
+        dataUntil: {type: string, format: date-time, description: The time up to which its most current unit has every commit.}
+        streaming: {type: boolean}
+        delay: {type: string}
+      additionalProperties: false
+    SwitchoverPeer:
+      type: object
+      description: A standby that can take over now.
+      required: [cluster, project, name]
+      properties:
+        cluster: {type: string}
+        project: {type: string}
+        name: {type: string}
+      additionalProperties: false
+    SwitchoverProgress:
+      type: object
+      description: The state of a switchover to a standby.
+      required: [promoted, done, failed, message]
+      properties:
+        promoted: {type: boolean, description: The two UnitSets have exchanged their roles.}
+        done: {type: boolean, description: Both are ready in their new roles.}
+        failed: {type: boolean}
+        message: {type: string}
+      additionalProperties: false
+    SwitchoverRole:
+      type: object
+      description: The role of a UnitSet after a switchover with its peer.
+      required: [role, peerCluster]
+      properties:
+        role: {type: string, enum: [source, standby]}
+        peerCluster: {type: string}
+        peerProject: {type: string, description: Defaults to this project's name.}
+        peerName: {type: string, description: Defaults to this UnitSet's name.}
+        address: {type: string, description: 'For the role standby, HOST or HOST:PORT to stream from.'}
+      additionalProperties: false
     MoveCheck:
       type: object
       description: A move that is possible now.
-      required: [targetCluster, targetProject, targetStore, units, warnings]
+      required: [targetCluster, targetProject, targetStore, units, method, needsBackup, warnings]
       properties:
+        method: {type: string, enum: [standby, restore]}
+        needsBackup: {type: boolean, description: False if a standby can start from an existing backup.}
         targetCluster: {type: string}
         targetProject: {type: string}
         targetStore: {type: string}
@@ -3359,18 +3500,20 @@ components:
       description: One phase of a move. Each requires that the previous ones have taken effect.
       required: [phase]
       properties:
-        phase: {type: string, enum: [back-up, begin, stop-replicas, stop-primary, finish-archive, hibernate]}
+        phase: {type: string, enum: [back-up, begin, stop-replicas, stop-primary, finish-archive, hibernate, retire], description: A move through a standby has only back-up and retire.}
+        method: {type: string, enum: [standby, restore], description: For back-up. Defaults to restore.}
         targetCluster: {type: string, description: Required from begin on.}
         targetProject: {type: string, description: Defaults to the source's project.}
         targetStore: {type: string}
         storageClass: {type: string}
-        backup: {type: string, description: The Backup of the phase back-up. Required after begin.}
+        backup: {type: string, description: The Backup of the phase back-up. Required from stop-replicas to hibernate.}
       additionalProperties: false
     NewMoveTarget:
       type: object
-      description: A UnitSet to restore here, with its passwords, Databases and DatabaseUsers.
-      required: [sourceCluster, name, backup]
+      description: A UnitSet to copy here, with its passwords, Databases and DatabaseUsers.
+      required: [sourceCluster, name]
       properties:
+        method: {type: string, enum: [standby, restore], description: 'Defaults to restore, which requires backup.'}
         sourceCluster: {type: string}
         sourceProject: {type: string, description: Defaults to this project's name.}
         name: {type: string}

@@ -41,6 +41,8 @@ abstract class AccessApiCases extends OnRecordedHub {
         .filteredOn(operation -> !operation.path().endsWith("/content"))
         // These need a move in progress, which MoveApiIT has.
         .filteredOn(operation -> !operation.path().contains("/move"))
+        // These need a standby, which StandbyApiIT has.
+        .filteredOn(operation -> !operation.path().contains("/switchover"))
         .allMatch(operation ->
             probes.stream()
                 .anyMatch(

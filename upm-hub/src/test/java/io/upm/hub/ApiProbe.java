@@ -121,6 +121,7 @@ record ApiProbe(
         List.of(
             "",
             "/rollout",
+            "/standbys",
             "/operations",
             "/events",
             "/parameters",

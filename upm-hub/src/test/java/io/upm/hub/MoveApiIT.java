@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.Names;
 import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.recorded.RecordedCluster;
-import io.upm.hub.recorded.RecordedHub;
+import io.upm.hub.recorded.RecordedStandbys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -14,20 +14,16 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the routes that workflows wait on and move a database with. The tests play the runtime, and
  * move shop/orders to the project sandbox.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class MoveApiIT {
+class MoveApiIT extends WithFreshRecording {
   private static final String SHOP = "/clusters/local/projects/shop/unitsets/";
   private static final String ORDERS = SHOP + "orders";
   private static final String MOVES = "/clusters/local/projects/sandbox/moves";
@@ -35,24 +31,8 @@ class MoveApiIT {
   private static final String BACKUP = "orders-before-migration";
   private static final String POSITION = "0/9000F10";
 
-  private final RecordedCluster recorded;
-  private final RecordedHub shared;
-
   MoveApiIT(@TempDir Path folder) throws IOException, InterruptedException {
-    recorded = RecordedCluster.open();
-    shared = RecordedHub.start(recorded, folder);
-  }
-
-  @AfterEach
-  void restoreTheRecording() {
-    recorded.reset();
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    try (recorded) {
-      shared.close();
-    }
+    super(folder);
   }
 
   /** Writes what the runtime would. */
@@ -132,16 +112,7 @@ class MoveApiIT {
   class Moves extends WithRuntime {
     @BeforeEach
     void addTargetStore() {
-      server.apply(
-          pathOf("sandbox/backupstores/west"),
-          "{apiVersion: upm.syntropycloud.io/v1alpha1, kind: BackupStore, metadata: {name: west}, spec: {bucket: backups, prefix: west}}");
-    }
-
-    private void addSecret(String project, String name, String values) {
-      server.apply(
-          pathOf(project + "/secrets/" + name),
-          "{apiVersion: v1, kind: Secret, metadata: {name: %s}, stringData: {%s}}"
-              .formatted(name, values));
+      new RecordedStandbys(server).addStore();
     }
 
     private HubTestClient.Answer phase(String phase) {

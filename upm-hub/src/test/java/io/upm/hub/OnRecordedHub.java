@@ -98,6 +98,13 @@ abstract class OnRecordedHub {
     server.patch(pathOf(reference), json(patch)).orThrow();
   }
 
+  void addSecret(String project, String name, String values) {
+    server.apply(
+        pathOf(project + "/secrets/" + name),
+        "{apiVersion: v1, kind: Secret, metadata: {name: %s}, stringData: {%s}}"
+            .formatted(name, values));
+  }
+
   void assertUnchanged(Runnable requests) {
     Map<String, String> before = cluster.versions();
     requests.run();

@@ -14,6 +14,8 @@ import io.upm.hub.engines.move.MoveSourceRoutes;
 import io.upm.hub.engines.move.MoveTargetRoutes;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.engines.set.SetStatusReader;
+import io.upm.hub.engines.standby.StandbyTopologyRoutes;
+import io.upm.hub.engines.standby.SwitchoverRoutes;
 import io.upm.hub.engines.telemetry.ActivityRoutes;
 import io.upm.hub.engines.telemetry.AgentMetrics;
 import io.upm.hub.engines.telemetry.LogRoutes;
@@ -57,6 +59,8 @@ public final class DatabaseFeatures implements AutoCloseable {
         call -> new RestoreRequest(sets.fleet().of(call), sets.engines(), call).plan());
     new MoveSourceRoutes(sets, statuses).addTo(routes);
     new MoveTargetRoutes(sets, statuses).addTo(routes);
+    new StandbyTopologyRoutes(sets).addTo(routes);
+    new SwitchoverRoutes(sets).addTo(routes);
     new ActivityRoutes(sets).addTo(routes);
     new LogRoutes(sets).addTo(routes);
     new MetricRoutes(sets, agents, prometheus).addTo(routes);

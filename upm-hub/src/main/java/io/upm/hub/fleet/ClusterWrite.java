@@ -93,6 +93,17 @@ public record ClusterWrite(
     return object;
   }
 
+  /**
+   * Whether a cluster's CRD lacks a field of this write. The API server checks that before all
+   * else.
+   */
+  public boolean hasUnknownField(UserCluster cluster) {
+    GatewayResponse response =
+        cluster.send(
+            verb.method, path(Mode.DRY_RUN), verb.contentType, payload(Mode.DRY_RUN).toString());
+    return KubernetesErrors.namesUnknownField(cluster.text(response)) && !response.succeeded();
+  }
+
   /** Whether cached permissions are outdated after it. */
   public boolean changesRights() {
     return kind().endsWith("RoleBinding");

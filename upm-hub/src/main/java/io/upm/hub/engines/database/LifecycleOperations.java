@@ -126,10 +126,7 @@ record LifecycleOperations(RequestedSet set, Snapshot snapshot, MovedSourceGuard
                       "Start %s.".formatted(target.name()),
                       command("start", target).flag("--accept-data-loss", acceptDataLoss));
           MoveMark.of(set.set())
-              .ifPresent(mark -> {
-                moves.requireTargetStopped(mark, set.name());
-                change.warn(mark.startWarning(set.name())).confirmWith(set.name());
-              });
+              .ifPresent(mark -> change.warn(moves.checkStart(mark, set)).confirmWith(set.name()));
           if (set.spec().hibernate() && !target.whole()) {
             throw ApiProblem.conflict("A hibernated set starts only as a whole.");
           }

@@ -34,7 +34,7 @@ final class TopologyOperations {
   private final TopologyProgress progress;
   private final List<String> nodes;
   private final List<String> replicas;
-  private final Optional<String> paused;
+  private final Optional<String> topologyObstacle;
 
   private TopologyOperations(
       RequestedSet set,
@@ -51,10 +51,14 @@ final class TopologyOperations {
             endpoints(snapshot, "readonlyService"));
     this.nodes = List.copyOf(Fields.entries(Fields.at(topology, "status", "topology")).keySet());
     this.replicas = nodes.stream().filter(node -> !node.equals(primary(topology))).toList();
-    this.paused =
+    this.topologyObstacle =
         Conditions.find(Fields.conditions(topology), ConditionTypes.PAUSED)
             .filter(one -> Conditions.TRUE.equals(one.getStatus()))
-            .map(one -> "The topology is paused: " + one.getMessage());
+            .map(one -> "The topology is paused: " + one.getMessage())
+            .or(() ->
+                Optional.of(
+                        "The set is a standby of another, so it has no primary. To make it the primary, request the workflow switch-over-to-standby.")
+                    .filter(_ -> set.isStandby()));
   }
 
   /**
@@ -103,7 +107,7 @@ final class TopologyOperations {
 
   private SetOperation switchover() {
     Optional<String> obstacle =
-        paused.or(() -> SetOperation.refusalOf(progress::bestSwitchoverTarget));
+        topologyObstacle.or(() -> SetOperation.refusalOf(progress::bestSwitchoverTarget));
     OperationForm form =
         new OperationForm()
             .choice(
@@ -138,7 +142,7 @@ final class TopologyOperations {
             .required()
             .flag("acceptDataLoss", "Promotes the unit even if it may lack acknowledged writes.");
     Optional<String> obstacle =
-        paused
+        topologyObstacle
             .or(() ->
                 SetOperation.when(
                     progress.isReadySource(primary(topology)),
@@ -184,7 +188,7 @@ final class TopologyOperations {
                   .describe(
                       "%s %s.".formatted(isolated ? "Fence" : "Unfence", unit),
                       ShellCommand.upm(id, unit).in(set.project()));
-          paused.ifPresent(change::warn);
+          topologyObstacle.ifPresent(change::warn);
           return change;
         });
   }

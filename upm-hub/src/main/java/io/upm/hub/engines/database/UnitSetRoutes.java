@@ -23,8 +23,6 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
-import io.upm.link.FeedItem;
-import io.upm.link.gateway.ObjectFacts;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
 import io.upm.view.operation.MoveMark;
@@ -90,15 +88,9 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
       Snapshot proxy = statuses.snapshot(cluster, project, name + ProxySpec.SUFFIX);
       status = proxy.found() ? status.withProxy(statuses.status(cluster, proxy)) : status;
     }
-    String key = project + "/" + name;
     ObjectNode json = UserCluster.toJson(set);
-    FeedItem.Related related =
-        Optional.ofNullable(cluster.cluster().sets().get(key))
-            .map(FeedItem.SetSummary::related)
-            .orElse(FeedItem.Related.NONE);
     String pinned = set.getSpec().pluginVersion();
-    UnitSetRow row =
-        UnitSetRow.of(cluster.cluster(), key, ObjectFacts.set(json).with(related), Instant.now());
+    UnitSetRow row = UnitSetRow.of(cluster.cluster(), set);
     return ApiReply.ok(
         new Detail(
             SetStatusReader.switchover(snapshot, Instant.now())
@@ -143,7 +135,7 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
         .filter(_ -> !spec.path("hibernate").asBoolean())
         .ifPresent(mark -> {
           throw ApiProblem.conflict(
-              "%s hibernates because it was moved to %s. Use the operation start, which checks that database first."
+              "%s hibernates because it was moved to %s. Use the operation start, which checks that this is safe."
                   .formatted(set.name(), mark.target()));
         });
     ObjectNode patch = HubJson.object().set("spec", spec);

@@ -20,6 +20,7 @@ import io.upm.view.backup.StoredBackup;
 import io.upm.view.operation.MoveMark;
 import io.upm.view.operation.SetEdit;
 import io.upm.view.operation.SetRollout;
+import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.operation.StartStopProgress;
 import io.upm.view.operation.Target;
 import java.util.ArrayList;
@@ -31,24 +32,24 @@ import java.util.stream.Stream;
 /**
  * The UnitSet that moves: whether it can, and how far it has come.
  *
- * <p>A move stops all units, which lasts because it is in their specs. The primary's plugin then
- * proves that the log archive has every commit, and names its end. That proof holds only for the
- * generations of the Units at that time, because starting a unit changes its generation. From
- * hibernation on, the {@link MoveMark} has the position.
+ * <p>A move by restore stops all units, which lasts because it is in their specs. The primary's
+ * plugin then proves that the log archive has every commit, and names its end. That proof holds
+ * only for the generations of the Units at that time, because starting a unit changes its
+ * generation. From hibernation on, the {@link MoveMark} has the position.
  */
 record MoveSource(RequestedSet set, Snapshot snapshot) {
   /** On the call that finishes the archive: the Units that were stopped, and their generations. */
   static final String ANNOTATION_STOPPED_UNITS = "upm.io/stopped-units";
 
   /** Checks what doesn't change during a move: the engine, and how the set is backed up. */
-  void requireSupport() {
+  void requireSupport(MoveMethod method) {
     SetEdit.databaseOf(set.set())
         .ifPresent(database -> {
           throw ApiProblem.conflict(
               "%s is a proxy. Move its database, %s, and the proxy comes along."
                   .formatted(set.name(), database));
         });
-    if (finishAction().isEmpty()) {
+    if (method == MoveMethod.RESTORE && !canMoveByRestore()) {
       EngineSpec engine = set.requireEngine();
       throw ApiProblem.conflict(
           "%s can't be moved, because version %s of the %s plugin can't prove that a backup has every commit. Stop its clients, take a backup, and restore that in the other cluster."
@@ -59,6 +60,22 @@ record MoveSource(RequestedSet set, Snapshot snapshot) {
           "%s doesn't archive its logs, and a move needs them. Schedule its backups first, with archiveLogs. That restarts its units."
               .formatted(set.name()));
     }
+    if (method == MoveMethod.STANDBY) {
+      seeding()
+          .obstacle()
+          .ifPresent(obstacle -> {
+            throw ApiProblem.conflict(
+                "%s can't be moved through a standby. %s".formatted(set.name(), obstacle));
+          });
+    }
+  }
+
+  StandbySeeding seeding() {
+    return new StandbySeeding(set, snapshot);
+  }
+
+  boolean canMoveByRestore() {
+    return finishAction().isPresent();
   }
 
   private Optional<EngineSpec.Action> finishAction() {
@@ -73,6 +90,11 @@ record MoveSource(RequestedSet set, Snapshot snapshot) {
    */
   void requireMovable() {
     var obstacles = new ArrayList<String>();
+    if (set.isStandby() || set.desiredSource().isPresent()) {
+      obstacles.add(
+          "%s is a standby, or is becoming one, and only a primary moves. Use the workflow switch-over-to-standby to change its role."
+              .formatted(set.name()));
+    }
     SetRollout rollout = SetRollout.of(snapshot);
     if (rollout.failed() || rollout.held()) {
       obstacles.add(
@@ -110,12 +132,26 @@ record MoveSource(RequestedSet set, Snapshot snapshot) {
   }
 
   /** Returns what the requester and the approvers should know. */
-  List<String> warnings(String target) {
+  List<String> warnings(String target, MoveMethod method) {
     var warnings = new ArrayList<String>();
     warnings.add(
-        "All clients are disconnected until the restore in %s has finished. They must then connect there, with the same passwords and the new CA certificate."
-            .formatted(target));
-    finishAction().ifPresent(action -> warnings.add(action.name() + ": " + action.description()));
+        "All clients are disconnected %s. They must then connect there, with the same passwords and the new CA certificate."
+            .formatted(
+                method == MoveMethod.STANDBY
+                    ? "at the switchover to " + target
+                    : "until the restore in %s has finished".formatted(target)));
+    StandbySwitchover.conditionOf(set.set())
+        .ifPresent(_ ->
+            warnings.add(
+                "If %s has other standbys, they stop following until their spec.standbyOf names the target."
+                    .formatted(set.name())));
+    if (method == MoveMethod.STANDBY) {
+      warnings.add(
+          "Only what the engine's logs contain moves. Rows that bypass them, as those of unlogged tables do, are lost.");
+    }
+    finishAction()
+        .filter(_ -> method == MoveMethod.RESTORE)
+        .ifPresent(action -> warnings.add(action.name() + ": " + action.description()));
     snapshot.related().schedules().stream()
         .filter(schedule -> !Owners.controls(set.set(), schedule))
         .forEach(schedule ->

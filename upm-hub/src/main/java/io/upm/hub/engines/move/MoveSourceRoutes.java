@@ -2,7 +2,6 @@ package io.upm.hub.engines.move;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Backup;
-import io.upm.api.EngineSpec;
 import io.upm.api.GrpcCall;
 import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
@@ -14,6 +13,7 @@ import io.upm.hub.api.HubJson;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.engines.set.SetStatusReader;
+import io.upm.hub.engines.standby.SwitchoverPair;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
@@ -35,12 +35,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The phases of a move on its source. Each checks that the previous ones have taken effect, so no
- * order of requests loses a write. {@link MoveSource} says why that is safe.
+ * order of requests loses a write. A move through a standby has only {@code back-up} and {@code
+ * retire}. {@link MoveSource} says why the others are safe.
  */
 public record MoveSourceRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
   private static final String MOVE = ClusterRoutes.UNIT_SET + "/move";
   private static final List<String> PHASES =
-      List.of("back-up", "begin", "stop-replicas", "stop-primary", "finish-archive", "hibernate");
+      List.of(
+          "back-up",
+          "begin",
+          "stop-replicas",
+          "stop-primary",
+          "finish-archive",
+          "hibernate",
+          "retire");
   private static final int FINISH_RETRIES = 2;
 
   private record Check(
@@ -48,6 +56,8 @@ public record MoveSourceRoutes(RequestedSet.Finder sets, SetStatusReader statuse
       String targetProject,
       String targetStore,
       int units,
+      String method,
+      boolean needsBackup,
       List<String> warnings) {}
 
   private record Progress(
@@ -90,33 +100,56 @@ public record MoveSourceRoutes(RequestedSet.Finder sets, SetStatusReader statuse
     return fields.text("targetProject").orElse(source.set().project()).toLowerCase(Locale.ROOT);
   }
 
+  private MoveTarget target(MoveSource source, RequestFields fields) {
+    return MoveTarget.of(
+        source.set(),
+        source.snapshot(),
+        targetCluster(source, fields),
+        targetProject(source, fields),
+        fields);
+  }
+
   /** Checks all that can be checked while the source serves. */
-  private MoveTarget checkedTarget(MoveSource source, RequestFields fields) {
-    source.requireSupport();
-    MoveTarget target =
-        MoveTarget.of(
-            source.set(),
-            source.snapshot(),
-            targetCluster(source, fields),
-            targetProject(source, fields),
-            fields);
+  private MoveTarget checkedTarget(MoveSource source, MoveMethod method, RequestFields fields) {
+    source.requireSupport(method);
+    MoveTarget target = target(source, fields);
     source.requireMovable();
-    target.requireFit();
+    target.requireFit(method);
     return target;
+  }
+
+  /**
+   * Prefers a standby. If neither method is possible, it picks the one whose refusal has a remedy.
+   */
+  private MoveMethod chooseMethod(MoveSource source, RequestFields fields) {
+    Optional<String> obstacle;
+    if (source.canMoveByRestore()) {
+      source.requireSupport(MoveMethod.RESTORE);
+      obstacle = source.seeding().obstacle().or(() -> target(source, fields).standbyObstacle());
+    } else {
+      obstacle =
+          StandbySeeding.pluginObstacle(source.set().requireEngine(), source.set().cluster());
+    }
+    return obstacle.isEmpty() ? MoveMethod.STANDBY : MoveMethod.RESTORE;
   }
 
   private ApiReply check(ApiCall call) {
     MoveSource source = source(call);
-    MoveTarget target =
-        checkedTarget(
-            source, RequestFields.of(HubJson.MAPPER.valueToTree(call.queryParameters()), ""));
+    RequestFields fields = RequestFields.of(HubJson.MAPPER.valueToTree(call.queryParameters()), "");
+    MoveMethod method =
+        fields.text("method").filter("auto"::equalsIgnoreCase).isPresent()
+            ? chooseMethod(source, fields)
+            : MoveMethod.of(fields);
+    MoveTarget target = checkedTarget(source, method, fields);
     return ApiReply.ok(
         new Check(
             target.cluster().name(),
             target.objects().project(),
             target.objects().store(),
             source.set().spec().units(),
-            source.warnings(target.place())));
+            method.text(),
+            method == MoveMethod.RESTORE || !target.hasSeed(source.seeding()),
+            source.warnings(target.place(), method)));
   }
 
   private ApiReply progress(ApiCall call) {
@@ -132,15 +165,28 @@ public record MoveSourceRoutes(RequestedSet.Finder sets, SetStatusReader statuse
   private PlannedChange planPhase(ApiCall call) {
     RequestFields fields =
         call.fields(
-            "phase", "targetCluster", "targetProject", "targetStore", "storageClass", "backup");
+            "phase",
+            "method",
+            "targetCluster",
+            "targetProject",
+            "targetStore",
+            "storageClass",
+            "backup");
     String phase = fields.choice("phase", PHASES).orElseThrow(() -> fields.missing("phase"));
     MoveSource source = source(call);
     PlannedChange change = source.set().change("move." + phase).takingTime();
     if (phase.equals("back-up")) {
-      return backUp(source, change);
+      return backUp(source, MoveMethod.of(fields), change);
     }
     if (phase.equals("begin")) {
-      return begin(source, checkedTarget(source, fields), change);
+      return begin(source, checkedTarget(source, MoveMethod.RESTORE, fields), change);
+    }
+    if (phase.equals("retire")) {
+      return retire(
+          source.set(),
+          sets.of(
+              targetCluster(source, fields), targetProject(source, fields), source.set().name()),
+          change);
     }
     String target = MoveTarget.place(targetCluster(source, fields), targetProject(source, fields));
     source.requireMark(target);
@@ -154,13 +200,14 @@ public record MoveSourceRoutes(RequestedSet.Finder sets, SetStatusReader statuse
   }
 
   /** The primary takes it, because a replica's backup may end after the primary's last record. */
-  private static PlannedChange backUp(MoveSource source, PlannedChange change) {
-    source.requireSupport();
+  private static PlannedChange backUp(MoveSource source, MoveMethod method, PlannedChange change) {
+    source.requireSupport(method);
     RequestedSet set = source.set();
     SetBackupSpec policy = Objects.requireNonNull(set.spec().backup());
     String action =
-        set.mode()
-            .map(EngineSpec.Mode::backupAction)
+        source
+            .seeding()
+            .backupAction()
             .orElseThrow(() -> ApiProblem.conflict("This mode has no default backup action."));
     ObjectNode manifest =
         ResourcePath.of(Backup.class)
@@ -185,10 +232,35 @@ public record MoveSourceRoutes(RequestedSet.Finder sets, SetStatusReader statuse
             ShellCommand.applyManifest());
   }
 
+  /**
+   * Ends a move through a standby. Until the target has taken over, it needs the source's agents.
+   */
+  private static PlannedChange retire(RequestedSet set, RequestedSet target, PlannedChange change) {
+    SwitchoverPair.Progress progress = SwitchoverPair.of(set, target).progress();
+    if (!progress.promoted()) {
+      throw ApiProblem.conflict(
+          "%s keeps running, because %s has not taken over. %s"
+              .formatted(set.name(), target.qualifiedName(), progress.message()));
+    }
+    String place = MoveTarget.place(target.cluster(), target.project());
+    ObjectNode patch = MoveMark.beginning(place).setAll(Patches.hibernation(true));
+    return change
+        .write(set.patch(patch))
+        .describe(
+            "Hibernate %s, which has moved to %s.".formatted(set.name(), place),
+            ShellCommand.patch("unitset", set.name(), patch).in(set.project()));
+  }
+
   private static PlannedChange begin(MoveSource source, MoveTarget target, PlannedChange change) {
     RequestedSet set = source.set();
     ObjectNode patch = MoveMark.beginning(target.place());
-    source.warnings(target.place()).forEach(change::warn);
+    source.warnings(target.place(), MoveMethod.RESTORE).forEach(change::warn);
+    source
+        .seeding()
+        .obstacle()
+        .or(target::standbyObstacle)
+        .ifPresent(obstacle ->
+            change.warn("A move through a standby would have a shorter downtime. " + obstacle));
     return change
         .write(set.patch(patch))
         .confirmWith(set.name())

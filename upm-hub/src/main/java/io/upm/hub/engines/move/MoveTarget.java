@@ -10,13 +10,12 @@ import io.upm.api.BackupStoreSpec;
 import io.upm.api.EngineSpec;
 import io.upm.api.Names;
 import io.upm.api.SecretSpec;
-import io.upm.api.SetBackupSpec;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiProblem;
-import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.engines.database.UnitSetRoutes;
 import io.upm.hub.engines.set.RequestedSet;
+import io.upm.hub.engines.set.SetStore;
 import io.upm.hub.fleet.ChangePreview;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
@@ -27,22 +26,19 @@ import io.upm.view.Snapshot;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * The project that a UnitSet moves to. It checks that the set fits there, and plans the creation of
  * its objects. All Secrets are read with the caller's rights.
  */
 record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects) {
-  private static final String ENCRYPTION_KEY = "encryptionKey";
-
   /**
    * Finds the engine and the BackupStore in the target.
    *
@@ -55,8 +51,7 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
       UserCluster cluster,
       String project,
       RequestFields fields) {
-    requireOwner(source.cluster(), source.project());
-    requireOwner(cluster, ResourcePath.requireName("Project", project));
+    source.requireOwnerOfBoth("A move", cluster, project);
     if (place(cluster, project).equals(place(source.cluster(), source.project()))) {
       throw ApiProblem.invalid(
           "targetCluster",
@@ -77,7 +72,7 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
         cluster,
         new MovedObjects(
             snapshot,
-            place(source.cluster(), source.project()) + "/" + source.name(),
+            source.qualifiedName(),
             project,
             engine,
             chooseStore(source, cluster, project, fields),
@@ -93,26 +88,17 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
     return place(cluster, objects.project());
   }
 
-  private static void requireOwner(UserCluster cluster, String project) {
-    if (!cluster.may(HubPermission.OWN, project)) {
-      throw new ApiProblem(
-          ApiProblem.Reason.FORBIDDEN,
-          "A move needs the role owner in both projects, and you don't have it in %s."
-              .formatted(place(cluster, project)));
-    }
+  private SetStore store() {
+    return SetStore.require(cluster, objects.project(), objects.store());
   }
 
-  private static BackupStoreSpec sourceStore(RequestedSet source) {
-    String name =
-        Optional.ofNullable(source.spec().backup())
-            .map(SetBackupSpec::store)
-            .orElseThrow(() -> ApiProblem.conflict(source.name() + " has no scheduled backups."));
-    return source.cluster().require(BackupStore.class, source.project(), name).getSpec();
+  private String sourceFolder() {
+    return SetStore.require(source).folderOf(source);
   }
 
   private static String chooseStore(
       RequestedSet source, UserCluster cluster, String project, RequestFields fields) {
-    String bucket = sourceStore(source).bucket();
+    String bucket = SetStore.require(source).spec().bucket();
     List<String> stores =
         cluster.list(BackupStore.class, project).stream()
             .filter(store -> store.getSpec().bucket().equals(bucket))
@@ -142,9 +128,28 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
    *
    * @throws ApiProblem with all obstacles, or with the API server's refusal of an object
    */
-  void requireFit() {
+  void requireFit(MoveMethod method) {
+    requireNoObstacle(method);
+    ObjectNode set =
+        method == MoveMethod.STANDBY
+            ? objects.standbySet(sourceFolder())
+            : objects.restoredSet(
+                SetStore.require(source).spec().destination() + "backup/", "latest");
+    try {
+      var _ = ChangePreview.of(creation(set));
+    } catch (ApiProblem refusal) {
+      throw new ApiProblem(
+          refusal.reason(),
+          "%s can't be created in %s. %s".formatted(source.name(), place(), refusal.detail()));
+    }
+  }
+
+  private void requireNoObstacle(MoveMethod method) {
     var obstacles = new ArrayList<String>();
-    checkName(obstacles);
+    if (method == MoveMethod.STANDBY) {
+      standbyObstacle().ifPresent(obstacles::add);
+    }
+    checkName(method, obstacles);
     checkStores(obstacles);
     checkStorageClasses(obstacles);
     for (String name : objects.requiredSecrets()) {
@@ -157,19 +162,47 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
     if (!obstacles.isEmpty()) {
       throw ApiProblem.conflict(String.join(" ", obstacles));
     }
-    ObjectNode set = objects.unitSet(sourceStore(source).destination() + "backup/", "latest");
-    try {
-      var _ = ChangePreview.of(creation(set, objects::secretWithoutValues));
-    } catch (ApiProblem refusal) {
-      throw new ApiProblem(
-          refusal.reason(),
-          "%s can't be created in %s. %s".formatted(source.name(), place(), refusal.detail()));
-    }
   }
 
-  private void checkName(List<String> obstacles) {
+  /** Returns why a cluster's plugin or CRD rules out a standby. */
+  Optional<String> standbyObstacle() {
+    return StandbySeeding.pluginObstacle(objects.engine(), cluster)
+        .or(() -> crdObstacle(source.cluster(), source.project()))
+        .or(() -> crdObstacle(cluster, objects.project()));
+  }
+
+  /** A new plugin may run in UPM 0.2.0. The caller can't read CRDs, so a dry run finds that out. */
+  private Optional<String> crdObstacle(UserCluster where, String project) {
+    ObjectNode probe = ResourcePath.of(UnitSet.class).manifest(project, source.name());
+    probe.withObject("/spec/standbyOf").put("source", sourceFolder());
+    return ClusterWrite.create(UnitSet.class, probe).hasUnknownField(where)
+        ? Optional.of(
+            "UPM in cluster %s doesn't support standbys. Upgrade it to 0.3.0 or later."
+                .formatted(where.name()))
+        : Optional.empty();
+  }
+
+  /** Whether a standby can start without a new backup. */
+  boolean hasSeed(StandbySeeding seeding) {
+    return seeding.hasRecentBackup(sourceFolder(), Instant.now())
+        && store().hasAllKeysOf(SetStore.require(source));
+  }
+
+  /** A move continues with the standby that an earlier one has left. */
+  private void checkName(MoveMethod method, List<String> obstacles) {
     Optional<UnitSet> existing = cluster.find(UnitSet.class, objects.project(), source.name());
-    if (existing.filter(this::cameFromSource).isPresent()) {
+    if (existing
+        .map(set -> set.getSpec().standbyOf())
+        .filter(field -> field.sourceFolder().equals(sourceFolder()))
+        .isPresent()) {
+      if (method == MoveMethod.RESTORE
+          || !cameFromSource(existing.get())
+          || existing.get().getSpec().hibernate()) {
+        obstacles.add(
+            "%s has a standby of %s already. Start it if it hibernates, and request the workflow switch-over-to-standby. Or delete it with its volumes."
+                .formatted(place(), source.name()));
+      }
+    } else if (existing.filter(this::cameFromSource).isPresent()) {
       obstacles.add(
           "%s has already been moved to %s, and may have newer writes there. Check which of the two is current before you delete one."
               .formatted(source.name(), place()));
@@ -182,38 +215,21 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
   }
 
   private void checkStores(List<String> obstacles) {
-    BackupStoreSpec from = sourceStore(source);
-    BackupStoreSpec to =
-        cluster.require(BackupStore.class, objects.project(), objects.store()).getSpec();
+    SetStore sourceStore = SetStore.require(source);
+    SetStore targetStore = store();
+    BackupStoreSpec from = sourceStore.spec();
+    BackupStoreSpec to = targetStore.spec();
     if ((from.keyPrefix() + source.project()).equals(to.keyPrefix() + objects.project())) {
       obstacles.add(
           "Both databases would keep their backups in %s%s/%s/. Give the backup store %s in %s a prefix of its own."
               .formatted(
                   to.destination(), objects.project(), source.name(), objects.store(), place()));
     }
-    if (!from.encrypts()) {
-      return;
-    }
-    String key = keysOf(source.cluster(), source.project(), from).get(ENCRYPTION_KEY);
-    if (!keysOf(cluster, objects.project(), to).containsValue(key)) {
+    if (!targetStore.hasCurrentKeyOf(sourceStore)) {
       obstacles.add(
           "The backup store %s in %s lacks the encryption key of the source's backups. Put it into the store's Secret, as encryptionKey or encryptionKey.1."
               .formatted(objects.store(), place()));
     }
-  }
-
-  /** Returns the current and the previous encryption keys. */
-  private static Map<String, String> keysOf(
-      UserCluster cluster, String project, BackupStoreSpec store) {
-    return store.secretName().flatMap(name -> cluster.find(Secret.class, project, name)).stream()
-        .flatMap(secret -> secret.getData().entrySet().stream())
-        .filter(entry -> entry.getKey().startsWith(ENCRYPTION_KEY))
-        .collect(
-            Collectors.toMap(
-                Map.Entry::getKey,
-                entry ->
-                    new String(Base64.getDecoder().decode(entry.getValue()), StandardCharsets.UTF_8)
-                        .strip()));
   }
 
   private void checkStorageClasses(List<String> obstacles) {
@@ -235,19 +251,39 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
                         existing.isEmpty() ? "none" : String.join(", ", existing))));
   }
 
-  /** Plans the database in the target. Only the prepared change has the passwords. */
-  PlannedChange creation(String backupLocation, String position) {
-    ObjectNode set = objects.unitSet(backupLocation, position);
-    Optional<UnitSet> existing = cluster.find(UnitSet.class, objects.project(), source.name());
-    if (existing.filter(one -> isCopy(one, position)).isEmpty()) {
+  /** Plans the database in the target as a restore. */
+  PlannedChange restoreCreation(String backupLocation, String position) {
+    if (cluster
+        .find(UnitSet.class, objects.project(), source.name())
+        .filter(one -> isCopy(one, position))
+        .isEmpty()) {
       var obstacles = new ArrayList<String>();
-      checkName(obstacles);
+      checkName(MoveMethod.RESTORE, obstacles);
       if (!obstacles.isEmpty()) {
         throw ApiProblem.conflict(obstacles.getFirst());
       }
     }
-    return creation(set, objects::secretWithoutValues)
-        .preparedBy(() -> creation(set, objects::secret));
+    return creation(objects.restoredSet(backupLocation, position));
+  }
+
+  /**
+   * Plans the database in the target as a standby. A repetition adds what the source has got since.
+   *
+   * @param existing the objects that the target has so far
+   */
+  PlannedChange standbyCreation(Snapshot existing) {
+    requireNoObstacle(MoveMethod.STANDBY);
+    for (HasMetadata copy : MovedObjects.declarationsOf(existing)) {
+      String name = copy.getMetadata().getName();
+      if (objects.declarations().stream()
+          .noneMatch(one ->
+              one.getKind().equals(copy.getKind()) && one.getMetadata().getName().equals(name))) {
+        throw ApiProblem.conflict(
+            "%s has a %s %s that the source doesn't have, and would apply it after the switchover. Delete it there."
+                .formatted(place(), copy.getKind(), name));
+      }
+    }
+    return creation(objects.standbySet(sourceFolder()));
   }
 
   private boolean isCopy(UnitSet set, String position) {
@@ -265,6 +301,12 @@ record MoveTarget(RequestedSet source, UserCluster cluster, MovedObjects objects
     return Optional.ofNullable(set.getSpec().restoreFrom())
         .map(from -> from.parameterTree().path("until").asText())
         .orElse("");
+  }
+
+  /** Only the prepared change has the passwords. */
+  private PlannedChange creation(ObjectNode set) {
+    return creation(set, objects::secretWithoutValues)
+        .preparedBy(() -> creation(set, objects::secret));
   }
 
   /** Skips what an interrupted attempt has created. The Secrets precede what reads them. */

@@ -7,6 +7,7 @@ import io.upm.api.Conditions;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
 import io.upm.api.ProvisionStatus;
+import io.upm.api.StandbyReasons;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
@@ -23,15 +24,16 @@ import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.Snapshot;
 import io.upm.view.operation.SetRollout;
+import io.upm.view.operation.StandbySwitchover;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The part of a move in its target: a test restore while the source serves, and then the database.
- * That is created only while the source hibernates with a final position, and its engine starts
- * only if the restore reaches this position.
+ * The part of a move in its target. A standby is created while the source serves. A move by restore
+ * first has a test restore. Its database is created only while the source hibernates with a final
+ * position, and its engine starts only if the restore reaches this position.
  */
 public record MoveTargetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) {
   private static final String MOVES = ClusterRoutes.PROJECT + "/moves";
@@ -67,6 +69,7 @@ public record MoveTargetRoutes(RequestedSet.Finder sets, SetStatusReader statuse
             "sourceCluster",
             "sourceProject",
             "name",
+            "method",
             "backup",
             "targetStore",
             "storageClass",
@@ -79,14 +82,20 @@ public record MoveTargetRoutes(RequestedSet.Finder sets, SetStatusReader statuse
             fields.requiredText("sourceCluster"),
             fields.text("sourceProject").orElse(project),
             fields.requiredText("name"));
-    source.requireSupport();
+    MoveMethod method = MoveMethod.of(fields);
+    source.requireSupport(method);
     MoveTarget target = MoveTarget.of(source.set(), source.snapshot(), cluster, project, fields);
+    if (method == MoveMethod.STANDBY) {
+      fields.only(
+          "sourceCluster", "sourceProject", "name", "method", "targetStore", "storageClass");
+      return createStandby(source, target);
+    }
     String location = source.backupLocation(fields.requiredText("backup"));
     if (fields.has("testName")) {
       return createTest(
           target, ResourcePath.newName(fields, "testName", ResourcePath.MAX_NAME_LENGTH), location);
     }
-    return target.creation(
+    return target.restoreCreation(
         location,
         source
             .finalPosition(target.place())
@@ -94,6 +103,16 @@ public record MoveTargetRoutes(RequestedSet.Finder sets, SetStatusReader statuse
                 ApiProblem.conflict(
                     "%s may have writes that its archive lacks, because it has not stayed hibernated for a move to %s. Start it, and request a new move."
                         .formatted(target.objects().origin(), target.place()))));
+  }
+
+  private PlannedChange createStandby(MoveSource source, MoveTarget target) {
+    source.requireMovable();
+    String name = source.set().name();
+    PlannedChange change =
+        target.standbyCreation(
+            statuses.snapshot(target.cluster(), target.objects().project(), name));
+    source.warnings(target.place(), MoveMethod.STANDBY).forEach(change::warn);
+    return change.confirmWith(name);
   }
 
   private static PlannedChange createTest(MoveTarget target, String name, String location) {
@@ -141,6 +160,12 @@ public record MoveTargetRoutes(RequestedSet.Finder sets, SetStatusReader statuse
             .orElseThrow(() -> ApiProblem.notFound("Move", name));
     UnitSet set = snapshot.set().orElseThrow();
     String position = MoveTarget.recoveryTarget(set);
+    if (position.isEmpty()) {
+      return StandbySwitchover.isStandby(set) || set.getSpec().standbyOf() != null
+          ? Arrival.waiting("%s is still a standby.".formatted(name))
+          : awaitedRollout(snapshot)
+              .orElseGet(() -> afterDeclarations(snapshot, "%s accepts writes.".formatted(name)));
+    }
     if (!set.getMetadata().getLabels().containsKey(Names.LABEL_MOVE_TEST)
         && !source(call, origin.get(0), origin.get(1), origin.get(2))
             .finalPosition(MoveTarget.place(cluster, project))
@@ -149,19 +174,29 @@ public record MoveTargetRoutes(RequestedSet.Finder sets, SetStatusReader statuse
           "%s was started or changed during the move, so it may have writes that this database lacks. Keep only one of the two running."
               .formatted(String.join("/", origin)));
     }
+    return awaitedRollout(snapshot).orElseGet(() -> afterRestore(snapshot, name, position));
+  }
+
+  private static Optional<Arrival> awaitedRollout(Snapshot snapshot) {
     SetRollout rollout = SetRollout.of(snapshot);
-    if (!rollout.done()) {
-      return new Arrival(false, rollout.failed(), rollout.message());
-    }
+    return rollout.done()
+        ? Optional.empty()
+        : Optional.of(new Arrival(false, rollout.failed(), rollout.message()));
+  }
+
+  private static Arrival afterRestore(Snapshot snapshot, String name, String position) {
     if (!wasRestored(snapshot, Names.unit(name, 0), position)) {
       return Arrival.failure(
           "%s runs, but no GrpcCall shows that it was restored up to %s."
               .formatted(name, position));
     }
+    return afterDeclarations(snapshot, "%s is restored up to %s.".formatted(name, position));
+  }
+
+  private static Arrival afterDeclarations(Snapshot snapshot, String result) {
     return awaitedDeclaration(snapshot)
         .map(Arrival::waiting)
-        .orElseGet(
-            () -> new Arrival(true, false, "%s is restored up to %s.".formatted(name, position)));
+        .orElseGet(() -> new Arrival(true, false, result));
   }
 
   private static boolean wasRestored(Snapshot snapshot, String unit, String position) {
@@ -179,7 +214,11 @@ public record MoveTargetRoutes(RequestedSet.Finder sets, SetStatusReader statuse
         .flatMap(object -> {
           List<Condition> conditions =
               object.getStatus() == null ? List.of() : object.getStatus().conditions();
+          // On a standby, it is ready without having been applied.
           return Conditions.isTrue(conditions, ConditionTypes.READY)
+                  && conditions.stream()
+                      .map(Condition::getReason)
+                      .noneMatch(StandbyReasons.FOLLOWING::equals)
               ? Stream.empty()
               : Stream.of(
                   "%s %s is not ready yet: %s"

@@ -65,15 +65,36 @@ record MovedObjects(
     return source.set().orElseThrow();
   }
 
+  /** Returns the UnitSet as a standby of the source, whose backups are in this folder. */
+  ObjectNode standbySet(String sourceFolder) {
+    ObjectNode manifest = emptySet();
+    manifest.withObject("/spec/standbyOf").put("source", sourceFolder);
+    return manifest;
+  }
+
   /**
    * Returns the UnitSet, which starts from the source's backup and logs.
    *
    * @param until where the recovery ends
    */
-  ObjectNode unitSet(String backupLocation, String until) {
+  ObjectNode restoredSet(String backupLocation, String until) {
+    ObjectNode manifest = emptySet();
+    manifest
+        .withObject("/spec/restoreFrom")
+        .put("store", store)
+        .putObject("parameters")
+        .put(BackupDescriptor.SOURCE, backupLocation)
+        .put("until", until);
+    return manifest;
+  }
+
+  private ObjectNode emptySet() {
     ObjectNode manifest = copyOf(set());
     manifest.withObject("/metadata/annotations").put(Names.ANNOTATION_MOVED_FROM, origin);
-    ObjectNode spec = manifest.withObjectProperty("spec").remove(List.of("hibernate", "pause"));
+    ObjectNode spec =
+        manifest
+            .withObjectProperty("spec")
+            .remove(List.of("hibernate", "pause", "restoreFrom", "standbyOf"));
     pinDefaults(spec);
     storageClass.ifPresent(name -> {
       if (spec.has("storageSize")) {
@@ -82,11 +103,6 @@ record MovedObjects(
       spec.path("storages").forEach(one -> ((ObjectNode) one).put("storageClassName", name));
     });
     spec.withObjectProperty("backup").put("store", store);
-    spec.putObject("restoreFrom")
-        .put("store", store)
-        .putObject("parameters")
-        .put(BackupDescriptor.SOURCE, backupLocation)
-        .put("until", until);
     return manifest;
   }
 
@@ -119,7 +135,7 @@ record MovedObjects(
 
   /** Returns a UnitSet with one unit that restores all that is archived so far. */
   ObjectNode testSet(String name, String backupLocation) {
-    ObjectNode spec = unitSet(backupLocation, "latest").withObjectProperty("spec");
+    ObjectNode spec = restoredSet(backupLocation, "latest").withObjectProperty("spec");
     spec.remove(NOT_IN_TEST)
         .put("units", 1)
         .putObject("persistentVolumeClaimRetentionPolicy")
@@ -137,9 +153,13 @@ record MovedObjects(
    * unless that is declared.
    */
   List<HasMetadata> declarations() {
+    return declarationsOf(source);
+  }
+
+  static List<HasMetadata> declarationsOf(Snapshot set) {
     return Stream.<HasMetadata>concat(
-            source.related().users().stream().filter(user -> Owners.controllerOf(user).isEmpty()),
-            source.related().databases().stream())
+            set.related().users().stream().filter(user -> Owners.controllerOf(user).isEmpty()),
+            set.related().databases().stream())
         .filter(object -> !object.isMarkedForDeletion())
         .toList();
   }

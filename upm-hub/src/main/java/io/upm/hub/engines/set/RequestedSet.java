@@ -7,6 +7,7 @@ import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
 import io.upm.api.Names;
 import io.upm.api.SetTopologySpec;
+import io.upm.api.StandbyOfSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.hub.api.ApiCall;
@@ -16,8 +17,10 @@ import io.upm.hub.fleet.ClusterFleet;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.EngineCatalog;
 import io.upm.hub.fleet.PlannedChange;
+import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.view.operation.SetEdit;
+import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.planner.KnownEngine;
 import java.util.List;
 import java.util.Optional;
@@ -30,11 +33,11 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
   /** Finds the UnitSet of a request. */
   public record Finder(ClusterFleet fleet, EngineCatalog engines) {
     public RequestedSet of(ApiCall call) {
-      UserCluster cluster = fleet.of(call);
-      return new RequestedSet(
-          cluster,
-          cluster.require(UnitSet.class, call.path("project"), call.path("name")),
-          engines);
+      return of(fleet.of(call), call.path("project"), call.path("name"));
+    }
+
+    public RequestedSet of(UserCluster cluster, String project, String name) {
+      return new RequestedSet(cluster, cluster.require(UnitSet.class, project, name), engines);
     }
   }
 
@@ -44,6 +47,22 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
 
   public String name() {
     return set.getMetadata().getName();
+  }
+
+  /** Returns {@code CLUSTER/PROJECT/NAME}. */
+  public String qualifiedName() {
+    return String.join("/", cluster.name(), project(), name());
+  }
+
+  /** Whether the set is a standby of another, or is being seeded as one. */
+  public boolean isStandby() {
+    return StandbySwitchover.isStandby(set)
+        || (set.getSpec().standbyOf() != null && StandbySwitchover.conditionOf(set).isEmpty());
+  }
+
+  /** Returns the folder in {@code spec.standbyOf}. */
+  public Optional<String> desiredSource() {
+    return Optional.ofNullable(set.getSpec().standbyOf()).map(StandbyOfSpec::sourceFolder);
   }
 
   public UnitSetSpec spec() {
@@ -85,6 +104,25 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
 
   public boolean may(HubPermission permission) {
     return cluster.may(permission, project());
+  }
+
+  /**
+   * Refuses a caller who doesn't own both this set's project and another one.
+   *
+   * @param change the subject of the message, such as {@code A move}
+   */
+  public void requireOwnerOfBoth(String change, UserCluster otherCluster, String otherProject) {
+    requireOwner(change, cluster, project());
+    requireOwner(change, otherCluster, ResourcePath.requireName("Project", otherProject));
+  }
+
+  private static void requireOwner(String change, UserCluster cluster, String project) {
+    if (!cluster.may(HubPermission.OWN, project)) {
+      throw new ApiProblem(
+          ApiProblem.Reason.FORBIDDEN,
+          "%s needs the role owner in both projects, and you don't have it in %s/%s."
+              .formatted(change, cluster.name(), project));
+    }
   }
 
   /** Needs the right to read Secrets. */

@@ -41,7 +41,7 @@ public enum SetHealth {
           !set.ready() && (set.readyUnits() == 0 || hasWarningFor(UPDATE_GRACE, set, now))
               ? unready
               : CHANGING;
-      case "Ready", "Paused" ->
+      case "Ready", "Standby", "Paused" ->
           !set.ready() ? unready : hasWarningFor(GRACE, set, now) ? WARNING : HEALTHY;
       default -> unready;
     };

@@ -10,6 +10,7 @@ import io.upm.link.GatewayResponse;
 import io.upm.view.Fields;
 import io.upm.view.Snapshot;
 import io.upm.view.StatusView;
+import io.upm.view.operation.StandbySwitchover;
 import io.upm.view.status.ClusterReader;
 import io.upm.view.status.CrashLog;
 import io.upm.view.status.StatusAssembly;
@@ -107,7 +108,9 @@ public final class SetStatusReader {
    */
   public static String writable(Snapshot snapshot, StatusView status) {
     StatusView.Subject set = status.subject();
-    if (set.wasStopped() || status.units().stream().noneMatch(StatusView.UnitRow::ready)) {
+    if (set.wasStopped()
+        || snapshot.set().filter(StandbySwitchover::isStandby).isPresent()
+        || status.units().stream().noneMatch(StatusView.UnitRow::ready)) {
       return "no";
     }
     // The set's condition follows that of its topology with a delay.

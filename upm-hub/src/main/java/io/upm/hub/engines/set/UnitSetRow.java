@@ -1,9 +1,13 @@
 package io.upm.hub.engines.set;
 
+import io.upm.api.UnitSet;
 import io.upm.hub.api.ListFilter;
 import io.upm.hub.fleet.FleetCluster;
+import io.upm.hub.fleet.UserCluster;
 import io.upm.link.FeedItem;
+import io.upm.link.gateway.ObjectFacts;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +61,16 @@ public record UnitSetRow(
         related.backupScheduled(),
         set.created(),
         !cluster.isReachable());
+  }
+
+  /** Returns the row of a set that was just read, which may be newer than the cluster's feed. */
+  public static UnitSetRow of(FleetCluster cluster, UnitSet set) {
+    String key = set.getMetadata().getNamespace() + "/" + set.getMetadata().getName();
+    FeedItem.Related related =
+        Optional.ofNullable(cluster.sets().get(key))
+            .map(FeedItem.SetSummary::related)
+            .orElse(FeedItem.Related.NONE);
+    return of(cluster, key, ObjectFacts.set(UserCluster.toJson(set)).with(related), Instant.now());
   }
 
   /** Returns a copy for a planned change that its own status can't tell from a fault. */

@@ -28,6 +28,7 @@ public final class WorkflowCatalog {
           "upgrade-engine",
           "restore-database",
           "move-database",
+          "switch-over-to-standby",
           "upgrade-plugin");
 
   private static final int MAX_SAVED = 100;

@@ -15,6 +15,8 @@ class SetHealthTest {
     "Ready, true, 3, -1, HEALTHY",
     "Ready, true, 3, 5, HEALTHY",
     "Ready, true, 3, 60, WARNING",
+    "Standby, true, 3, -1, HEALTHY",
+    "Standby, false, 2, -1, DEGRADED",
     "Starting, false, 0, 60, CHANGING",
     "Starting, false, 0, 600, DOWN",
     "Updating, false, 2, 90, DEGRADED",

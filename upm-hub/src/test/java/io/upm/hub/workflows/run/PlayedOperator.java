@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Names;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.recorded.DirectApiServer;
+import io.upm.hub.recorded.RecordedStandbys;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -55,6 +56,7 @@ record PlayedOperator(DirectApiServer server) {
         unobserved(project, plural).forEach(one -> report(project, plural, one, ready(plural)));
       }
     }
+    new RecordedStandbys(server).reconcile();
     for (JsonNode plugin : unobserved("", "plugins")) {
       report("", "plugins", plugin, ready("plugins").set("version", plugin.at("/spec/version")));
     }
@@ -69,7 +71,7 @@ record PlayedOperator(DirectApiServer server) {
   }
 
   private void reconcileSet(String project, JsonNode set) {
-    if (!set.has("status")) {
+    if (server.get(pathOf(project, "units/" + name(set) + "-0")).status() == 404) {
       createUnits(project, set);
     }
     String restart = set.at("/metadata/annotations").path(Names.ANNOTATION_RESTART).asText("");
@@ -91,6 +93,11 @@ record PlayedOperator(DirectApiServer server) {
         status.remove(List.of("role", "persistentVolumeClaim"));
         report(project, "units", unit, status.put("processState", runs ? "running" : "stopped"));
       }
+    }
+    if (set.at("/spec/hibernate").asBoolean() && set.path("spec").has("standbyOf")) {
+      list(project, "pods").stream()
+          .filter(pod -> name(pod).startsWith(name(set) + "-"))
+          .forEach(pod -> server.delete(pathOf(project, "pods/" + name(pod))));
     }
     if (!isObserved(set)) {
       ObjectNode status = get("shop", "unitsets/orders").path("status").deepCopy();

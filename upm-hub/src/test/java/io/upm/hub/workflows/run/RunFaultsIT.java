@@ -2,12 +2,12 @@ package io.upm.hub.workflows.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.hub.api.HubJson;
 import io.upm.hub.recorded.RecordedCluster;
+import io.upm.hub.recorded.RecordedStandbys;
 import io.upm.hub.workflows.definition.WorkflowCatalog;
+import io.upm.hub.workflows.definition.WorkflowParser;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,6 +31,21 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RunFaultsIT {
   private static final String ORDERS = "'cluster':'local','project':'shop','name':'orders'";
   private static final String SETS = "/clusters/local/projects/shop/unitsets";
+
+  private static final String TO_SANDBOX =
+      "{" + ORDERS + ",'targetCluster':'remote','targetProject':'sandbox'%s}";
+
+  /** The file move-database of 0.2.0, which stored runs and users' copies still have. */
+  private static final String RELEASED_MOVE = "released-move-database";
+
+  private static final List<String> TARGET_CREATION =
+      List.of(
+          "POST sandbox/secrets/orders-reader-password",
+          "POST sandbox/secrets/orders-secret",
+          "POST sandbox/secrets/orders-shop-owner-password",
+          "POST sandbox/unitsets/orders",
+          "POST sandbox/databaseusers/orders-reader",
+          "POST sandbox/databases/orders-shop");
 
   enum Failure {
     /** The replica dies, and another one takes over. */
@@ -103,39 +118,44 @@ class RunFaultsIT {
               List.of("plugin.upgrade"),
               List.of("PATCH plugins/etcd")),
           new Scenario(
+              "switch-over-to-standby",
+              TO_SANDBOX.formatted(""),
+              List.of("switchover.demote", "switchover.promote"),
+              List.of("PATCH shop/unitsets/orders", "PATCH sandbox/unitsets/orders")),
+          new Scenario(
               "move-database",
-              "{" + ORDERS + ",'targetCluster':'remote','targetProject':'sandbox'}",
-              Stream.of(
-                      "back-up test delete-test begin stop-replicas stop-primary finish-archive hibernate create"
-                          .split(" ", -1))
-                  .map(phase -> "move." + phase)
-                  .toList(),
+              TO_SANDBOX.formatted(""),
               List.of(
-                  "POST shop/backups/orders-runN-backup-HASH",
-                  "POST sandbox/unitsets/move-test-N",
-                  "DELETE sandbox/unitsets/move-test-N",
-                  "PATCH shop/unitsets/orders",
-                  "PATCH shop/units/orders-2",
-                  "PATCH shop/units/orders-0",
-                  "PATCH shop/units/orders-2",
-                  "PATCH shop/units/orders-0",
-                  "PATCH shop/units/orders-1",
-                  "POST shop/grpccalls/orders-runN-finish-archive-HASH",
-                  "PATCH shop/unitsets/orders",
-                  "POST sandbox/secrets/orders-reader-password",
-                  "POST sandbox/secrets/orders-secret",
-                  "POST sandbox/secrets/orders-shop-owner-password",
-                  "POST sandbox/unitsets/orders",
-                  "POST sandbox/databaseusers/orders-reader",
-                  "POST sandbox/databases/orders-shop")));
+                  "move.back-up",
+                  "move.create",
+                  "move.create",
+                  "switchover.demote",
+                  "switchover.promote",
+                  "move.retire"),
+              Stream.of(
+                      List.of("POST shop/backups/orders-runN-backup-HASH"),
+                      TARGET_CREATION,
+                      List.of(
+                          "PATCH shop/unitsets/orders",
+                          "PATCH sandbox/unitsets/orders",
+                          "PATCH shop/unitsets/orders"))
+                  .flatMap(List::stream)
+                  .toList()),
+          moveByRestore("move-database", TO_SANDBOX.formatted(",'method':'restore'")),
+          moveByRestore(RELEASED_MOVE, TO_SANDBOX.formatted("")));
 
   private final RecordedCluster cluster;
   private final RunHarness hub;
 
   RunFaultsIT(@TempDir Path folder) throws IOException, InterruptedException {
     cluster = RecordedCluster.open();
-    allowMoves(new PlayedOperator(cluster.server()));
+    allowMoves();
     hub = new RunHarness(cluster, folder);
+    hub.catalog.save(
+        WorkflowParser.parse(
+            Files.readString(Path.of("src/test/resources", RELEASED_MOVE + ".yaml"))
+                .replaceFirst("move-database", RELEASED_MOVE),
+            hub.routes));
   }
 
   @AfterAll
@@ -153,6 +173,32 @@ class RunFaultsIT {
         List.of(write));
   }
 
+  private static Scenario moveByRestore(String workflow, String parameters) {
+    return new Scenario(
+        workflow,
+        parameters,
+        Stream.of(
+                "back-up test delete-test begin stop-replicas stop-primary finish-archive hibernate create"
+                    .split(" ", -1))
+            .map(phase -> "move." + phase)
+            .toList(),
+        Stream.concat(
+                Stream.of(
+                    "POST shop/backups/orders-runN-backup-HASH",
+                    "POST sandbox/unitsets/move-test-N",
+                    "DELETE sandbox/unitsets/move-test-N",
+                    "PATCH shop/unitsets/orders",
+                    "PATCH shop/units/orders-2",
+                    "PATCH shop/units/orders-0",
+                    "PATCH shop/units/orders-2",
+                    "PATCH shop/units/orders-0",
+                    "PATCH shop/units/orders-1",
+                    "POST shop/grpccalls/orders-runN-finish-archive-HASH",
+                    "PATCH shop/unitsets/orders"),
+                TARGET_CREATION.stream())
+            .toList());
+  }
+
   static Stream<Arguments> cases() {
     // The property selects some of them, such as -Dscenario=move.
     return SCENARIOS.stream()
@@ -163,7 +209,7 @@ class RunFaultsIT {
   @Test
   void coversAllBuiltInWorkflows() {
     assertThat(SCENARIOS.stream().map(Scenario::workflow).distinct())
-        .containsExactlyInAnyOrderElementsOf(WorkflowCatalog.BUILT_IN);
+        .containsAll(WorkflowCatalog.BUILT_IN);
   }
 
   @ParameterizedTest
@@ -172,7 +218,10 @@ class RunFaultsIT {
     hub.fault = RunHarness.Fault.NONE;
     hub.tickets.events.clear();
     cluster.reset();
-    allowMoves(hub.operator);
+    allowMoves();
+    if (scenario.workflow().equals("switch-over-to-standby")) {
+      new RecordedStandbys(cluster.server()).addStandby();
+    }
     if (scenario.workflow().equals("start-database")) {
       cluster
           .server()
@@ -202,7 +251,11 @@ class RunFaultsIT {
         .isEqualTo(scenario.writes());
     assertThat(hub.audited(ticket, "succeeded")).isEqualTo(scenario.actions());
     assertThat(hub.tickets.events)
-        .hasSize((int) run.steps().stream().filter(step -> step.kind().equals("notify")).count());
+        .hasSize(
+            (int)
+                run.steps().stream()
+                    .filter(step -> step.kind().equals("notify") && !step.state().equals("skipped"))
+                    .count());
     assertThat(hub.tickets.states).containsEntry(ticket, RunState.DONE);
     assertThat(hub.row(ticket).sealed()).isEmpty();
     assertThat(met.stream().filter(boundary -> boundary.contains("before cluster")))
@@ -223,27 +276,9 @@ class RunFaultsIT {
     }
   }
 
-  /** The target needs a store for the source's bucket, and the engine an action. */
-  private static void allowMoves(PlayedOperator operator) {
-    operator
-        .server()
-        .apply(
-            PlayedOperator.pathOf("sandbox", "backupstores/s3"),
-            "{apiVersion: upm.syntropycloud.io/v1alpha1, kind: BackupStore, metadata: {name: s3}, spec: {bucket: backups, prefix: other}}");
-    for (JsonNode engine : operator.list("", "engines")) {
-      if (engine.at("/spec/type").asText().equals("postgresql")
-          && !engine.toString().contains("finish-log-archive")) {
-        ObjectNode action = engine.at("/spec/actions/0").deepCopy();
-        ObjectNode patch = HubJson.object();
-        patch.withArray("/spec/actions").addAll(engine.at("/spec/actions").valueStream().toList());
-        patch.withArray("/spec/actions").add(action.put("name", "finish-log-archive"));
-        operator
-            .server()
-            .patch(
-                PlayedOperator.pathOf("", "engines/" + PlayedOperator.name(engine)),
-                patch.toString())
-            .orThrow();
-      }
-    }
+  private void allowMoves() {
+    var standbys = new RecordedStandbys(cluster.server());
+    standbys.addStore();
+    standbys.upgradeEngine("postgresql");
   }
 }
