@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { button, field, openAs, password, row, see } from '../tests/browser';
 import { given, link, navigate, project, STEP_TIMEOUT } from './journey';
 
-/** A move restores the database twice: once as a test, and once for good. */
+/** A move takes a backup, seeds a standby, and switches over. */
 const RUN_TIMEOUT = 3 * STEP_TIMEOUT;
 
 async function signInAs(name: string): Promise<Page> {
@@ -72,6 +72,8 @@ test(
     await link(target, 'orders').first().click();
     await requester.waitForURL(`/databases/second/${project}/orders`);
     await see(requester.getByText('Clients can write'));
+    await see(requester.getByRole('group', { name: `local/${project}/orders` }).getByText('Standby', { exact: true }));
+    if (screenshots) await requester.screenshot({ path: join(screenshots, 'moved.png'), fullPage: true });
     await see(link(await filterDatabases(requester, 'second'), 'orders'));
 
     await navigate(approver, 'Audit log');

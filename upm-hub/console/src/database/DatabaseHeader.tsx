@@ -54,6 +54,7 @@ export function DatabaseHeader({ tab }: { tab: string }) {
                 {t(`header.writable.${writable}`)}
               </Label>
             )}
+            {row.state === 'Standby' && <Label variant="outline">{t('standby.role.standby')}</Label>}
             {status.subject.paused && <Label color="purple">{t('header.paused')}</Label>}
             {detail.managedBy && <Label variant="outline">{t('header.managedBy', { tool: detail.managedBy })}</Label>}
           </>

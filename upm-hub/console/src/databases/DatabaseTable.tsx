@@ -68,7 +68,12 @@ export function DatabaseTable({ rows, sort, onSort }: Props) {
           ),
         },
         { title: t('common.version'), sortKey: by('version'), cell: (row) => row.version },
-        { title: t('databases.primary'), cell: (row) => <span className="upm-nowrap">{row.primary || NONE}</span> },
+        {
+          title: t('databases.primary'),
+          cell: (row) => (
+            <span className="upm-nowrap">{row.state === 'Standby' ? t('databases.standby') : row.primary || NONE}</span>
+          ),
+        },
         {
           title: t('databases.ready'),
           sortKey: by('units'),

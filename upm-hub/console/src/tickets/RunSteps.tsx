@@ -56,13 +56,18 @@ function Step({ title, step: { state, message, started, ended, deadline } }: { t
   );
 }
 
+/** More skipped steps than these are a whole branch of the workflow, which would bury the others. */
+const MAX_SKIPPED_STEPS = 5;
+
 export function RunSteps({ run }: { run: Run }) {
   const { t } = useTranslation('tickets');
   const { stepTitleOf } = useWorkflowText();
+  const taken = run.steps.filter(({ state }) => state !== 'skipped');
+  const shown = run.steps.length - taken.length > MAX_SKIPPED_STEPS ? taken : run.steps;
   return (
     <Section title={t('run.steps')} description={run.attempt > 1 && t('run.attempt', { attempt: run.attempt })}>
       <ol className="upm-checklist" aria-label={t('run.steps')}>
-        {run.steps.map((step) => (
+        {shown.map((step) => (
           <Step key={step.name} title={stepTitleOf(run.workflow, step)} step={step} />
         ))}
       </ol>

@@ -15,6 +15,7 @@ import { Concerns } from './Concerns';
 import { ConnectionSection } from './ConnectionSection';
 import { isStarting } from './startup';
 import { OpenTickets } from './OpenTickets';
+import { StandbySection } from './StandbySection';
 import { StartupProgress } from './StartupProgress';
 import { TopologySection } from './TopologySection';
 import './summary.css';
@@ -42,6 +43,7 @@ export default function SummaryTab() {
         </>
       )}
       <OpenTickets />
+      <StandbySection />
       <TopologySection />
       <div className="upm-db-columns">
         <ConnectionSection />

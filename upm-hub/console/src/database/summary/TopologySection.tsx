@@ -2,31 +2,26 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
 import type { UnitStatus } from '../../api';
 import { DataTable } from '../../shared/DataTable';
-import { NONE, useFormat } from '../../shared/format';
+import { NONE } from '../../shared/format';
 import { databasePath } from '../../shared/paths';
 import { Section } from '../../shared/Section';
 import { useDatabase } from '../context';
 import { Readiness } from '../controls';
 import { useRoleName } from '../roles';
 import { TopologyDiagram } from './TopologyDiagram';
+import { useLagText } from './useLagText';
 
 export function TopologySection() {
   const { t } = useTranslation('database');
   const { path, detail } = useDatabase();
   const { units, topologies, proxy } = detail.status;
-  const format = useFormat();
+  const lagText = useLagText();
   const roleName = useRoleName();
   const rows = [...units, ...(proxy?.units ?? [])];
   const logsOf = (unit: UnitStatus) => {
     const owner = units.includes(unit) ? path : { ...path, name: proxy?.subject.name ?? '' };
     return `${databasePath(owner, 'logs')}?units=${encodeURIComponent(unit.name)}`;
   };
-  const lagOf = ({ lagSeconds }: UnitStatus) =>
-    lagSeconds === undefined
-      ? NONE
-      : lagSeconds < 60
-        ? t('unit.seconds', { seconds: lagSeconds })
-        : format.duration(lagSeconds * 1000);
   return (
     <Section title={t('summary.topology')} description={topologies.map(({ message }) => message).join(' ')}>
       {units.length === 0 ? (
@@ -51,7 +46,7 @@ export function TopologySection() {
               rows.some((unit) => unit.lagSeconds !== undefined) && {
                 title: t('column.lag'),
                 kind: 'number',
-                cell: lagOf,
+                cell: (unit) => lagText(unit.lagSeconds),
               },
               { title: t('column.node'), cell: (unit) => <span className="upm-nowrap">{unit.node || NONE}</span> },
               { title: t('column.address'), cell: (unit) => unit.address || NONE },
