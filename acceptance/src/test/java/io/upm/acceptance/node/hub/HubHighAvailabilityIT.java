@@ -2,8 +2,6 @@ package io.upm.acceptance.node.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.upm.acceptance.author.LocalPrograms;
 import io.upm.acceptance.node.support.Cluster;
@@ -13,10 +11,6 @@ import io.upm.cli.UpmCli;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -48,37 +42,26 @@ class HubHighAvailabilityIT {
   private static final String SYSTEM = "upm-system";
   private static final String KUBECONFIG = "--kubeconfig=" + System.getenv("UPM_KUBECONFIG");
   private static final Duration LIMIT = Duration.ofMinutes(5);
-  private static final JsonMapper JSON = new JsonMapper();
 
-  private final HttpClient http =
-      HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
   private final String password = UUID.randomUUID().toString();
   private final String user = "ha-" + UUID.randomUUID().toString().substring(0, 8);
   private final List<String> tokens = new ArrayList<>();
   private Cluster cluster;
   private Path folder;
-  private String address;
-  private String cookie = "none=none";
+  private HubSession hub;
 
   @BeforeAll
   void signIn(@TempDir Path directory) {
     folder = directory;
     cluster = Cluster.inNamespace("acceptance-hub-store");
-    var service = cluster.client.services().inNamespace(SYSTEM).withName("upm-hub").get();
-    address = "http://" + service.getSpec().getClusterIP();
-    signInAsAdmin();
-    send(
+    hub = new HubSession(cluster);
+    hub.signInAsAdmin(password);
+    hub.send(
         "POST",
         "/users",
         Map.of("name", user, "password", password, "groups", List.of("administrators")));
-    send("POST", "/session", Map.of("name", user, "password", password));
+    hub.send("POST", "/session", Map.of("name", user, "password", password));
     createTokens(3);
-  }
-
-  private void signInAsAdmin() {
-    String link = upmHub(0, "open", "--print", "--address", address).strip();
-    String token = link.substring(link.indexOf("token=") + "token=".length());
-    send("POST", "/session/link", Map.of("token", token, "password", password));
   }
 
   @AfterAll
@@ -94,7 +77,7 @@ class HubHighAvailabilityIT {
     kubectl("delete", "pvc", "-l", "unit-operator/unitset.name=upm-hub-store");
     upgrade("hub.store=");
     cluster.close();
-    http.close();
+    hub.close();
   }
 
   @Test
@@ -152,7 +135,7 @@ class HubHighAvailabilityIT {
     cluster.await(
         "a new session",
         Duration.ofSeconds(1),
-        () -> attempt("POST", "/session", Map.of("name", user, "password", password)) == 200);
+        () -> hub.attempt("POST", "/session", Map.of("name", user, "password", password)) == 200);
     assertAllChangesAreThereOnce();
     upmHub(0, "backup", folder.toString());
   }
@@ -189,61 +172,19 @@ class HubHighAvailabilityIT {
   private void createTokens(int count) {
     for (int created = 0; created < count; created++) {
       String name = "token-" + tokens.size();
-      cluster.await(name, () -> attempt("POST", "/me/tokens", Map.of("name", name)) / 100 == 2);
+      cluster.await(name, () -> hub.attempt("POST", "/me/tokens", Map.of("name", name)) / 100 == 2);
       tokens.add(name);
     }
   }
 
   private void assertAllChangesAreThereOnce() {
-    assertThat(send("GET", "/me/tokens", Map.of()).path("items").findValuesAsText("name"))
+    assertThat(hub.send("GET", "/me/tokens", Map.of()).path("items").findValuesAsText("name"))
         .containsExactlyInAnyOrderElementsOf(tokens);
     String created = "/audit?limit=500&filter=action:token.create+outcome:succeeded+user:" + user;
     cluster.awaitData(
         "an audit entry for each token",
-        () -> send("GET", created, Map.of()).path("items").size() == tokens.size());
-    assertThat(send("GET", "/audit/verify", Map.of()).path("intact").asBoolean()).isTrue();
-  }
-
-  private JsonNode send(String method, String path, Map<String, ?> body) {
-    try {
-      HttpResponse<String> response = exchange(method, path, body);
-      assertThat(response.statusCode()).as(response.body()).isBetween(200, 299);
-      return JSON.readTree(response.body());
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
-  }
-
-  /** Returns the status, or 0 if the hub doesn't answer. */
-  private int attempt(String method, String path, Map<String, ?> body) {
-    try {
-      return exchange(method, path, body).statusCode();
-    } catch (IOException e) {
-      return 0;
-    }
-  }
-
-  private HttpResponse<String> exchange(String method, String path, Map<String, ?> body)
-      throws IOException {
-    var request =
-        HttpRequest.newBuilder(URI.create(address + "/api/v1" + path))
-            .version(HttpClient.Version.HTTP_1_1)
-            .timeout(Duration.ofMinutes(1))
-            .headers(
-                "Content-Type", "application/json", "X-Requested-With", "test", "Cookie", cookie)
-            .method(
-                method,
-                HttpRequest.BodyPublishers.ofString(
-                    body.isEmpty() ? "" : JSON.writeValueAsString(body)));
-    try {
-      HttpResponse<String> response =
-          http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-      response.headers().firstValue("Set-Cookie").ifPresent(set -> cookie = set.split(";", 2)[0]);
-      return response;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError(e);
-    }
+        () -> hub.send("GET", created, Map.of()).path("items").size() == tokens.size());
+    assertThat(hub.send("GET", "/audit/verify", Map.of()).path("intact").asBoolean()).isTrue();
   }
 
   /** Returns the output of a command that has succeeded, and otherwise its messages. */
