@@ -150,6 +150,7 @@ class StandbyApiIT extends WithFreshRecording {
             assertHas(topology, "{'unreachableClusters':['west']}");
             assertThat(topology.findValuesAsText("cluster")).containsExactly("local", "local");
           });
+          admin.get(SOURCE + "/switchover?peerCluster=west").problem(Reason.CLUSTER_UNAVAILABLE);
         } finally {
           links.removeAll(admin);
         }

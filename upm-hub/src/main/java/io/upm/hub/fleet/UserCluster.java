@@ -51,12 +51,16 @@ public record UserCluster(FleetCluster cluster, Caller caller) {
     return cluster.reviews().allows(caller, permission, project);
   }
 
-  /** Sends a request, and returns the answer whatever its status is. */
-  public GatewayResponse send(String method, String path, String contentType, String body) {
+  public void requireReachable() {
     String outage = cluster.reachability().outage();
     if (outage != null) {
       throw unavailable(outage);
     }
+  }
+
+  /** Sends a request, and returns the answer whatever its status is. */
+  public GatewayResponse send(String method, String path, String contentType, String body) {
+    requireReachable();
     try {
       return cluster
           .gateway()

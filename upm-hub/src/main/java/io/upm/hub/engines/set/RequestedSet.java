@@ -117,7 +117,10 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
   }
 
   private static void requireOwner(String change, UserCluster cluster, String project) {
+    // An unreachable cluster grants nothing. A run waits out an outage, but fails on a denial.
+    cluster.requireReachable();
     if (!cluster.may(HubPermission.OWN, project)) {
+      cluster.requireReachable();
       throw new ApiProblem(
           ApiProblem.Reason.FORBIDDEN,
           "%s needs the role owner in both projects, and you don't have it in %s/%s."
