@@ -6,21 +6,15 @@ import io.upm.api.StandbyOfSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.runtime.engine.Engine;
-import io.upm.runtime.kube.DurationParser;
+import io.upm.runtime.validation.StandbyValues;
 import io.upm.spi.Problem;
-import io.upm.spi.topology.StandbyProtocol;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * Validates a UnitSet's {@code spec.standbyOf}, and converts it for the agents. Has no side
- * effects.
- */
+/** Validates a UnitSet's {@code spec.standbyOf}. Has no side effects. */
 public final class StandbyRules {
   private static final String SOURCE = "spec.standbyOf.source";
   private static final String FOLDER =
@@ -30,17 +24,6 @@ public final class StandbyRules {
   private static final Duration MAX_DELAY = Duration.ofDays(7);
 
   private StandbyRules() {}
-
-  /** Returns the agents' settings for a valid field. */
-  public static Map<String, String> settings(StandbyOfSpec field) {
-    return Map.of(
-        StandbyProtocol.SOURCE_SETTING,
-        field.sourceFolder(),
-        StandbyProtocol.ADDRESS_SETTING,
-        address(field),
-        StandbyProtocol.DELAY_SETTING,
-        Long.toString(delay(field).orElse(Duration.ZERO).toSeconds()));
-  }
 
   /** Returns the problems that can be found without reading other objects. */
   static List<Problem> check(UnitSetSpec spec, Engine engine) {
@@ -57,7 +40,7 @@ public final class StandbyRules {
               field.source(),
               "use the folder of the source's backups: s3://BUCKET/PREFIX/NAMESPACE/NAME"));
     }
-    String address = address(field);
+    String address = new StandbyValues(field).address();
     if (!address.isEmpty()
         && (!address.matches(ADDRESS)
             || (address.matches(".*:\\d+")
@@ -68,7 +51,8 @@ public final class StandbyRules {
               address,
               "use HOST or HOST:PORT, with an IPv6 address in brackets"));
     }
-    Optional<Duration> delay = delay(field).filter(time -> time.compareTo(MAX_DELAY) <= 0);
+    Optional<Duration> delay =
+        new StandbyValues(field).delay().filter(time -> time.compareTo(MAX_DELAY) <= 0);
     if (delay.isEmpty() || (delay.get().isPositive() && !address.isEmpty())) {
       problems.add(
           new Problem(
@@ -127,13 +111,5 @@ public final class StandbyRules {
                 plan.backup().store(),
                 "give this store a prefix of its own, because this set and spec.standbyOf.source would both use "
                     + one.sourceFolder()));
-  }
-
-  private static String address(StandbyOfSpec field) {
-    return Objects.requireNonNullElse(field.address(), "").strip().toLowerCase(Locale.ROOT);
-  }
-
-  private static Optional<Duration> delay(StandbyOfSpec field) {
-    return DurationParser.parse(Objects.requireNonNullElse(field.delay(), "0m"));
   }
 }

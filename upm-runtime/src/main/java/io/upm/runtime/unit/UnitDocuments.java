@@ -13,12 +13,12 @@ import io.upm.api.UnitLabels;
 import io.upm.api.VolumeNames;
 import io.upm.host.document.InstanceDocument;
 import io.upm.host.document.InstanceDocuments;
-import io.upm.runtime.backup.StandbyRules;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.JsonAnnotations;
 import io.upm.runtime.validation.EngineRules;
 import io.upm.runtime.validation.ParameterValues;
 import io.upm.runtime.validation.ResourceRules;
+import io.upm.runtime.validation.StandbyValues;
 import io.upm.spi.engine.Limits;
 import io.upm.spi.engine.Port;
 import io.upm.spi.engine.SetGroup;
@@ -44,7 +44,7 @@ public final class UnitDocuments {
     Limits limits = limits(container.container());
     var settings = new TreeMap<>(container.settings());
     JsonAnnotations.read(unit, Names.ANNOTATION_STANDBY_OF, StandbyOfSpec.class)
-        .map(StandbyRules::settings)
+        .map(StandbyValues::settings)
         .ifPresent(settings::putAll);
     return new InstanceDocument(
         0,

@@ -12,6 +12,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.runtime.testing.AcmeEngine;
+import io.upm.runtime.validation.StandbyValues;
 import io.upm.spi.Problem;
 import io.upm.spi.action.BackupProfile;
 import io.upm.view.backup.Retention;
@@ -267,9 +268,10 @@ class SetBackupPlanTest {
   @Test
   void standbyOfIsReadAsPeopleTypeIt() {
     assertThat(
-            StandbyRules.settings(new StandbyOfSpec(" S3://b-1//shop/orders ", " DB:5432 ", "1 H")))
+            StandbyValues.settings(
+                new StandbyOfSpec(" S3://b-1//shop/orders ", " DB:5432 ", "1 H")))
         .isEqualTo(
-            StandbyRules.settings(new StandbyOfSpec("s3://b-1/shop/orders/", "db:5432", "60m")));
+            StandbyValues.settings(new StandbyOfSpec("s3://b-1/shop/orders/", "db:5432", "60m")));
   }
 
   @Test

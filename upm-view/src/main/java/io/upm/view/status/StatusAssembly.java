@@ -26,7 +26,6 @@ import io.upm.view.advice.RootCauseFilter;
 import io.upm.view.advice.StartingUnits;
 import io.upm.view.advice.StatusFacts;
 import io.upm.view.advice.WaitingRollout;
-import io.upm.view.operation.StandbySwitchover;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -228,7 +227,7 @@ public final class StatusAssembly {
             independentUnits(),
             snapshot
                 .set()
-                .flatMap(StandbySwitchover::conditionOf)
+                .flatMap(set -> Conditions.find(conditions(set), ConditionTypes.STANDBY))
                 .filter(role ->
                     !Set.of(StandbyReasons.SOURCE, StandbyReasons.FOLLOWING)
                         .contains(role.getReason()))

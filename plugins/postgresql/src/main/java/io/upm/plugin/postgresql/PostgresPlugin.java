@@ -30,6 +30,7 @@ import io.upm.plugin.postgresql.replication.CloneStandby;
 import io.upm.plugin.postgresql.replication.PostgresReplication;
 import io.upm.plugin.postgresql.replication.RestartAsStandby;
 import io.upm.plugin.postgresql.standby.PostgresDemote;
+import io.upm.plugin.postgresql.standby.PostgresStandby;
 import io.upm.plugin.postgresql.upgrade.DataCompatibility;
 import io.upm.plugin.postgresql.upgrade.PrepareUpgrade;
 import io.upm.plugin.postgresql.upgrade.RebuildIndexes;
@@ -150,7 +151,7 @@ public final class PostgresPlugin implements EnginePlugin {
 
   @Override
   public EngineLifecycle lifecycle(AgentContext context) {
-    var created = new PostgresLifecycle(context);
+    var created = new PostgresLifecycle(context, new PostgresStandby(context));
     lifecycle = Optional.of(created);
     return created;
   }
@@ -196,7 +197,7 @@ public final class PostgresPlugin implements EnginePlugin {
   }
 
   private void initialize(Instance instance, AgentContext context) {
-    try (var temporary = new PostgresLifecycle(context)) {
+    try (var temporary = new PostgresLifecycle(context, new PostgresStandby(context))) {
       temporary.initialize(instance);
     }
   }

@@ -6,6 +6,7 @@ import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.StoredFiles;
+import io.upm.plugin.kit.client.DesiredPasswords;
 import io.upm.spi.Password;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.store.BackupManifest;
@@ -101,7 +102,7 @@ final class SharedPasswords {
         user ->
             Optional.ofNullable(shared.get(user)).map(Password::of).or(() -> own.password(user)),
         own,
-        own::desired);
+        new DesiredPasswords(own));
   }
 
   /** Returns the source's passwords that differ from these, by user. */

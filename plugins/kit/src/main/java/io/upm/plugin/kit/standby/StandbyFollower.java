@@ -3,6 +3,7 @@ package io.upm.plugin.kit.standby;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.client.DesiredPasswords;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
@@ -193,7 +194,7 @@ final class StandbyFollower {
 
     source
         .passwords()
-        .differingFrom(unit.agent().accounts()::desired)
+        .differingFrom(new DesiredPasswords(unit.agent().accounts()))
         .forEach((user, password) -> {
           status.put(StandbyProtocol.PASSWORD + user, password);
           status.put(

@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.client;
 
+import io.upm.plugin.kit.client.DesiredPasswords;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
@@ -9,7 +10,6 @@ import io.upm.spi.instance.Instance;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.postgresql.util.PasswordUtil;
@@ -75,15 +75,7 @@ public final class SystemRoles {
 
   /** Returns the passwords that the Secret has now. With an older agent, returns those in use. */
   public static Accounts desired(Accounts accounts) {
-    return user -> desired(accounts, user);
-  }
-
-  private static Optional<Password> desired(Accounts accounts, String user) {
-    try {
-      return accounts.desired(user);
-    } catch (NoSuchMethodError agentTooOld) {
-      return accounts.password(user);
-    }
+    return new DesiredPasswords(accounts);
   }
 
   /** Whether a value of {@code pg_authid.rolpassword} is the SCRAM verifier of a password. */

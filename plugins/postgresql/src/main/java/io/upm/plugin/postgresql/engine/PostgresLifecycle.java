@@ -3,6 +3,7 @@ package io.upm.plugin.postgresql.engine;
 import io.upm.plugin.kit.PeerVerification;
 import io.upm.plugin.kit.PeriodicAdvice;
 import io.upm.plugin.kit.standby.StandbyAgent;
+import io.upm.plugin.kit.standby.StandbyEngine;
 import io.upm.plugin.kit.volume.DataExchange;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
@@ -13,7 +14,6 @@ import io.upm.plugin.postgresql.archive.WalArchiver;
 import io.upm.plugin.postgresql.live.PostgresLiveSettings;
 import io.upm.plugin.postgresql.live.UpmAddresses;
 import io.upm.plugin.postgresql.metric.PostgresMetrics;
-import io.upm.plugin.postgresql.standby.PostgresStandby;
 import io.upm.plugin.postgresql.upgrade.DataCompatibility;
 import io.upm.plugin.postgresql.upgrade.RebuildIndexes;
 import io.upm.plugin.postgresql.upgrade.UpgradePreparation;
@@ -49,7 +49,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
   private final StandbyAgent standby;
   private volatile boolean hasAnswered;
 
-  public PostgresLifecycle(AgentContext context) {
+  public PostgresLifecycle(AgentContext context, StandbyEngine standbyEngine) {
     this.context = context;
     this.diskSpace = new PeriodicAdvice(context.clock());
     this.archiver = new WalArchiver(context);
@@ -59,7 +59,7 @@ public final class PostgresLifecycle implements EngineLifecycle {
     this.upkeep = new ServerMaintenance(context.accounts(), metrics);
     this.passwords = new RolePasswords(context.accounts());
     this.addresses = new UpmAddresses(context.processes());
-    this.standby = new StandbyAgent(context, new PostgresStandby(context));
+    this.standby = new StandbyAgent(context, standbyEngine);
   }
 
   public StandbyAgent standby() {

@@ -34,7 +34,8 @@ record CommitQuorum(Set<String> group, int requiredAcks) {
   /** Blocks all commits, because no standby has this name. */
   static final String BLOCK_ALL_COMMITS = "ANY 1 (upm_)";
 
-  private static final NamesFact GROUP = new NamesFact("acknowledgers");
+  static final String GROUP_KEY = "acknowledgers";
+  private static final NamesFact GROUP = new NamesFact(GROUP_KEY);
   private static final String REQUIRED_ACKS = "promise";
   private static final Pattern MANAGED_SETTING = Pattern.compile("ANY (\\d+) \\(([a-z0-9_,]+)\\)");
 

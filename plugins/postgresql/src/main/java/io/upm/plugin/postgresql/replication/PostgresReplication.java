@@ -22,9 +22,7 @@ import io.upm.spi.topology.TopologyDescriptor;
 import io.upm.spi.topology.TopologyManager;
 import io.upm.spi.topology.TopologyReport;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** Manages one primary and its standbys with streaming replication. */
@@ -183,21 +181,5 @@ public final class PostgresReplication
             intent.kind().equals(PostgresFailover.FAILOVER)
                 || intent.notes().containsKey(PostgresFailover.CHOSEN_RUN_ID))
         .isPresent();
-  }
-
-  /**
-   * Returns the persisted facts with which a standby of another cluster elects its first primary.
-   *
-   * @param highestTimeline the promotion starts the next one
-   * @param quorum the units that commits may wait for from the start
-   */
-  public static Map<String, String> initialFacts(
-      String systemId, long highestTimeline, Set<String> quorum) {
-    return new CommitQuorum(quorum, 0)
-        .writeTo(Memory.EMPTY)
-        .with(PostgresSituation.WAS_STANDBY, "true")
-        .with(PostgresSituation.SYSTEM_ID, systemId)
-        .with(PostgresSituation.TIMELINE, Long.toString(highestTimeline))
-        .facts();
   }
 }

@@ -19,7 +19,7 @@ import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.plugin.postgresql.engine.StandbyStart;
-import io.upm.plugin.postgresql.replication.PostgresReplication;
+import io.upm.plugin.postgresql.replication.FirstElection;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
@@ -258,11 +258,11 @@ final class PostgresFollower implements AutoCloseable {
       FileWork.run(FAILED, () -> WalFeed.clear(instance));
       // After a disaster, commits must not wait for units that may be down.
       return source.finalPosition().isPresent()
-          ? PostgresReplication.initialFacts(
+          ? FirstElection.facts(
               systemId,
               highest,
               instance.peers().stream().map(Peer::unit).collect(Collectors.toSet()))
-          : PostgresReplication.initialFacts(
+          : FirstElection.facts(
               systemId, highest + TIMELINES_LEFT_TO_SOURCE, Set.of(instance.identity().unit()));
     } catch (SQLException e) {
       throw PostgresFailure.queryFailed(e);

@@ -1,0 +1,34 @@
+package io.upm.runtime.validation;
+
+import io.upm.api.StandbyOfSpec;
+import io.upm.runtime.kube.DurationParser;
+import io.upm.spi.topology.StandbyProtocol;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The normalized values of {@code spec.standbyOf}. Has no side effects. */
+public record StandbyValues(StandbyOfSpec field) {
+  /** Returns the agents' settings for a valid field. */
+  public static Map<String, String> settings(StandbyOfSpec field) {
+    var values = new StandbyValues(field);
+    return Map.of(
+        StandbyProtocol.SOURCE_SETTING,
+        field.sourceFolder(),
+        StandbyProtocol.ADDRESS_SETTING,
+        values.address(),
+        StandbyProtocol.DELAY_SETTING,
+        Long.toString(values.delay().orElse(Duration.ZERO).toSeconds()));
+  }
+
+  public String address() {
+    return Objects.requireNonNullElse(field.address(), "").strip().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns empty if the delay is malformed. */
+  public Optional<Duration> delay() {
+    return DurationParser.parse(Objects.requireNonNullElse(field.delay(), "0m"));
+  }
+}
