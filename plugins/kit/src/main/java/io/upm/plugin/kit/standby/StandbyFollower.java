@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -161,7 +162,10 @@ final class StandbyFollower {
       status.put(
           StandbyProtocol.DIVERGED,
           Boolean.toString(
-              unit.engine().findSeed(upstream, upstream.store().orElseThrow()).isPresent()));
+              callEngine(
+                      upstream,
+                      () -> unit.engine().findSeed(upstream, upstream.store().orElseThrow()))
+                  .isPresent()));
     }
     if (!status.containsKey(StandbyProtocol.PROBLEM)) {
       noteMissingStream(upstream, progress, status);
@@ -277,8 +281,7 @@ final class StandbyFollower {
       Upstream upstream,
       StandbyProgress progress) {
     var report = new HashMap<String, String>();
-    unit.engine()
-        .release(upstream)
+    callEngine(upstream, () -> unit.engine().release(upstream))
         .forEach((name, value) -> report.put(StandbyProtocol.MEMORY + name, value));
     report.put(
         StandbyProtocol.RANK,
@@ -297,7 +300,7 @@ final class StandbyFollower {
   }
 
   private StandbyProgress apply(StandbyUnit unit, Upstream upstream, Map<String, String> status) {
-    StandbyProgress progress = unit.engine().follow(upstream);
+    StandbyProgress progress = callEngine(upstream, () -> unit.engine().follow(upstream));
     memory.advanceTo(progress.dataUntil(), unit);
     status.put(StandbyProtocol.POSITION, progress.position());
     putDataUntil(unit, status);
@@ -308,6 +311,14 @@ final class StandbyFollower {
       status.put(StandbyProtocol.PROBLEM, progress.problem());
     }
     return progress;
+  }
+
+  /** A request to a bucket that hangs would otherwise block a promotion for minutes. */
+  private static <T> T callEngine(Upstream upstream, Supplier<T> call) {
+    return upstream
+        .store()
+        .map(store -> new StandbyRecords(upstream.folder(), store).whileReachable(call::get))
+        .orElseGet(call);
   }
 
   private void putDataUntil(StandbyUnit unit, Map<String, String> status) {

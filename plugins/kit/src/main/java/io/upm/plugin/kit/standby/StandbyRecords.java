@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 
@@ -141,6 +142,28 @@ public record StandbyRecords(Place set, ObjectStore store) {
           e);
     } finally {
       task.cancel(true);
+    }
+  }
+
+  /**
+   * Runs work that reads the bucket and may take long. It is interrupted if the bucket stops
+   * answering, and has ended when this returns.
+   */
+  <T> T whileReachable(Callable<T> work) {
+    var task = new FutureTask<>(work);
+    try (var thread = Executors.newVirtualThreadPerTaskExecutor()) {
+      thread.execute(task);
+      try {
+        while (true) {
+          try {
+            return Futures.await("following the source", task, TIMEOUT);
+          } catch (TimeoutException stillRunning) {
+            var _ = read(reportFolder().prefix());
+          }
+        }
+      } finally {
+        task.cancel(true);
+      }
     }
   }
 
